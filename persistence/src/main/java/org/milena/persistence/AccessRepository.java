@@ -9,7 +9,8 @@ import java.util.Locale;
 /** Users, their tokens and the audit, within the transaction of the entity manager. */
 public record AccessRepository(EntityManager entities) {
 
-    private static final String AUDIT = "audit";
+    /** The counter of its entries. */
+    public static final String AUDIT = "audit";
 
     public List<ConsoleUser> users() {
         return Rows.of(ConsoleUser.class, entities).toList();

@@ -18,12 +18,24 @@ public record ClusterRepository(EntityManager entities) {
 
     /** The cluster's id; the first call ever stores {@code first}. */
     public String clusterId(Supplier<String> first) {
-        Cluster stored = entities.find(Cluster.class, Cluster.ONLY);
-        if (stored == null) {
-            stored = new Cluster(first.get());
-            entities.persist(stored);
+        return begun(() -> entities.find(Cluster.class, Cluster.ONLY), () -> new Cluster(first.get())).getClusterId();
+    }
+
+    /**
+     * A row that the first of a new cluster's brokers makes. They begin together: each looks again when it has the turn, or the second would insert
+     * the same key.
+     */
+    private <T> T begun(Supplier<T> find, Supplier<T> first) {
+        T row = find.get();
+        if (row == null) {
+            takeTurn(true);
+            row = find.get();
         }
-        return stored.getClusterId();
+        if (row == null) {
+            row = first.get();
+            entities.persist(row);
+        }
+        return row;
     }
 
     /**
@@ -92,11 +104,6 @@ public record ClusterRepository(EntityManager entities) {
 
     /** The row is locked first, and its version checked all the same: two that check only have been seen, once, to commit both in H2. */
     private long take(String name, long above, int count) {
-        Counter counter = entities.find(Counter.class, name, LockModeType.PESSIMISTIC_WRITE);
-        if (counter == null) {
-            counter = new Counter(name, 0);
-            entities.persist(counter);
-        }
-        return counter.take(above, count);
+        return begun(() -> entities.find(Counter.class, name, LockModeType.PESSIMISTIC_WRITE), () -> new Counter(name, 0)).take(above, count);
     }
 }

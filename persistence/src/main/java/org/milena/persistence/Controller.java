@@ -62,6 +62,12 @@ public class Controller {
         epoch++;
     }
 
+    /** Goes on counting above these numbers; the present epoch ends. */
+    public void countAbove(long changesSeen, long epochSeen) {
+        changes = Math.max(changes, changesSeen) + 1;
+        epoch = Math.max(epoch, epochSeen) + 1;
+    }
+
     public void resign() {
         broker = NONE;
     }

@@ -5,6 +5,8 @@ import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.EntityTransaction;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Locale;
@@ -176,6 +178,24 @@ public final class Database implements AutoCloseable {
     public Optional<ClusterState> beat(int broker, long incarnation) {
         try {
             return heartbeat.beat(broker, incarnation);
+        } catch (SQLException e) {
+            throw failed(e);
+        }
+    }
+
+    /**
+     * The number that was taken last from a counter, in one short statement: for what is asked all the time.
+     *
+     * @return 0 before the first
+     * @throws DatabaseException the database does not answer
+     */
+    public long last(String counter) {
+        try (Connection connection = dataSource.getConnection();
+             PreparedStatement statement = connection.prepareStatement("select next_value - 1 from milena_counter where name = ?")) {
+            statement.setString(1, counter);
+            try (ResultSet row = statement.executeQuery()) {
+                return row.next() ? row.getLong(1) : 0;
+            }
         } catch (SQLException e) {
             throw failed(e);
         }

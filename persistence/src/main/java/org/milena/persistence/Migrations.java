@@ -31,22 +31,39 @@ final class Migrations {
     /** Another than that of {@link EarlierReleases}. */
     private static final String HISTORY = "milena_migration";
 
+    /** Any number that other programs on the same database don't lock. */
+    private static final long LOCK = 0x4d696c656e61L;
+
     private static final System.Logger LOG = System.getLogger(Migrations.class.getName());
 
     private Migrations() {
     }
 
-    static void run(DataSource dataSource, ClassLoader loader) {
+    static void run(DataSource dataSource, ClassLoader loader) throws SQLException {
         if (isCurrent(dataSource)) {
             return;
         }
-        MigrateResult result;
-        // It warns of every database newer than itself; what fails is thrown as well.
-        try (Quiet quiet = new Quiet("org.flywaydb", Level.SEVERE)) {
-            result = migrate(dataSource, loader);
+        try (Connection connection = dataSource.getConnection()) {
+            if ("PostgreSQL".equals(connection.getMetaData().getDatabaseProductName())) {
+                alone(connection, () -> migrate(dataSource, loader));
+            } else {
+                migrate(dataSource, loader);
+            }
         }
-        if (result.migrationsExecuted > 0) {
-            LOG.log(System.Logger.Level.INFO, "The schema of the metadata database is now at version {0}", result.targetSchemaVersion);
+    }
+
+    /**
+     * Servers that start at once on an empty database would fail at each other's half-made tables. The lock is the transaction's, since a pooler may
+     * give each transaction another session.
+     */
+    private static void alone(Connection connection, Runnable migration) throws SQLException {
+        connection.setAutoCommit(false);
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("select pg_advisory_xact_lock(" + LOCK + ")");
+            migration.run();
+        } finally {
+            connection.rollback();
+            connection.setAutoCommit(true);
         }
     }
 
@@ -67,7 +84,21 @@ final class Migrations {
         }
     }
 
-    private static MigrateResult migrate(DataSource dataSource, ClassLoader loader) {
+    private static void migrate(DataSource dataSource, ClassLoader loader) {
+        if (isCurrent(dataSource)) { // another server did it meanwhile
+            return;
+        }
+        MigrateResult result;
+        // It warns of every database newer than itself; what fails is thrown as well.
+        try (Quiet quiet = new Quiet("org.flywaydb", Level.SEVERE)) {
+            result = flyway(dataSource, loader).migrate();
+        }
+        if (result.migrationsExecuted > 0) {
+            LOG.log(System.Logger.Level.INFO, "The schema of the metadata database is now at version {0}", result.targetSchemaVersion);
+        }
+    }
+
+    private static Flyway flyway(DataSource dataSource, ClassLoader loader) {
         return Flyway.configure(loader)
             .dataSource(dataSource)
             .table(HISTORY)
@@ -76,8 +107,7 @@ final class Migrations {
             .communityDBSupportEnabled(true)
             .validateOnMigrate(false) // a script may have had another text when it ran
             .resourceProvider(new Scripts())
-            .load()
-            .migrate();
+            .load();
     }
 
     private static final class Scripts implements ResourceProvider {

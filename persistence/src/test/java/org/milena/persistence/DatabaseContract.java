@@ -5,13 +5,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceException;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -85,6 +90,33 @@ abstract class DatabaseContract {
         try (Database database = Database.open(settings())) {
             String first = database.callDurably(e -> new ClusterRepository(e).clusterId(() -> "first"));
             assertThat(database.<String>callDurably(e -> new ClusterRepository(e).clusterId(() -> "second"))).isEqualTo(first);
+        }
+    }
+
+    /** No broker of a new cluster meets a key that another has just inserted: the server would log that as an error. */
+    @Test
+    void thoseThatBeginTogetherDoNotFail() throws Exception {
+        int brokers = 4;
+        ExecutorService executor = Executors.newFixedThreadPool(brokers);
+        try (Database database = Database.open(settings())) {
+            for (int round = 0; round < 10; round++) {
+                database.call(e -> e.createQuery("delete from Counter c where c.name = 'producer-id'").executeUpdate());
+                database.call(e -> e.createQuery("delete from Cluster").executeUpdate());
+                CyclicBarrier together = new CyclicBarrier(brokers);
+                Callable<String> begin = () -> {
+                    together.await();
+                    String id = database.callDurably(e -> new ClusterRepository(e).clusterId(() -> UUID.randomUUID().toString()));
+                    return database.<Long>callDurably(e -> new ClusterRepository(e).takeProducerIds(0, 10)) + " " + id;
+                };
+                Set<String> ids = new HashSet<>();
+                for (Future<String> begun : executor.invokeAll(Collections.nCopies(brokers, begin), 60, TimeUnit.SECONDS)) {
+                    ids.add(begun.get());
+                }
+                assertThat(ids).as("blocks of producer ids").hasSize(brokers);
+                assertThat(ids).extracting(id -> id.split(" ")[1]).as("the cluster's id").containsOnly(ids.iterator().next().split(" ")[1]);
+            }
+        } finally {
+            executor.shutdownNow();
         }
     }
 

@@ -3,9 +3,11 @@ package org.milena.persistence;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -38,6 +40,52 @@ class PostgreSqlTest extends DatabaseContract {
             log.await();
             server.restart();
             opening.get().close();
+        }
+    }
+
+    /** As three copies of one installation do. */
+    @Test
+    void serversThatStartAtOnceMakeTheSchemaOnce() throws Exception {
+        for (int round = 0; round < 5; round++) {
+            String schema = "fresh" + round;
+            try (Database database = Database.open(settings())) {
+                database.call(e -> e.createNativeQuery("create schema " + schema).executeUpdate());
+            }
+            DatabaseSettings empty = DatabaseSettings.url(server.url() + "?currentSchema=" + schema, server.user(), "");
+            List<CompletableFuture<Database>> opening = IntStream.range(0, 6)
+                .mapToObj(i -> CompletableFuture.supplyAsync(() -> Database.open(empty), task -> new Thread(task).start())).toList();
+            for (CompletableFuture<Database> database : opening) {
+                database.get().close();
+            }
+        }
+    }
+
+    /** Its process was stopped, say, and can't give back what it has locked. */
+    @Test
+    void oneThatHangsInATransactionDoesNotHoldUpOthers() throws Exception {
+        CountDownLatch locked = new CountDownLatch(1);
+        CountDownLatch hangs = new CountDownLatch(1);
+        try (Database hanging = Database.open(settings()); Database other = Database.open(settings())) {
+            CompletableFuture<Integer> hung = CompletableFuture.supplyAsync(() -> hanging.callDurably(entities -> {
+                new ClusterRepository(entities).takeTurn(true);
+                locked.countDown();
+                awaitUninterrupted(hangs);
+                return new MemberRepository(entities).newId();
+            }));
+            locked.await();
+            CompletableFuture<Object> turn = CompletableFuture.supplyAsync(() -> other.callDurably(entities ->
+                    new ClusterRepository(entities).takeTurn(true)));
+            assertThat(turn).succeedsWithin(Duration.ofSeconds(30));
+            hangs.countDown();
+            assertThat(hung).as("what it goes on with when it is back").failsWithin(Duration.ofSeconds(30));
+        }
+    }
+
+    private static void awaitUninterrupted(CountDownLatch latch) {
+        try {
+            latch.await();
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
         }
     }
 

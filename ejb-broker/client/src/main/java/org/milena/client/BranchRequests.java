@@ -89,8 +89,8 @@ final class BranchRequests {
     private List<BranchMessages.Answer> listed(boolean patient) throws ClientException {
         ByteBuffer request = BranchMessages.request(Action.RECOVER, process);
         Deadline all = Deadline.after(cluster.config().deliveryTimeoutMs());
-        BranchMessages.Response response = repeat(patient ? all : all.within(RECOVER_MS), deadline ->
-                check(send(cluster.any(deadline), request, deadline)));
+        BranchMessages.Response response = relayed(patient ? all : all.within(RECOVER_MS), patience ->
+                repeat(patience, deadline -> check(send(cluster.relay(deadline), request, deadline))));
         if (response.code() == XAException.XAER_DUPID) {
             takeName(patient ? all : Deadline.after(NAME_MS));
             return listed(patient);
@@ -104,11 +104,21 @@ final class BranchRequests {
     /** Takes the resource manager's name for this process. @throws ClientException another keeps it, or nobody can be asked now */
     void takeName(Deadline patience) throws ClientException {
         ByteBuffer request = BranchMessages.request(Action.TAKE_NAME, process);
-        for (int i = 0; send(cluster.any(patience), request, patience).code() == XAException.XAER_DUPID; i++) {
+        for (int i = 0; relayed(patience, deadline -> send(cluster.relay(deadline), request, deadline)).code() == XAException.XAER_DUPID; i++) {
             patience.pause(cluster.config().backoff(i));
             if (patience.over()) {
                 throw ClientException.nameTaken(process.server());
             }
+        }
+    }
+
+    /** Makes an attempt by {@link Cluster#relay}; after one that fails, the next goes to another broker. */
+    private BranchMessages.Response relayed(Deadline deadline, Attempt attempt) throws ClientException {
+        try {
+            return attempt.make(deadline);
+        } catch (ClientException e) {
+            cluster.preferController();
+            throw e;
         }
     }
 

@@ -40,6 +40,7 @@ public final class Cluster implements AutoCloseable {
     private final Map<Endpoint, BrokerConnections> connections = new ConcurrentHashMap<>();
     /** Whom {@link #any} could not reach, the latest last. Guarded by itself. */
     private final Set<Endpoint> unreached = new LinkedHashSet<>();
+    private volatile boolean prefersController;
     private volatile boolean closed;
 
     public Cluster(Dialer dialer, ClientConfig config) {
@@ -240,6 +241,22 @@ public final class Cluster implements AutoCloseable {
             throw ClientException.of("Broker " + nodeId + " is not known", Errors.LEADER_NOT_AVAILABLE);
         }
         return connect(endpoint, deadline);
+    }
+
+    /** A connection to a broker that can ask all others on this client's behalf: any one, until {@link #preferController}. */
+    BrokerConnection relay(Deadline deadline) throws ClientException {
+        if (prefersController) {
+            MetadataResponseData answer = metadata(new MetadataRequestData().setAllowAutoTopicCreation(false).setTopics(List.of()), deadline);
+            if (answer.brokers().size() > 1 && answer.brokers().find(answer.controllerId()) != null) {
+                return node(answer.controllerId(), deadline);
+            }
+        }
+        return any(deadline);
+    }
+
+    /** A relay has had no answer in time. It may be cut off from the other brokers, and a broker that is gives up the controller's part. */
+    void preferController() {
+        prefersController = true;
     }
 
     /** A connection to whichever broker: one that is open, else the first that can be opened. */

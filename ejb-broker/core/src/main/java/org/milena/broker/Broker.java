@@ -197,7 +197,7 @@ public final class Broker implements AutoCloseable {
         MemberStore members = environment.members().get();
         cluster = members == null ? null : new ClusterParts(config.get(), environment.clock(), environment::threads, loops, metadata, members);
         replicas = cluster == null ? new ReplicaManager(logs, diskSpace, metadata::image)
-                : cluster.replicas(logs, diskSpace);
+                : cluster.replicas(logs, diskSpace, config);
         topics = new TopicAdministration(new AdminContext(config, environment.store().get(), metadata, logs,
                 new PartitionFollower(config, logs, replicas, disks::get), serial, disks::get,
                 (topic, deletion) -> transactions == null ? deletion.get() : transactions.branches().deleteTopic(topic, deletion)),
@@ -220,7 +220,8 @@ public final class Broker implements AutoCloseable {
 
     /** No producer id that a log or a transaction knows is given out again (rules 7). */
     private long highestProducerId() {
-        return Math.max(logs.maxProducerId(), transactions == null ? -1 : transactions.highestProducerId());
+        long known = Math.max(logs.maxProducerId(), transactions == null ? -1 : transactions.highestProducerId());
+        return cluster == null ? known : Math.max(known, ProducerIds.latest(environment.clock()));
     }
 
     /** Starts the group coordinator and loads what its partitions hold. */
@@ -327,6 +328,7 @@ public final class Broker implements AutoCloseable {
             topics.advertise(self).join();
         } else {
             cluster.activate(self.get(0));
+            producerIds.next((id, error) -> { }); // Fetches a block, so that new producers can begin while the database is away.
             if (environment.server() != null) {
                 observe(new ServerNameCheck(now.nodeId(), environment.server(), otherNames()));
             }

@@ -8,6 +8,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.kafka.common.errors.StaleBrokerEpochException;
 import org.milena.broker.cluster.Member;
 import org.milena.broker.cluster.MemberStore;
@@ -37,6 +38,7 @@ import org.milena.broker.replication.Partition;
 import org.milena.broker.replication.PartitionRequests;
 import org.milena.broker.replication.ReplicaFetchers;
 import org.milena.broker.replication.ReplicaManager;
+import org.milena.broker.replication.ReplicationQuota;
 import org.milena.broker.replication.TransactionPartitions;
 import org.milena.broker.time.BrokerClock;
 import org.milena.broker.transaction.OtherCoordinators;
@@ -90,12 +92,14 @@ final class ClusterParts implements PeerListener, AutoCloseable {
         this.beating = threads.apply("membership").newThread(this::beat);
     }
 
-    ReplicaManager replicas(LogManager logs, AppendGate gate) {
-        return new ReplicaManager(logs, gate, metadata::image,
+    /** @param current with its dynamic values */
+    ReplicaManager replicas(LogManager logs, AppendGate gate, Supplier<BrokerConfig> current) {
+        return new ReplicaManager(logs, gate, metadata::newest,
                 new LeaderContext(config.nodeId(), clock, change -> controllership.propose(change), () -> config.longValue("replica.lag.time.max.ms"),
-                        new PartitionRequests(peers), lease),
-                new ReplicaFetchers(() -> new Follower(config.nodeId(), topics.incarnation()), ReplicaFetchers.Limits.of(config), peers,
-                        loops.timer(), clock));
+                        new PartitionRequests(peers), lease, ReplicationQuota.ofLeaders(current, metadata::image, clock)),
+                new ReplicaFetchers(() -> new Follower(config.nodeId(), topics.incarnation()),
+                        ReplicaFetchers.Limits.of(config, ReplicationQuota.ofFollowers(current, metadata::image, clock)), peers, loops.timer(),
+                        clock));
     }
 
     /** Finds followers that have stopped asking, and lets those go who have waited for them too long. */
@@ -151,11 +155,14 @@ final class ClusterParts implements PeerListener, AutoCloseable {
         try {
             long deadline = clock.nanoTime() + TimeUnit.MILLISECONDS.toNanos(LEAVE_MS);
             sayGoodbye();
-            look.release();
-            while (leadsBesideOthers() && clock.nanoTime() - deadline < 0) {
-                TimeUnit.MILLISECONDS.sleep(10);
-            }
+            controllership.tellOthers();
+            do { // the others lead from now on, and this broker's clients shall hear of it at once
+                look.release();
+                TimeUnit.MILLISECONDS.sleep(20);
+            } while (leadsBesideOthers() && clock.nanoTime() - deadline < 0);
             store.resign(config.nodeId(), topics.incarnation());
+            topics.leave();
+            controllership.tellOthers();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException e) {
@@ -186,7 +193,7 @@ final class ClusterParts implements PeerListener, AutoCloseable {
     }
 
     private void register(Member.State state, List<Address> addresses) {
-        store.register(new Member(config.nodeId(), topics.incarnation(), 0, state, addresses, config.text("broker.rack"), Membership.LEVEL));
+        membership.register(new Member(config.nodeId(), topics.incarnation(), 0, state, addresses, config.text("broker.rack"), Membership.LEVEL));
     }
 
     private void beat() {

@@ -27,6 +27,7 @@ public final class AccessControl implements AutoCloseable {
 
     private static final long LOOK_MS = 1_000;
     private static final int LOOKS_A_TIDYING = 600;
+    private static final int LOOKS_A_REFRESH = 60;
     private static final long PATIENCE_S = 10;
     private static final Logger LOG = System.getLogger(AccessControl.class.getName());
 
@@ -41,6 +42,9 @@ public final class AccessControl implements AutoCloseable {
     private final Permissions permissions;
     private final Map<String, Instant> keptUse = new HashMap<>();
     private int looks;
+    private int looksAtOthers;
+    /** Up to this entry of the audit, what others have changed is known here. */
+    private long followed = -1;
 
     /**
      * Reads all users.
@@ -72,11 +76,21 @@ public final class AccessControl implements AutoCloseable {
     public void followOthers() {
         thread.scheduleWithFixedDelay(() -> {
             try {
-                users.refresh();
+                lookAtOthers();
             } catch (RuntimeException | Error e) { // the membership tells of a database that is away
                 LOG.log(Level.DEBUG, "Users stay as they are until the metadata database is back", e);
             }
         }, LOOK_MS, LOOK_MS, TimeUnit.MILLISECONDS);
+    }
+
+    /** Who changes a user writes that into the audit. The entry may be missing, if that broker ended in between: so all are read now and then. */
+    void lookAtOthers() {
+        long audited = store.lastAudited();
+        if (audited != followed || looksAtOthers % LOOKS_A_REFRESH == 0) {
+            users.refresh();
+            followed = audited;
+        }
+        looksAtOthers++;
     }
 
     private void lookAfter() {

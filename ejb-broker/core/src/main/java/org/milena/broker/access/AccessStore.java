@@ -38,6 +38,9 @@ public interface AccessStore {
     /** Numbers the entries in their order; all or none are kept. */
     void append(List<AuditedChange> changes);
 
+    /** The number of the last entry that was appended; 0 before the first. Costs next to nothing, as it is asked all the time. */
+    long lastAudited();
+
     /** The newest first. */
     List<Entry> audit(Query query);
 

@@ -17,7 +17,7 @@ public record Member(int id, long incarnation, long beats, State state, List<Add
 
     /** How far a broker is. */
     public enum State {
-        /** Opens its logs; is not asked for anything yet. */
+        /** Opens its logs, or reaches no other broker; is not asked for anything. */
         STARTING,
         /** Can lead and follow. */
         ACTIVE,

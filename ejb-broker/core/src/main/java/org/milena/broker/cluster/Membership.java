@@ -7,9 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.errors.StaleBrokerEpochException;
 import org.milena.broker.time.BrokerClock;
 
 /**
@@ -52,6 +54,20 @@ public final class Membership {
         default long endedEpoch() {
             return 0;
         }
+
+        /** Whether this broker has to decide though another does: it knows what the metadata store has forgotten, and the other has not put back. */
+        default boolean takesOver() {
+            return false;
+        }
+
+        /** The metadata store has forgotten this start of the broker; no later one may have its number. */
+        default void startForgotten() {
+        }
+
+        /** Completes normally when the other broker has answered. */
+        default CompletableFuture<?> ping(int broker) {
+            return CompletableFuture.completedFuture(null);
+        }
     }
 
     private static final class Watched {
@@ -74,9 +90,12 @@ public final class Membership {
     private final long incarnation;
     private final BrokerClock clock;
     private final Part part;
+    private final Reachability reachability;
     private final Map<Integer, Watched> watched = new HashMap<>();
     /** Members whose port has refused a connection since the last beat. */
     private final Set<Integer> refused = ConcurrentHashMap.newKeySet();
+    /** Null before {@link #register}. */
+    private volatile Member registered;
     /** Starts that are taken for dead, by incarnation. */
     private final Set<Long> gone = new HashSet<>();
     private Set<Long> present = Set.of();
@@ -90,22 +109,46 @@ public final class Membership {
         this.incarnation = incarnation;
         this.clock = clock;
         this.part = part;
+        this.reachability = new Reachability(clock, part::ping);
         this.lastNanos = clock.nanoTime();
+    }
+
+    /** Says how far this start of the broker is. */
+    public synchronized void register(Member member) {
+        store.register(member);
+        registered = member;
+    }
+
+    private ClusterView beatOrRegister() {
+        try {
+            return store.beat(self, incarnation);
+        } catch (StaleBrokerEpochException e) {
+            ClusterView view = store.view();
+            boolean isReplaced = view.members().stream().anyMatch(member -> member.id() == self && member.incarnation() >= incarnation);
+            if (isReplaced || registered == null || view.level() > registered.level()) { // or it was removed, as its release is too old
+                throw e;
+            }
+            LOG.log(Level.WARNING, "The metadata database has gone back to before this broker''s start: it is registered again");
+            part.startForgotten();
+            store.register(registered);
+            return store.beat(self, incarnation);
+        }
     }
 
     /**
      * One beat.
      *
-     * @throws org.apache.kafka.common.errors.StaleBrokerEpochException this start of the broker is over: another has its id
+     * @throws StaleBrokerEpochException this start of the broker is over: another has its id
      * @throws RuntimeException the store can't be reached; what goes on without it goes on
      */
     public void beat() {
-        ClusterView view = store.beat(self, incarnation);
+        ClusterView view = beatOrRegister();
         Map<Integer, Member> living = living(view);
         if (controllerEpoch != view.controllerEpoch() || view.controller() != self || controllerEpoch == part.endedEpoch()) {
             controllerEpoch = 0;
         }
-        if (controllerEpoch == 0 && living.containsKey(self) && (view.controller() == self || !living.containsKey(view.controller()))) {
+        if (controllerEpoch == 0 && living.containsKey(self) && (view.controller() == self || !living.containsKey(view.controller())
+                || part.takesOver())) {
             controllerEpoch = store.takeControl(self, incarnation, view.controllerEpoch());
             if (controllerEpoch > 0) {
                 LOG.log(Level.INFO, "This broker is the cluster''s controller now, in epoch {0}", String.valueOf(controllerEpoch));
@@ -115,6 +158,25 @@ public final class Membership {
         part.play(view, living, controllerEpoch);
         if (controllerEpoch > 0) {
             raiseLevel(view);
+        }
+        List<Integer> others = living.keySet().stream().filter(id -> id != self).toList();
+        standAside(reachability.isCutOff(others), view, others);
+    }
+
+    /** A broker that is cut off counts as starting: others take over its partitions and the controller's part, as if it were gone. */
+    private synchronized void standAside(boolean isCutOff, ClusterView view, List<Integer> others) {
+        Member own = registered;
+        Member.State state = isCutOff ? Member.State.STARTING : Member.State.ACTIVE;
+        if (own == null || own.state() != Member.State.ACTIVE
+                || view.members().stream().anyMatch(member -> member.id() == self && (member.state() == state || member.addresses().isEmpty()))) {
+            return;
+        }
+        store.register(new Member(self, incarnation, 0, state, own.addresses(), own.rack(), own.level()));
+        if (isCutOff) {
+            LOG.log(Level.WARNING, "This broker reaches the metadata database, but none of the brokers {0}. They take over its partitions until "
+                    + "one of them answers. Check the network between the servers, and their advertised.listeners", others);
+        } else {
+            LOG.log(Level.INFO, "This broker takes part in the cluster again");
         }
     }
 

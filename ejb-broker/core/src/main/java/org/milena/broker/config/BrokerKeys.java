@@ -170,6 +170,10 @@ public final class BrokerKeys {
                 .add("In-sync replicas a write with acks=all needs; as in Kafka no more than the partition has replicas. Default of the topic key min.insync.replicas.");
     }
 
+    private static ConfigKeys.Definition throttledRate(String side) {
+        return number(side + ".replication.throttled.rate", MAX_LONG).atLeast(0).in(BYTES_PER_SECOND).clusterWide();
+    }
+
     private static void replication() {
         millis("replica.lag.time.max.ms", "30000").atLeast(1).high()
                 .add("In a cluster: a follower that has not had all records of its leader for so long is in sync no more.");
@@ -177,6 +181,10 @@ public final class BrokerKeys {
                 .add("In a cluster: what a follower asks for at a time, for each partition. A larger batch comes all the same.");
         integer("replica.fetch.response.max.bytes", "10485760").atLeast(0).in(BYTES)
                 .add("In a cluster: what a follower asks a leader for at a time, all partitions together; at most socket.request.max.bytes.");
+        throttledRate("leader").add("In a cluster: the most that leaders on this broker send to replicas that are not in sync, of the partitions "
+                + "in leader.replication.throttled.replicas of their topics, all together. 0 stops that.");
+        throttledRate("follower").add("In a cluster: the most that replicas on this broker take while they are not in sync, of the partitions "
+                + "in follower.replication.throttled.replicas of their topics, all together. 0 stops that.");
         flag("auto.leader.rebalance.enable", true).high()
                 .add("In a cluster: gives partitions back to their preferred leaders once brokers have neither come nor gone for 30 seconds.");
     }
@@ -296,7 +304,7 @@ public final class BrokerKeys {
         KEYS.key("transaction.state.log.replication.factor", Type.SHORT, "1", Scope.BROKER).atLeast((short) 1).in(COUNT).high()
                 .add("Replication factor of __transaction_state when it is created. " + WHERE_UNSET);
         integer("transaction.state.log.min.isr", "1").atLeast(1).in(COUNT).high()
-                .add("min.insync.replicas of __transaction_state when it is created. Kafka's default is 2.");
+                .add("min.insync.replicas of __transaction_state when it is created or gets more replicas. Unset, it is 2 from three replicas on.");
         integer("transaction.state.log.segment.bytes", "104857600").atLeast(1024 * 1024).in(BYTES).high()
                 .add("segment.bytes of __transaction_state when it is created.");
         integer("transaction.max.timeout.ms", "900000").atLeast(1).in(MILLISECONDS).high()

@@ -38,10 +38,10 @@ public final class ConfigTable {
     }
 
     private static String defaultText(ConfigKey key) {
-        if (key.scope() != ConfigKey.Scope.BROKER) {
+        if (key.scope() != ConfigKey.Scope.BROKER && !key.synonyms().isEmpty()) {
             return "`" + key.synonyms().get(0) + "`";
         }
-        return key.defaultValue() == null ? "" : "`" + key.defaultValue() + "`";
+        return key.defaultValue() == null || key.defaultValue().isEmpty() ? "" : "`" + key.defaultValue() + "`";
     }
 
     private static String acts(ConfigKey key) {

@@ -8,7 +8,7 @@ import org.apache.kafka.common.config.ConfigDef.Type;
 import org.apache.kafka.common.config.TopicConfig;
 import org.milena.broker.config.ConfigKey.Scope;
 
-/** The keys of a topic. Each one's default is a broker key ({@link ConfigKey#synonyms}), whose own default is the same. */
+/** The keys of a topic. The default of most is a broker key ({@link ConfigKey#synonyms}), whose own default is the same. */
 public final class TopicKeys {
 
     public static final ConfigKeys KEYS = new ConfigKeys();
@@ -19,6 +19,7 @@ public final class TopicKeys {
         retention();
         compaction();
         messages();
+        replication();
     }
 
     private TopicKeys() {
@@ -82,5 +83,16 @@ public final class TopicKeys {
                 .add(TopicConfig.MESSAGE_TIMESTAMP_BEFORE_MAX_MS_DOC);
         key(TopicConfig.MESSAGE_TIMESTAMP_AFTER_MAX_MS_CONFIG, Type.LONG, "log.message.timestamp.after.max.ms")
                 .add(TopicConfig.MESSAGE_TIMESTAMP_AFTER_MAX_MS_DOC);
+    }
+
+    private static void replication() {
+        throttledReplicas("leader").add("In a cluster: the leaders that keep within leader.replication.throttled.rate of their broker, as "
+                + "partition:broker separated by commas, or * for all. kafka-reassign-partitions sets this, and takes it back with --verify.");
+        throttledReplicas("follower").add("In a cluster: the replicas that keep within follower.replication.throttled.rate of their broker, as "
+                + "partition:broker separated by commas, or * for all. kafka-reassign-partitions sets this, and takes it back with --verify.");
+    }
+
+    private static ConfigKeys.Definition throttledReplicas(String side) {
+        return KEYS.key(side + ".replication.throttled.replicas", Type.LIST, "", Scope.TOPIC).check(Validators.replicas());
     }
 }

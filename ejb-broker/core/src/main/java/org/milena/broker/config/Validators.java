@@ -40,6 +40,25 @@ final class Validators {
         };
     }
 
+    /** Replicas as partition:broker, or * for all of a topic. */
+    static ConfigDef.Validator replicas() {
+        return new ConfigDef.Validator() {
+            @Override
+            public void ensureValid(String name, Object value) {
+                List<?> members = (List<?>) value;
+                if (!members.equals(List.of("*")) && !members.stream().allMatch(member -> String.valueOf(member).matches("(\\d{1,10}:\\d{1,10})?"))) {
+                    throw new ConfigException(name, value, name + " must be the literal '*' or a list of replicas in the following format: "
+                            + "[partitionId]:[brokerId],[partitionId]:[brokerId],...");
+                }
+            }
+
+            @Override
+            public String toString() {
+                return "partition:broker,… or *";
+            }
+        };
+    }
+
     /** The address of a web server, without a user in it; or none. */
     static ConfigDef.Validator httpAddress() {
         return new ConfigDef.Validator() {

@@ -102,11 +102,12 @@ final class ConfigAlteration {
             throw new UnknownTopicOrPartitionException("The topic '" + name + "' does not exist.");
         }
         if (!validateOnly) {
-            write(topic, changes(alteration, current, next), next);
+            write(context, topic, changes(alteration, current, next), next);
         }
     }
 
-    private void write(TopicImage topic, Map<String, String> changes, Map<String, String> next) {
+    /** Stores and publishes settings of a topic that have been checked. */
+    static void write(AdminContext context, TopicImage topic, Map<String, String> changes, Map<String, String> next) {
         context.store().alterConfigs("topic", topic.name(), changes);
         boolean held = topic.configsHeld() && !UnknownSettings.known(next);
         if (topic.configsHeld() && !held) {

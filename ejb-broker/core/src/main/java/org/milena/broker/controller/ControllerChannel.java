@@ -4,11 +4,13 @@ import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.cluster.Peers;
+import org.milena.broker.controller.RequestOrder.Stamp;
 import org.milena.broker.replication.InSyncChange;
 import org.milena.broker.time.Timer;
 
@@ -33,23 +35,33 @@ final class ControllerChannel {
     private boolean underWay;
     /** Null while nobody is known; this broker's own id while it decides itself. */
     private volatile Integer controller;
+    private volatile long controllerEpoch;
+    private final AtomicLong requests = new AtomicLong();
     private final int self;
+    private final long incarnation;
 
     /**
      * @param here    decides, where this broker is the controller
      * @param refused told of what is not going to be done
      */
-    ControllerChannel(int self, Peers peers, Timer timer, Function<List<InSyncChange>, CompletableFuture<List<Errors>>> here,
+    ControllerChannel(int self, long incarnation, Peers peers, Timer timer, Function<List<InSyncChange>, CompletableFuture<List<Errors>>> here,
             Consumer<InSyncChange> refused) {
         this.self = self;
+        this.incarnation = incarnation;
         this.peers = peers;
         this.timer = timer;
         this.here = here;
         this.refused = refused;
     }
 
-    void to(int newController) {
+    void to(int newController, long epoch) {
+        controllerEpoch = epoch;
         controller = newController < 0 ? null : newController;
+    }
+
+    /** For the next request whose order matters: see {@link RequestOrder}. */
+    Stamp stamp() {
+        return new Stamp(self, incarnation, controllerEpoch, requests.incrementAndGet());
     }
 
     /** Sends until it is heard; given up where another controller comes, who asks for all by himself. */
@@ -87,7 +99,7 @@ final class ControllerChannel {
         }
         CompletableFuture<List<Errors>> decided = to == null ? CompletableFuture.failedFuture(Errors.NOT_CONTROLLER.exception())
                 : to == self ? here.apply(changes)
-                : peers.send(to, ControllerMessages.IN_SYNC, ControllerMessages.write(changes), ControllerMessages.ANSWER)
+                : peers.send(to, ControllerMessages.IN_SYNC, ControllerMessages.write(stamp(), changes), ControllerMessages.ANSWER)
                         .thenApply(ControllerMessages::errors);
         decided.whenComplete((errors, error) -> answered(changes, errors, error));
     }

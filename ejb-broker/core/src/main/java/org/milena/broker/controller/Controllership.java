@@ -1,8 +1,10 @@
 package org.milena.broker.controller;
 
 import java.lang.System.Logger.Level;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -20,6 +22,7 @@ import org.milena.broker.cluster.Membership;
 import org.milena.broker.cluster.Peers;
 import org.milena.broker.controller.ControllerMessages.Held;
 import org.milena.broker.controller.ControllerMessages.Removed;
+import org.milena.broker.controller.RequestOrder.Stamp;
 import org.milena.broker.log.LastStop;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
@@ -44,6 +47,15 @@ public final class Controllership implements Membership.Part, PartitionReports, 
     /** A controller's epoch that never was: whoever does not decide changes nothing by mistake. */
     private static final long NEVER = -1;
 
+    /**
+     * For so many turns only the last controller puts back what the metadata store has forgotten: it alone knows everything. After them it is known,
+     * too, who lives.
+     */
+    private static final int PATIENCE_TURNS = (int) (Membership.SESSION_MS / Membership.INTERVAL_MS) + 1;
+
+    /** Numbers that go on above all that were seen: others may have seen a few more. */
+    private static final int UNSEEN = 1_000;
+
     private record Turn(ClusterView view, Map<Integer, Member> living, long decideAs) {
     }
 
@@ -53,7 +65,7 @@ public final class Controllership implements Membership.Part, PartitionReports, 
      * @param held   the logs that it has open now
      * @param former what it led before
      */
-    record Start(int broker, long incarnation, LastStop lastStop, Supplier<List<HeldReplica>> held, FormerLeaderships former) {
+    record Start(int broker, long incarnation, LastStop lastStop, Supplier<List<HeldReplica>> held, FormerRoles former) {
     }
 
     private final AdminContext context;
@@ -62,20 +74,37 @@ public final class Controllership implements Membership.Part, PartitionReports, 
     private final LeaderChoices choices;
     private final Reassignments reassignments;
     private final Upkeep upkeep;
+    private final BrokerSizes sizes;
     private final Start start;
     private final Peers peers;
     private final ControllerChannel channel;
     private final Runnable look;
     private final AtomicReference<Turn> next = new AtomicReference<>();
+    private RequestOrder order;
     private Turn last;
     private long changes;
+    /** Deleted topics of which some broker may have logs, as of the last look. */
+    private Set<Uuid> deleted = Set.of();
     private long epoch = NEVER;
     private boolean decides;
     private volatile long endedEpoch;
+    /** The highest number of a change that this broker has made or read; 0 before it has read everything. */
+    private volatile long seen;
+    /** Of the latest controller that this broker has seen. */
+    private long seenEpoch;
+    /** This broker has made, or read as the controller, every change until now. */
+    private boolean knowsAll;
+    /** Turns since the metadata store lacks changes that this broker has seen. */
+    private int olderTurns;
+    private volatile boolean takesOver;
     /** As of the last turn. */
     private boolean isUpToDate = true;
     /** The controller knows what this broker has. */
     private boolean isKnown;
+    /** The answer to a report that is older than the last of these says nothing. */
+    private int diskChanges;
+    /** Once for each start, not for each report. */
+    private boolean isReckonedWith;
 
     /**
      * @param refused told of what is not going to be done for a leader
@@ -89,11 +118,13 @@ public final class Controllership implements Membership.Part, PartitionReports, 
         this.choices = new LeaderChoices(context, failover);
         this.reassignments = new Reassignments(context, failover);
         this.upkeep = new Upkeep(context, choices, reassignments, clock);
+        this.sizes = new BrokerSizes(context, peers, clock);
         this.start = start;
         this.peers = peers;
         this.look = look;
-        this.channel = new ControllerChannel(start.broker, peers, timer, this::change, refused);
+        this.channel = new ControllerChannel(start.broker, start.incarnation, peers, timer, this::change, refused);
         context.store().decideAs(NEVER);
+        partitions.beside(() -> last == null ? Set.of() : last.view.members().stream().map(Member::id).collect(Collectors.toSet()), sizes::of);
     }
 
     /** For leaders that somebody wants; to be used in {@link #decide}. */
@@ -128,9 +159,10 @@ public final class Controllership implements Membership.Part, PartitionReports, 
                 follow(turn);
             }
             isUpToDate = true;
-            if (turn.living.containsKey(start.broker) && !isKnown) {
+            if (turn.living.containsKey(start.broker) && !isKnown && olderTurns == 0) {
                 report();
             }
+            sizes.tell();
         } catch (RuntimeException e) { // the store is away, say: the next beat comes here again
             if (turn.decideAs > 0) {
                 end(e);
@@ -154,6 +186,7 @@ public final class Controllership implements Membership.Part, PartitionReports, 
         }
         endedEpoch = last.decideAs;
         changes = 0;
+        knowsAll &= olderTurns > 0 || cause instanceof NotControllerException; // else the change may have been made, and seen by others
         resign();
     }
 
@@ -162,12 +195,87 @@ public final class Controllership implements Membership.Part, PartitionReports, 
         return endedEpoch;
     }
 
+    @Override
+    public boolean takesOver() {
+        return takesOver;
+    }
+
+    @Override
+    public void startForgotten() {
+        context.store().newIncarnation(start.broker, start.incarnation);
+    }
+
+    @Override
+    public CompletableFuture<?> ping(int broker) {
+        return peers.send(broker, ControllerMessages.PING, ControllerMessages.news(start.broker), ControllerMessages.ANSWER);
+    }
+
+    /** Whether the metadata store has gone back in time; a turn may have been taken before changes that this broker knows. */
+    private boolean isOlder(Turn turn) {
+        long known = seen();
+        return turn.view.controllerEpoch() < seenEpoch
+                || lacksChanges(turn.view.changes()) && lacksChanges(context.store().changesSince(known).changes());
+    }
+
+    /** The metadata store is older than what this broker has seen: it goes on with that, and nothing is decided until all is put back. */
+    private void keepToWhatIsKnown() {
+        if (olderTurns++ == 0) {
+            LOG.log(Level.WARNING, "The metadata database has gone back in time: it lacks changes that this broker has seen. Leaders and in-sync "
+                    + "replicas stay as they are until a controller has put them back, which takes seconds");
+        }
+        takesOver = knowsAll || olderTurns > PATIENCE_TURNS;
+    }
+
+    /** Once changes are known to be missing, only a leap of their number says that all are back. */
+    private boolean lacksChanges(long number) {
+        return number < (olderTurns > 0 ? seen + UNSEEN / 2 : seen());
+    }
+
+    /** The number of the last change of the metadata that this broker knows. */
+    long seenChanges() {
+        return seen;
+    }
+
+    private long seen() {
+        seen = seen == 0 ? 0 : Math.max(seen, context.store().lastChange());
+        return seen;
+    }
+
+    private void decideAs(long newEpoch) {
+        seen();
+        context.store().decideAs(newEpoch);
+    }
+
+    /** Puts back what the store has forgotten, and has everybody read it and report anew: to the next controller, in an epoch above all. */
+    private void putBack(Turn turn) {
+        decideAs(turn.decideAs);
+        new ForgottenChanges(context.store(), context.image(), knowsAll, turn.living.keySet()).putBack();
+        long latestStart = context.image().brokers().stream().mapToLong(BrokerImage::incarnation).max().orElse(0);
+        context.store().newIncarnation(start.broker, Math.max(start.incarnation, latestStart));
+        context.store().countAbove(Math.max(seen(), turn.view.changes()) + UNSEEN, Math.max(seenEpoch, turn.decideAs) + UNSEEN);
+        takesOver = false;
+        throw new NotControllerException("another epoch begins, as the metadata database had gone back in time");
+    }
+
     private void decide(Turn turn) {
+        if (isOlder(turn)) {
+            keepToWhatIsKnown();
+            if (takesOver) {
+                putBack(turn);
+            } else if (decides) {
+                resign();
+            }
+            return;
+        }
+        olderTurns = 0;
+        takesOver = false;
+        seenEpoch = turn.decideAs;
         if (!decides || epoch != turn.decideAs) {
-            context.store().decideAs(turn.decideAs);
+            decideAs(turn.decideAs);
             begin(turn.view);
             decides = true;
             read(turn);
+            knowsAll = true;
             failover.begin();
             context.image().underway().planned().values().forEach(partitions::start);
             context.broker().makePlanned(context.image());
@@ -183,7 +291,15 @@ public final class Controllership implements Membership.Part, PartitionReports, 
         if (decides) {
             resign();
         }
-        boolean isNew = epoch != turn.view.controllerEpoch();
+        if (isOlder(turn)) {
+            keepToWhatIsKnown();
+            return;
+        }
+        olderTurns = 0;
+        takesOver = false;
+        knowsAll = false;
+        seenEpoch = turn.view.controllerEpoch();
+        boolean isNew = epoch != turn.view.controllerEpoch() || turn.view.controller() != context.image().controllerId();
         if (isNew) {
             begin(turn.view);
         }
@@ -199,22 +315,33 @@ public final class Controllership implements Membership.Part, PartitionReports, 
     private void begin(ClusterView view) {
         epoch = view.controllerEpoch();
         isKnown = false;
-        channel.to(view.controller());
+        order = new RequestOrder(epoch);
+        channel.to(view.controller(), epoch);
     }
 
     private void resign() {
         decides = false;
         epoch = NEVER;
-        context.store().decideAs(NEVER);
+        decideAs(NEVER);
         partitions.abandon(new NotControllerException("This broker is the controller no longer"));
     }
 
     private void read(Turn turn) {
         Changes read = context.store().changesSince(changes);
+        if (lacksChanges(read.changes())) {
+            throw new IllegalStateException("The metadata database has gone back in time, from change " + seen + " to " + read.changes());
+        }
+        seen = read.changes();
         Changes now = new Changes(read.changes(), read.whole(), read.topics().stream().map(start.former::without).toList(), read.gone(),
                 read.settings(), read.deleted());
         context.cache().publish(MetadataChanges.apply(context.image(), now, turn.view.controller(), brokers(turn)));
         changes = read.changes();
+        Set<Uuid> news = new HashSet<>(read.deleted());
+        news.removeAll(deleted);
+        deleted = read.deleted();
+        if (isKnown) {
+            tellDeleted(news);
+        }
     }
 
     /** What is in the metadata store now is in the image when this is done. */
@@ -241,35 +368,81 @@ public final class Controllership implements Membership.Part, PartitionReports, 
     /** The controller tells all others that there is something new: they would look by themselves a little later. */
     public void tellNews(MetadataImage before, MetadataImage after) {
         if (after.controllerId() == start.broker && (before.topicsById() != after.topicsById() || before.underway() != after.underway())) {
-            after.brokers().stream().filter(broker -> broker.id() != start.broker)
-                    .forEach(broker -> peers.send(broker.id(), ControllerMessages.NEWS, ControllerMessages.news(start.broker),
-                            ControllerMessages.ANSWER));
+            tellOthers(after);
         }
+    }
+
+    /** This broker has said in the metadata store that it stops, or is the controller no longer: nobody waits for the next beat to see it. */
+    public void tellOthers() {
+        tellOthers(context.image());
+    }
+
+    private void tellOthers(MetadataImage image) {
+        image.brokers().stream().filter(broker -> broker.id() != start.broker)
+                .forEach(broker -> peers.send(broker.id(), ControllerMessages.NEWS, ControllerMessages.news(start.broker),
+                        ControllerMessages.ANSWER));
     }
 
     // ---- what this broker tells
 
     private void report() {
-        Held held = new Held(start.broker, start.incarnation, start.lastStop.isIntact(), start.held.get());
+        Held held = new Held(start.broker, start.incarnation, seen(), start.lastStop.isIntact(), start.held.get());
         if (decides) {
-            take(held);
-            if (failover.knows(start.broker, start.incarnation)) {
+            if (take(held) == Errors.NONE) {
                 known();
             }
             return;
         }
         long told = epoch;
-        peers.send(context.image().controllerId(), ControllerMessages.HELD, ControllerMessages.write(held), ControllerMessages.ANSWER)
+        int toldDiskChanges = diskChanges;
+        Struct request = ControllerMessages.write(channel.stamp(), held);
+        peers.send(context.image().controllerId(), ControllerMessages.HELD, request, ControllerMessages.ANSWER)
                 .whenComplete((answer, error) -> execute(() -> {
-                    if (error == null && epoch == told && ControllerMessages.errors(answer).equals(List.of(Errors.NONE))) {
+                    if (error == null && epoch == told && diskChanges == toldDiskChanges
+                            && ControllerMessages.errors(answer).equals(List.of(Errors.NONE))) {
                         known();
                     }
                 }));
     }
 
+    /** A disk has failed, is full or has space again: the controller hears of it now, or with the next beat where it can't be reached. */
+    public void reportAgain() {
+        execute(() -> {
+            isKnown = false;
+            diskChanges++;
+            if (epoch != NEVER) {
+                report();
+            }
+        });
+    }
+
     private void known() {
         isKnown = true;
-        start.lastStop.reckonedWith();
+        if (start.former.end() && !decides) {
+            changes = 0;
+            look.run();
+        }
+        if (!isReckonedWith) {
+            isReckonedWith = true;
+            start.lastStop.reckonedWith();
+        }
+        tellDeleted(deleted);
+    }
+
+    /**
+     * Of deleted topics that this broker has nothing of: its start has removed what was deleted meanwhile, or it had nothing. The controller may be
+     * new, and not know so. What the image names as deleted is told when it is done.
+     */
+    private void tellDeleted(Set<Uuid> topics) {
+        Set<Uuid> gone = new HashSet<>(topics);
+        gone.removeAll(context.image().underway().deleted().keySet());
+        if (gone.isEmpty() || !context.allOnline()) {
+            return;
+        }
+        start.held.get().forEach(log -> gone.remove(log.topicId()));
+        if (!gone.isEmpty()) {
+            removed(gone.stream().map(id -> new Removed(start.broker, id, true, null)).toList());
+        }
     }
 
     @Override
@@ -284,15 +457,21 @@ public final class Controllership implements Membership.Part, PartitionReports, 
     }
 
     @Override
-    public void removed(Uuid topicId, boolean complete, Throwable failure) {
-        execute(() -> {
-            if (decides) {
-                partitions.removed(topicId, complete, failure);
-            } else {
-                channel.tell(ControllerMessages.REPORTS, ControllerMessages.write(List.of(),
-                        List.of(new Removed(topicId, complete, failure == null ? null : String.valueOf(failure.getMessage())))));
-            }
-        });
+    public void removed(int broker, Uuid topicId, boolean complete, Throwable failure) {
+        execute(() -> removed(List.of(new Removed(broker, topicId, complete, failure == null ? null : String.valueOf(failure.getMessage())))));
+    }
+
+    private void removed(List<Removed> topics) {
+        if (decides) {
+            take(topics);
+        } else {
+            channel.tell(ControllerMessages.REPORTS, ControllerMessages.write(List.of(), topics));
+        }
+    }
+
+    private void take(List<Removed> topics) {
+        topics.forEach(topic -> partitions.removed(topic.broker(), topic.topicId(), topic.complete(),
+                topic.failure() == null ? null : new KafkaStorageException(topic.failure())));
     }
 
     @Override
@@ -309,10 +488,12 @@ public final class Controllership implements Membership.Part, PartitionReports, 
      */
     public CompletableFuture<Struct> answer(short api, Struct request) {
         return switch (api) {
-            case ControllerMessages.HELD -> report(ControllerMessages.held(request)).thenApply(ControllerMessages::answer);
+            case ControllerMessages.HELD -> inOrder(api, request, () -> List.of(take(ControllerMessages.held(request))));
             case ControllerMessages.REPORTS -> report(ControllerMessages.opened(request), ControllerMessages.removed(request))
                     .thenApply(ControllerMessages::answer);
-            case ControllerMessages.IN_SYNC -> change(ControllerMessages.inSync(request)).thenApply(ControllerMessages::answer);
+            case ControllerMessages.IN_SYNC -> inOrder(api, request, () -> failover.change(ControllerMessages.inSync(request)));
+            case ControllerMessages.SIZE -> ask(() -> sizes.take(request));
+            case ControllerMessages.PING -> CompletableFuture.completedFuture(ControllerMessages.answer(List.of(Errors.NONE)));
             case ControllerMessages.NEWS -> {
                 look.run();
                 yield CompletableFuture.completedFuture(ControllerMessages.answer(List.of(Errors.NONE)));
@@ -321,23 +502,22 @@ public final class Controllership implements Membership.Part, PartitionReports, 
         };
     }
 
-    private CompletableFuture<List<Errors>> report(Held held) {
-        return ask(() -> {
-            take(held);
-            return List.of(failover.knows(held.broker(), held.incarnation()) ? Errors.NONE : Errors.STALE_BROKER_EPOCH);
-        });
+    /** The sender of a request that was overtaken waits for no answer; one that meant another controller sends it again. */
+    private CompletableFuture<Struct> inOrder(short api, Struct request, Supplier<List<Errors>> work) {
+        Stamp stamp = ControllerMessages.stamp(request);
+        return ask(() -> order.admit(api, stamp) ? work.get() : List.of(Errors.NOT_CONTROLLER)).thenApply(ControllerMessages::answer);
     }
 
-    private void take(Held held) {
-        failover.report(held.broker(), held.incarnation(), held.intact(), held.logs());
+    private Errors take(Held held) {
+        upkeep.again();
+        return failover.report(held, held.seen() >= seen()) ? Errors.NONE : Errors.STALE_BROKER_EPOCH;
     }
 
     /** What became of logs at another broker. */
     private CompletableFuture<List<Errors>> report(List<Opened> opened, List<Removed> removed) {
         return ask(() -> {
             partitions.opened(opened);
-            removed.forEach(topic -> partitions.removed(topic.topicId(), topic.complete(),
-                    topic.failure() == null ? null : new KafkaStorageException(topic.failure())));
+            take(removed);
             return List.of(Errors.NONE);
         });
     }

@@ -2,17 +2,20 @@ package org.milena.broker.controller;
 
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
+import org.milena.broker.controller.ControllerMessages.Held;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.replication.Follower;
@@ -22,6 +25,9 @@ import org.milena.broker.replication.InSyncChange;
 /**
  * Keeps leaders and in-sync replicas in step with the brokers that live. Only an in-sync replica is elected, and each election has a new epoch, even
  * for the same leader. A broker counts from its report on: it may have come back without some of its logs, or without their last records.
+ *
+ * <p>Where nobody is in sync of a partition that has had a leader, or a log has a later epoch, the metadata is older than the logs. The partition
+ * waits until each of its replicas has been heard; then the one with the latest epoch leads, and of several the one with the longest log.
  *
  * <p>Called on the serial executor of the controller only.
  */
@@ -36,9 +42,13 @@ final class Failover {
     private static final class Reported {
         private final long incarnation;
         private final Set<Replica> lacking = new HashSet<>();
+        /** Its disk has no space for what clients write. */
+        private final Set<Replica> full = new HashSet<>();
+        /** Its disk has no space at all. */
+        private final Set<Replica> stuck = new HashSet<>();
         /** It does not lead in this epoch, nor in any before: an earlier start of it may have. */
         private final Map<Replica, Integer> notLeading = new HashMap<>();
-        private final Map<Replica, Integer> latestEpochs = new HashMap<>();
+        private final Map<Replica, HeldReplica> logs = new HashMap<>();
 
         private Reported(long incarnation) {
             this.incarnation = incarnation;
@@ -64,7 +74,7 @@ final class Failover {
     }
 
     /** Whether a start of a broker has told what it has. */
-    boolean knows(int broker, long incarnation) {
+    private boolean knows(int broker, long incarnation) {
         Reported known = reported.get(broker);
         return known != null && known.incarnation == incarnation;
     }
@@ -88,15 +98,18 @@ final class Failover {
     /**
      * A broker says what it has: after its start, and to each new controller.
      *
-     * @param intact the records that it had acknowledged before this start are all there: it stopped by itself, or only its process ended
+     * @param isCurrent it had read all changes of the metadata. Else it may have made a log since, and is not believed that it lacks one
+     * @return false where it has to tell again
      */
-    void report(int broker, long incarnation, boolean intact, Collection<HeldReplica> logs) {
+    boolean report(Held report, boolean isCurrent) {
+        int broker = report.broker();
+        long incarnation = report.incarnation();
         if (!Long.valueOf(incarnation).equals(living.get(broker))) {
-            return; // it has started again, or is not seen yet: it will tell again
+            return false; // it has started again, or is not seen yet
         }
         Reported now = new Reported(incarnation);
         Map<Replica, HeldReplica> held = new HashMap<>();
-        logs.forEach(log -> held.put(new Replica(log.topicId(), log.partition()), log));
+        report.logs().forEach(log -> held.put(new Replica(log.topicId(), log.partition()), log));
         context.image().topicsById().values().forEach(topic -> topic.partitions().stream().filter(p -> p.replicas().contains(broker)).forEach(p -> {
             Replica replica = new Replica(topic.id(), p.index());
             HeldReplica log = held.get(replica);
@@ -104,16 +117,28 @@ final class Failover {
                 now.lacking.add(replica);
                 return;
             }
+            if (!log.writable()) {
+                now.full.add(replica);
+            }
+            if (!log.copies()) {
+                now.stuck.add(replica);
+            }
             if (log.ledEpoch() != p.leaderEpoch()) {
                 now.notLeading.put(replica, p.leaderEpoch());
             }
-            if (log.latestEpoch() > p.leaderEpoch()) { // the database has gone back in time
-                now.latestEpochs.put(replica, log.latestEpoch());
+            if (log.latestEpoch() > p.leaderEpoch() || all(p).isEmpty()) { // the database has gone back in time
+                now.logs.put(replica, log);
             }
         }));
+        if (!isCurrent && now.lacking.stream().anyMatch(log -> all(context.image().topic(log.topic).partitions().get(log.partition))
+                .contains(broker))) {
+            return false;
+        }
+        boolean isDoubtful = !report.intact() && !knows(broker, incarnation); // Once is enough: it may have caught up since.
         reported.put(broker, now);
         restarted.remove(broker);
-        review(intact ? -1 : broker);
+        review(isDoubtful ? broker : -1);
+        return true;
     }
 
     /**
@@ -150,7 +175,9 @@ final class Failover {
         if (now.version() != wish.version()) {
             return Errors.INVALID_UPDATE_VERSION;
         }
+        Replica replica = new Replica(topic.id(), now.index());
         boolean eligible = wish.inSync().stream().allMatch(member -> now.replicas().contains(member.broker()) && reported.containsKey(member.broker())
+                && (now.isr().contains(member.broker()) || !isStuck(member.broker(), replica))
                 && (now.isr().contains(member.broker()) || living.containsKey(member.broker()) // and does not just stop
                 && member.incarnation() == reported.get(member.broker()).incarnation));
         return eligible && wish.inSync().stream().anyMatch(member -> member.broker() == now.leader()) ? Errors.NONE : Errors.INELIGIBLE_REPLICA;
@@ -178,17 +205,21 @@ final class Failover {
 
     private PartitionImage review(TopicImage topic, PartitionImage partition, int doubtful, StateChanges changes) {
         Replica replica = new Replica(topic.id(), partition.index());
+        if (all(partition).isEmpty() && partition.leader() < 0 || latestEpoch(replica) > partition.leaderEpoch()) {
+            return leadByLongestLog(topic, partition, replica, changes);
+        }
         Predicate<Integer> isDoubted = member -> member == doubtful || lacks(member, replica);
         List<Integer> all = all(partition);
         List<Integer> trusted = all.stream().allMatch(isDoubted) ? all : all.stream().filter(isDoubted.negate()).toList();
         List<Integer> isr = partition.isr().stream().filter(trusted::contains).toList();
-        List<Integer> here = isr.stream().filter(member -> isThere(member, replica)).toList();
-        if (here.contains(partition.leader()) && partition.leader() != doubtful && isLeading(partition, replica)) {
+        List<Integer> here = withSpace(isr.stream().filter(member -> isThere(member, replica)).toList(), replica);
+        boolean goesToSpace = isFull(partition.leader(), replica) && here.stream().anyMatch(member -> hasSpace(member, replica));
+        if (here.contains(partition.leader()) && partition.leader() != doubtful && isLeading(partition, replica) && !goesToSpace) {
             return changes.change(topic, partition, partition.leader(), partition.leaderEpoch(), partition.replicas(), here, trusted);
         }
         List<Integer> candidates = here.isEmpty() ? trusted.stream().filter(member -> isThere(member, replica)).toList() : here;
-        int leader = partition.replicas().stream().filter(member -> candidates.contains(member) && reported.containsKey(member)).findFirst()
-                .orElse(-1);
+        int leader = partition.replicas().stream().filter(member -> candidates.contains(member) && reported.containsKey(member))
+                .min(Comparator.comparing(member -> isFull(member, replica))).orElse(-1); // the first of those with space
         if (leader < 0) { // nobody is there, or nobody who has told yet what he has
             int known = candidates.contains(partition.leader()) ? partition.leader() : -1;
             return changes.change(topic, partition, known, partition.leaderEpoch(), partition.replicas(), isr, trusted);
@@ -197,8 +228,37 @@ final class Failover {
             LOG.log(Level.WARNING, "Partition {0}-{1} is led by broker {2} again, whose machine has stopped without notice: no other replica was in "
                     + "sync, so its last records may be missing", topic.name(), partition.index(), leader);
         }
-        int epoch = Math.max(partition.leaderEpoch(), reported.get(leader).latestEpochs.getOrDefault(replica, -1)) + 1;
+        int epoch = Math.max(partition.leaderEpoch(), latestEpoch(replica)) + 1;
         return changes.change(topic, partition, leader, epoch, partition.replicas(), here.isEmpty() ? List.of(leader) : here, trusted);
+    }
+
+    private int latestEpoch(Replica replica) {
+        return logs(replica).values().stream().mapToInt(HeldReplica::latestEpoch).max().orElse(-1);
+    }
+
+    /** By broker; of a partition whose metadata is older than its logs. */
+    private Map<Integer, HeldReplica> logs(Replica replica) {
+        Map<Integer, HeldReplica> logs = new TreeMap<>();
+        reported.forEach((broker, known) -> {
+            if (known.logs.containsKey(replica)) {
+                logs.put(broker, known.logs.get(replica));
+            }
+        });
+        return logs;
+    }
+
+    private PartitionImage leadByLongestLog(TopicImage topic, PartitionImage partition, Replica replica, StateChanges changes) {
+        Map<Integer, HeldReplica> logs = logs(replica);
+        logs.keySet().retainAll(partition.replicas());
+        if (logs.isEmpty() || !partition.replicas().stream().allMatch(member -> reported.containsKey(member) && living.containsKey(member))) {
+            return changes.change(topic, partition, -1, partition.leaderEpoch(), partition.replicas(), partition.isr(), all(partition));
+        }
+        int leader = Collections.max(logs.entrySet(), Comparator.comparingInt((Map.Entry<Integer, HeldReplica> log) -> log.getValue().latestEpoch())
+                .thenComparingLong(log -> log.getValue().logEnd())).getKey();
+        LOG.log(Level.INFO, "Partition {0}-{1} is led by broker {2}, whose log goes furthest, as the metadata was older than the logs", topic.name(),
+                partition.index(), leader);
+        int epoch = Math.max(partition.leaderEpoch(), latestEpoch(replica)) + 1;
+        return changes.change(topic, partition, leader, epoch, partition.replicas(), List.of(leader), List.of(leader));
     }
 
     /** Those that have all committed records. */
@@ -210,6 +270,29 @@ final class Failover {
 
     private boolean lacks(int broker, Replica replica) {
         return reported.containsKey(broker) && reported.get(broker).lacking.contains(replica);
+    }
+
+    /** Writers would wait for those that can take nothing more. Where nobody can, all stay. */
+    private List<Integer> withSpace(List<Integer> members, Replica replica) {
+        List<Integer> able = members.stream().filter(member -> !isStuck(member, replica)).toList();
+        return able.isEmpty() ? members : able;
+    }
+
+    private boolean isStuck(int broker, Replica replica) {
+        return reported.containsKey(broker) && reported.get(broker).stuck.contains(replica);
+    }
+
+    private boolean isFull(int broker, Replica replica) {
+        return reported.containsKey(broker) && reported.get(broker).full.contains(replica);
+    }
+
+    private boolean hasSpace(int broker, Replica replica) {
+        return reported.containsKey(broker) && !isFull(broker, replica);
+    }
+
+    /** It lives, and has told that clients could write to the partition's log there. */
+    boolean canTakeRecords(int broker, Uuid topic, int partition) {
+        return canLead(broker, topic, partition) && hasSpace(broker, new Replica(topic, partition));
     }
 
     private boolean isLeading(PartitionImage partition, Replica replica) {

@@ -24,17 +24,24 @@ final class InternalTopics {
             topic.setNumPartitions(config.intValue("transaction.state.log.num.partitions"))
                     .setReplicationFactor((short) placement.replicationFactor(config, "transaction.state.log.replication.factor"));
         }
-        configs(name, config).forEach((key, value) -> topic.configs().add(new CreatableTopicConfig().setName(key).setValue(value)));
+        configs(name, config, topic.replicationFactor())
+                .forEach((key, value) -> topic.configs().add(new CreatableTopicConfig().setName(key).setValue(value)));
         return topic;
     }
 
+    /** Unless it is set, a decision needs two of three replicas, as in Kafka. Of two it needs one, or no broker could be restarted. */
+    static int transactionMinInSync(BrokerConfig config, int replicas) {
+        String key = "transaction.state.log.min.isr";
+        return Placement.isSet(config, key) || replicas < 3 ? config.intValue(key) : 2;
+    }
+
     /** The settings of a topic of ours; empty for any other. */
-    static Map<String, String> configs(String name, BrokerConfig config) {
+    static Map<String, String> configs(String name, BrokerConfig config, int replicas) {
         return switch (name) {
             case Topic.GROUP_METADATA_TOPIC_NAME -> Map.of("cleanup.policy", "compact", "compression.type", "producer",
                     "segment.bytes", String.valueOf(config.intValue("offsets.topic.segment.bytes")));
             case Topic.TRANSACTION_STATE_TOPIC_NAME -> Map.of("cleanup.policy", "compact", "compression.type", "uncompressed",
-                    "min.insync.replicas", String.valueOf(config.intValue("transaction.state.log.min.isr")),
+                    "min.insync.replicas", String.valueOf(transactionMinInSync(config, replicas)),
                     "segment.bytes", String.valueOf(config.intValue("transaction.state.log.segment.bytes")));
             default -> Map.of();
         };

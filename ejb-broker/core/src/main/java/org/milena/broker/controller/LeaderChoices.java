@@ -39,7 +39,7 @@ final class LeaderChoices {
     Set<TopicPartition> prefer(Predicate<TopicPartition> asked) {
         return choose(asked, (changes, topic, partition) -> {
             int first = partition.replicas().get(0);
-            return partition.leader() == first || !partition.isr().contains(first) || !failover.canLead(first, topic.id(), partition.index())
+            return partition.leader() == first || !partition.isr().contains(first) || !failover.canTakeRecords(first, topic.id(), partition.index())
                     ? partition
                     : changes.change(topic, partition, first, partition.leaderEpoch() + 1, partition.replicas(), partition.isr(),
                             trusted(partition));

@@ -84,7 +84,7 @@ final class Leadership {
         return response;
     }
 
-    private static ApiError elect(MetadataImage image, String name, int index, ElectionType type, Set<TopicPartition> elected) {
+    private ApiError elect(MetadataImage image, String name, int index, ElectionType type, Set<TopicPartition> elected) {
         TopicImage topic = image.topic(name);
         if (topic == null) {
             return new ApiError(Errors.UNKNOWN_TOPIC_OR_PARTITION, "No such topic as " + name);
@@ -95,7 +95,7 @@ final class Leadership {
         return elect(topic, topic.partitions().get(index), type, elected);
     }
 
-    private static ApiError elect(TopicImage topic, PartitionImage partition, ElectionType type, Set<TopicPartition> elected) {
+    private ApiError elect(TopicImage topic, PartitionImage partition, ElectionType type, Set<TopicPartition> elected) {
         if (elected.contains(new TopicPartition(topic.name(), partition.index()))) {
             return ApiError.NONE;
         }
@@ -104,7 +104,7 @@ final class Leadership {
             return new ApiError(Errors.ELECTION_NOT_NEEDED);
         }
         return new ApiError(type == ElectionType.PREFERRED ? Errors.PREFERRED_LEADER_NOT_AVAILABLE : Errors.ELIGIBLE_LEADERS_NOT_AVAILABLE,
-                partition.replicas().size() == 1 ? "The only replica of " + topic.name() + "-" + partition.index()
+                controllership == null ? "The only replica of " + topic.name() + "-" + partition.index()
                         + " is in an offline log directory."
                         : "No replica of " + topic.name() + "-" + partition.index() + " that could lead is there.");
     }

@@ -22,7 +22,7 @@ final class MetadataChanges {
     private MetadataChanges() {
     }
 
-    /** Partitions that have never had a leader are planned, and topics that are gone are there for their logs to be removed. */
+    /** Partitions that have never had a leader are planned, and topics that were deleted are there for their logs to be removed. */
     static MetadataImage apply(MetadataImage image, Changes changes, int controller, List<BrokerImage> brokers) {
         Set<Uuid> allGone = gone(image, changes);
         boolean otherTopics = !changes.topics().isEmpty() || !allGone.isEmpty();
@@ -36,7 +36,8 @@ final class MetadataChanges {
             if (gone != null) {
                 byName.remove(gone.name(), gone);
             }
-            if (gone != null || unseen != null) {
+            boolean isDeleted = !changes.whole() || changes.deleted().contains(id); // else the store has lost it, and its logs are to stay
+            if (isDeleted && (gone != null || unseen != null)) {
                 deleted.put(id, gone == null ? unseen : gone);
             }
         }
@@ -55,7 +56,7 @@ final class MetadataChanges {
                 planned.put(topic.id(), MetadataImages.withPartitions(topic, unled));
             }
         });
-        Underway underway = planned.equals(image.underway().planned()) && deleted.isEmpty() ? image.underway()
+        Underway underway = planned.equals(image.underway().planned()) && deleted.equals(image.underway().deleted()) ? image.underway()
                 : new Underway(Map.copyOf(planned), Map.copyOf(deleted));
         var settings = changes.settings();
         return new MetadataImage(image.version() + 1, image.clusterId(), controller, brokers, byName, byId, underway,

@@ -4,12 +4,16 @@ import static java.lang.System.Logger.Level.DEBUG;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.IntToLongFunction;
+import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
@@ -27,7 +31,7 @@ final class PartitionChanges implements PartitionReports {
 
     private static final System.Logger LOG = System.getLogger(PartitionChanges.class.getName());
 
-    private record Removed(Uuid topicId, boolean complete, Throwable failure) {
+    private record Removed(int broker, Uuid topicId, boolean complete, Throwable failure) {
     }
 
     /** Partitions of one topic that are to be led. */
@@ -49,12 +53,30 @@ final class PartitionChanges implements PartitionReports {
     private final Elections elections;
     private final Map<Uuid, Start> starts = new HashMap<>();
     private final Map<Uuid, CompletableFuture<Void>> removals = new HashMap<>();
+    /** By deleted topic the brokers that have told that they have nothing of it. */
+    private final Map<Uuid, Set<Integer>> freeOf = new HashMap<>();
+    private Supplier<Set<Integer>> members = Set::of;
+    private IntToLongFunction bytes = broker -> 0;
     private final Queue<Opened> opened = new ConcurrentLinkedQueue<>();
     private final Queue<Removed> removed = new ConcurrentLinkedQueue<>();
 
     PartitionChanges(AdminContext context, Elections elections) {
         this.context = context;
         this.elections = elections;
+    }
+
+    /**
+     * @param all   brokers of the cluster, those that are away as well
+     * @param sizes the bytes in the logs of each
+     */
+    void beside(Supplier<Set<Integer>> all, IntToLongFunction sizes) {
+        members = all;
+        bytes = sizes;
+    }
+
+    /** For the new partitions of one request. */
+    Placement placement() {
+        return new Placement(context.image(), members.get(), bytes);
     }
 
     /**
@@ -83,6 +105,7 @@ final class PartitionChanges implements PartitionReports {
         List<CompletableFuture<Void>> gone = List.copyOf(removals.values());
         starts.clear();
         removals.clear();
+        freeOf.clear();
         left.forEach(start -> start.led.completeExceptionally(new LedUnseenException(reason)));
         gone.forEach(removal -> removal.completeExceptionally(reason));
     }
@@ -103,8 +126,8 @@ final class PartitionChanges implements PartitionReports {
     }
 
     @Override
-    public void removed(Uuid topicId, boolean complete, Throwable failure) {
-        removed.add(new Removed(topicId, complete, failure));
+    public void removed(int broker, Uuid topicId, boolean complete, Throwable failure) {
+        removed.add(new Removed(broker, topicId, complete, failure));
         submit();
     }
 
@@ -211,9 +234,10 @@ final class PartitionChanges implements PartitionReports {
         }
         MetadataImage image = context.image();
         Map<Uuid, TopicImage> deleted = new HashMap<>(image.underway().deleted());
-        done.forEach(report -> deleted.remove(report.topicId()));
-        context.cache().publish(MetadataImages.withUnderway(image, image.underway().planned(), deleted));
-        forget(done.stream().filter(report -> report.complete && report.failure == null).map(Removed::topicId).toList());
+        if (deleted.keySet().removeAll(done.stream().map(Removed::topicId).toList())) { // else others have told before
+            context.cache().publish(MetadataImages.withUnderway(image, image.underway().planned(), deleted));
+        }
+        forget(done.stream().filter(report -> report.complete && report.failure == null && isGone(report)).map(Removed::topicId).toList());
         for (Removed report : done) {
             CompletableFuture<Void> removal = removals.remove(report.topicId);
             if (removal != null && report.failure == null) {
@@ -224,9 +248,16 @@ final class PartitionChanges implements PartitionReports {
         }
     }
 
+    /** A broker that is away learns of the deletion when it is back: until then it is remembered. */
+    private boolean isGone(Removed report) {
+        Set<Integer> told = freeOf.computeIfAbsent(report.topicId, id -> new HashSet<>());
+        told.add(report.broker);
+        return told.containsAll(members.get()) && freeOf.remove(report.topicId) != null;
+    }
+
     /** What no directory holds any more need not be known as deleted. */
     private void forget(List<Uuid> gone) {
-        if (gone.isEmpty() || !context.allOnline()) {
+        if (gone.isEmpty()) {
             return;
         }
         try {

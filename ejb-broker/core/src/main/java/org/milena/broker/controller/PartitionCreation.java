@@ -96,7 +96,7 @@ final class PartitionCreation {
         }
         int additional = request.count() - existing;
         int replicationFactor = topic.partitions().get(0).replicas().size();
-        Placement placement = new Placement(context.image());
+        Placement placement = partitions.placement();
         if (request.assignments() == null) {
             return placement.place(existing, additional, replicationFactor);
         }
@@ -108,7 +108,7 @@ final class PartitionCreation {
         for (int i = 0; i < additional; i++) {
             List<Integer> replicas = request.assignments().get(i).brokerIds();
             placement.checkManual(replicas, replicationFactor);
-            rows.add(Placement.row(existing + i, replicas));
+            rows.add(placement.planned(existing + i, replicas));
         }
         return rows;
     }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.IntToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -32,16 +33,33 @@ final class Placement {
 
     private final MetadataImage image;
     private final Set<Integer> brokers;
+    private final List<Integer> away;
+    private final IntToLongFunction bytes;
+    /** As {@link #led}, with what has been placed here, which no image shows yet. Null until something is. */
+    private Map<Integer, Integer> leaders;
 
     Placement(MetadataImage image) {
+        this(image, Set.of(), broker -> 0);
+    }
+
+    /**
+     * @param members all brokers of the cluster: those that are away get replicas where the others are too few
+     * @param bytes   in the logs of each
+     */
+    Placement(MetadataImage image, Set<Integer> members, IntToLongFunction bytes) {
+        this.bytes = bytes;
         this.image = image;
         this.brokers = image.brokers().stream().map(BrokerImage::id).collect(Collectors.toSet());
+        this.away = members.stream().filter(member -> !brokers.contains(member)).sorted().toList();
     }
 
     /** What a setting says of the number of replicas; where it does not, three, or as many as there are brokers. */
     int replicationFactor(BrokerConfig config, String key) {
-        boolean isSet = config.settings(List.of(key)).get(0).source() != BrokerConfig.Source.DEFAULT;
-        return isSet ? config.intValue(key) : Math.max(1, Math.min(USUAL_REPLICAS, brokers.size()));
+        return isSet(config, key) ? config.intValue(key) : Math.max(1, Math.min(USUAL_REPLICAS, brokers.size()));
+    }
+
+    static boolean isSet(BrokerConfig config, String key) {
+        return config.settings(List.of(key)).get(0).source() != BrokerConfig.Source.DEFAULT;
     }
 
     /** @throws PolicyViolationException one request asks for more new partitions than any may */
@@ -51,23 +69,38 @@ final class Placement {
         }
     }
 
-    /** Places {@code count} partitions from {@code first} on. */
+    /**
+     * Places {@code count} partitions from {@code first} on. There is one group of replicas for each broker, and the groups take turns: first those
+     * whose broker leads least, and of these the ones that hold the fewest bytes.
+     */
     List<PartitionRow> place(int first, int count, int replicationFactor) {
         checkFactor(replicationFactor);
         List<Integer> order = order();
-        int start = order.indexOf(leastLeading(order));
+        if (leaders == null) {
+            leaders = order.size() > 1 ? led() : new HashMap<>();
+        }
+        List<List<Integer>> groups = IntStream.range(0, order.size())
+                .mapToObj(start -> neighbours(order, start, Math.min(replicationFactor, order.size())))
+                .sorted(Comparator.comparingInt((List<Integer> group) -> leaders.getOrDefault(group.get(0), 0))
+                        .thenComparingLong(group -> group.stream().mapToLong(bytes::applyAsLong).sum())).toList();
         List<PartitionRow> rows = new ArrayList<>(count);
         for (int index = first; index < first + count; index++) {
-            rows.add(row(index, neighbours(order, start + index - first, replicationFactor)));
+            List<Integer> replicas = groups.get((index - first) % groups.size());
+            leaders.merge(replicas.get(0), 1, Integer::sum);
+            rows.add(planned(index, Stream.concat(replicas.stream(), away.stream()).limit(replicationFactor).toList()));
         }
         return rows;
     }
 
     private void checkFactor(int replicationFactor) {
-        if (replicationFactor > brokers.size()) {
+        if (brokers.isEmpty()) {
+            throw new InvalidReplicationFactorException("Unable to replicate the partition " + replicationFactor
+                    + " time(s): All brokers are currently fenced.");
+        }
+        if (replicationFactor > brokers.size() + away.size()) {
             throw new InvalidReplicationFactorException("Unable to replicate the partition " + replicationFactor
                     + " time(s): The target replication factor of " + replicationFactor + " cannot be reached because only "
-                    + brokers.size() + " broker(s) are registered.");
+                    + (brokers.size() + away.size()) + " broker(s) are registered.");
         }
     }
 
@@ -105,21 +138,22 @@ final class Placement {
     /** How many partitions each broker is the first for. */
     Map<Integer, Integer> led() {
         Map<Integer, Integer> led = new HashMap<>();
-        image.topicsById().values()
+        Stream.concat(image.topicsById().values().stream(), image.underway().planned().values().stream())
                 .forEach(topic -> topic.partitions().forEach(partition -> led.merge(partition.replicas().get(0), 1, Integer::sum)));
         return led;
     }
 
-    private int leastLeading(List<Integer> order) {
-        Map<Integer, Integer> led = order.size() > 1 ? led() : Map.of();
-        return order.stream().min(Comparator.comparingInt(broker -> led.getOrDefault(broker, 0))).orElseThrow();
+    /** A new partition on brokers that were checked. Those that are away are not in sync: producers would wait for them. */
+    PartitionRow planned(int index, List<Integer> replicas) {
+        List<Integer> here = replicas.stream().filter(brokers::contains).toList();
+        if (here.isEmpty()) {
+            throw new InvalidReplicaAssignmentException("All brokers specified in the manual partition assignment for partition " + index
+                    + " are fenced or in controlled shutdown.");
+        }
+        return new PartitionRow(index, -1, -1, List.copyOf(replicas), here, 0);
     }
 
     /** It gets its first leader when its log is there. */
-    static PartitionRow row(int index, List<Integer> replicas) {
-        return row(index, replicas, -1);
-    }
-
     static PartitionRow row(int index, List<Integer> replicas, int leaderEpoch) {
         return new PartitionRow(index, -1, leaderEpoch, List.copyOf(replicas), List.copyOf(replicas), 0);
     }
@@ -130,7 +164,7 @@ final class Placement {
      * @param replicationFactor what the other partitions have, or -1 for the first
      */
     void checkManual(List<Integer> replicas, int replicationFactor) {
-        checkManual(replicas, List.of());
+        checkManual(replicas, away);
         if (replicationFactor >= 0 && replicas.size() != replicationFactor) {
             throw new InvalidReplicaAssignmentException("The manual partition assignment includes a partition with " + replicas.size()
                     + " replica(s), but this is not consistent with previous partitions, which have " + replicationFactor
@@ -141,15 +175,15 @@ final class Placement {
     /**
      * Checks what is to become of a partition.
      *
-     * @param held its replicas: one whose broker is away may stay
+     * @param others may be there although they are away
      */
-    void checkManual(List<Integer> replicas, List<Integer> held) {
+    void checkManual(List<Integer> replicas, List<Integer> others) {
         if (replicas.isEmpty()) {
             throw new InvalidReplicaAssignmentException("The manual partition assignment includes an empty replica list.");
         }
         Set<Integer> seen = new HashSet<>();
         for (int broker : replicas.stream().sorted().toList()) {
-            if (!brokers.contains(broker) && !held.contains(broker)) {
+            if (!brokers.contains(broker) && !others.contains(broker)) {
                 throw new InvalidReplicaAssignmentException("The manual partition assignment includes broker " + broker
                         + ", but no such broker is registered.");
             }

@@ -120,7 +120,7 @@ final class Publication {
             context.cache().publish(next);
         } catch (RuntimeException | Error e) { // nobody else hears of it
             begun.forEach(topic -> changes.fail(topic, e));
-            ended.forEach(topic -> changes.removed(topic.id(), false, e));
+            ended.forEach(topic -> changes.removed(context.config().get().nodeId(), topic.id(), false, e));
         }
     }
 }

@@ -131,6 +131,12 @@ final class Reassignments {
             throw new InvalidReplicaAssignmentException("Unable to revert partition assignment for " + topic.name() + ":" + partition.index()
                     + " because it would require an unclean leader election.");
         }
+        if (isr.size() < Math.min(changes.minInSync(topic), replicas.size())) {
+            LOG.log(Level.INFO, "The reassignment of partition {0}-{1} is cancelled; its new replicas leave when enough of {2} are in sync",
+                    topic.name(), String.valueOf(partition.index()), replicas);
+            reassign(topic, partition, replicas, changes);
+            return;
+        }
         LOG.log(Level.INFO, "Partition {0}-{1} keeps its replicas {2}, as its reassignment is cancelled", topic.name(),
                 String.valueOf(partition.index()), replicas);
         changes.change(topic, partition, leader, epoch(partition, replicas), replicas, Reassignment.NONE, isr, trusted(partition));

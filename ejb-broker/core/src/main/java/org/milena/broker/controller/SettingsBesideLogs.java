@@ -22,11 +22,17 @@ final class SettingsBesideLogs {
     private static final String INCARNATION = "incarnation";
     /** Beside the incarnation, where the start was that of a cluster's member. */
     private static final String MEMBER = "member";
+    /** Beside them, from a stop on: how many changes of the cluster's metadata the broker had seen. */
+    private static final String CHANGES = "changes";
+    /** Other brokers may have seen a few more changes and starts than this one. */
+    private static final int UNSEEN = 1_000;
 
     private final AdminContext context;
     private volatile long incarnation;
     private volatile boolean member;
+    private volatile long changes;
     private long lastStart;
+    private long lastChanges;
     private boolean databaseIsOlder;
 
     SettingsBesideLogs(AdminContext context) {
@@ -46,7 +52,8 @@ final class SettingsBesideLogs {
      */
     long begun(boolean asMember) {
         member = asMember;
-        incarnation = context.store().newIncarnation(context.config().get().nodeId(), lastStart);
+        long above = lastStart + (asMember && databaseIsOlder ? UNSEEN : 0);
+        incarnation = context.store().newIncarnation(context.config().get().nodeId(), above);
         save();
         return incarnation;
     }
@@ -54,7 +61,10 @@ final class SettingsBesideLogs {
     /** All that the database knows; one that is new or older is given these settings first. Blocks, at start. */
     Snapshot load() {
         lastStart = Long.parseLong(ofLastStart().getOrDefault(INCARNATION, "0"));
-        databaseIsOlder = context.store().lastIncarnation() < lastStart;
+        lastChanges = Long.parseLong(ofLastStart().getOrDefault(CHANGES, "0"));
+        changes = lastChanges;
+        databaseIsOlder = context.store().lastIncarnation() < lastStart
+                || lastChanges > 0 && context.store().changesSince(lastChanges).changes() < lastChanges;
         Snapshot known = context.store().load();
         boolean isNew = known.equals(NOTHING);
         if (!isNew && !databaseIsOlder) {
@@ -63,14 +73,25 @@ final class SettingsBesideLogs {
         Map<String, Map<String, Map<String, String>>> saved = new HashMap<>(context.logs().savedSettings());
         saved.remove(INCARNATION);
         if (!isNew) {
-            LOG.log(ERROR, "The database is older than the log directories: it has not seen their last start. Settings that were saved in the log "
-                    + "directories count, and topics that were deleted meanwhile are back without records: {0}", saved);
+            LOG.log(ERROR, "The database is older than the log directories: it has not seen their last start, or what followed. Settings "
+                    + "that were saved in the log directories count, and topics that were deleted meanwhile are back without records: {0}", saved);
             remove(known.configs());
         } else if (!saved.isEmpty()) {
             LOG.log(WARNING, "The database knows nothing yet: it takes the dynamic settings that were saved in the log directories: {0}", saved);
         }
         saved.forEach((type, byName) -> byName.forEach((name, settings) -> context.store().alterConfigs(type, name, settings)));
         return context.store().load();
+    }
+
+    /** A member of a cluster stops; the next start knows by this number whether the database is older. */
+    void stopped(long changesSeen) {
+        changes = changesSeen;
+        save();
+    }
+
+    /** Above all changes that members may have seen of a database that is older now. */
+    long changesForgotten() {
+        return lastChanges + UNSEEN;
     }
 
     private Map<String, String> ofLastStart() {
@@ -96,7 +117,8 @@ final class SettingsBesideLogs {
     /** Writes the image's into each directory, in its own time: the database has the truth, so nobody waits, nor fails with it. */
     void save() {
         var settings = Map.of("broker", context.image().brokerConfigs(), "group", context.image().groupConfigs(),
-                INCARNATION, Map.of("", member ? Map.of(INCARNATION, String.valueOf(incarnation), MEMBER, "true")
+                INCARNATION, Map.of("", member
+                        ? Map.of(INCARNATION, String.valueOf(incarnation), MEMBER, "true", CHANGES, String.valueOf(changes))
                         : Map.of(INCARNATION, String.valueOf(incarnation))));
         for (LogDirectory directory : context.logs().directories()) {
             try {

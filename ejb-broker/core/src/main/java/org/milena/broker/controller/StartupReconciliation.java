@@ -109,7 +109,7 @@ final class StartupReconciliation {
     }
 
     private void register(FoundTopic found) {
-        Map<String, String> configs = found.configs().orElse(InternalTopics.configs(found.name(), config));
+        Map<String, String> configs = found.configs().orElse(InternalTopics.configs(found.name(), config, 1));
         boolean held = found.configs().isEmpty() && configs.isEmpty();
         try {
             ConfigValidation.topic(configs, config);

@@ -50,7 +50,7 @@ final class StateChanges {
     /** The same with another reassignment. */
     PartitionImage change(TopicImage topic, PartitionImage now, int leader, int epoch, List<Integer> replicas, Reassignment reassignment,
             List<Integer> isr, List<Integer> trusted) {
-        int minInSync = LogConfigs.of(context.config().get(), topic.configs(), topic.configsHeld()).minInsyncReplicas();
+        int minInSync = minInSync(topic);
         List<Integer> left = reassignment.after(replicas);
         int next = leader < 0 || !reassignment.canEnd(replicas, isr, minInSync) ? -1 : leader(topic, now, leader, left, isr);
         if (next < 0) {
@@ -61,6 +61,10 @@ final class StateChanges {
         List<Integer> inSync = isr.stream().filter(left::contains).toList();
         return put(topic, now, new PartitionImage(now.index(), next, Math.max(epoch, now.leaderEpoch() + 1), left, inSync,
                 eligible(left, inSync, trusted, minInSync), now.version(), Reassignment.NONE));
+    }
+
+    int minInSync(TopicImage topic) {
+        return LogConfigs.of(context.config().get(), topic.configs(), topic.configsHeld()).minInsyncReplicas();
     }
 
     private static List<Integer> eligible(List<Integer> replicas, List<Integer> isr, List<Integer> trusted, int minInSync) {

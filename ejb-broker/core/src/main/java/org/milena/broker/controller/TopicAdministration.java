@@ -152,9 +152,13 @@ public final class TopicAdministration {
             snapshot = context.store().load();
         } else {
             checkForgotten(snapshot, joined);
+            if (settings.databaseIsOlder()) {
+                RestoredMetadata.doubt(context, snapshot, settings.changesForgotten());
+                snapshot = context.store().load();
+            }
         }
         int self = context.config().get().nodeId();
-        FormerLeaderships former = new FormerLeaderships(self, snapshot.topics());
+        FormerRoles former = new FormerRoles(self, partition -> context.logs().directory(partition).isPresent());
         context.logs().deleteLeftovers(snapshot.deleted());
         context.cache().publish(MetadataImages.empty(clusterId));
         incarnation = settings.begun(true);
@@ -169,6 +173,11 @@ public final class TopicAdministration {
         context.cache().addFollower(controllership::tellNews); // of what clients are not shown, too
         controller = new ControllerRequests(self, context.cache()::image, peers, timer, clock, controllership::catchUp);
         return controllership;
+    }
+
+    /** This member of a cluster stops, and has given away what it led. */
+    public void leave() {
+        settings.stopped(controllership.seenChanges());
     }
 
     /** Logs that the metadata doesn't know are left alone: the copies of a former member may lack what others have. */
@@ -212,8 +221,21 @@ public final class TopicAdministration {
         });
     }
 
-    /** A log directory failed: its partitions have no leader any more. */
+    /** A disk is full or has space again: in a cluster leaders go where there is space. */
+    public void spaceChanged() {
+        Controllership cluster = controllership;
+        if (cluster != null) {
+            cluster.reportAgain();
+        }
+    }
+
+    /** A log directory failed: its partitions have no leader any more, or another broker leads them. */
     public CompletableFuture<Void> offline(Collection<TopicPartition> partitions) {
+        Controllership cluster = controllership;
+        if (cluster != null) {
+            cluster.reportAgain();
+            return CompletableFuture.completedFuture(null);
+        }
         Set<TopicPartition> gone = Set.copyOf(partitions);
         return submit(() -> {
             Map<String, TopicImage> changed = new HashMap<>();

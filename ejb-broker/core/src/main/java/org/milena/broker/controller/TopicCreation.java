@@ -55,12 +55,13 @@ final class TopicCreation {
         Map<String, Integer> occurrences = new HashMap<>();
         request.topics().forEach(topic -> occurrences.merge(topic.name(), 1, Integer::sum));
         Publication publication = new Publication(context, partitions);
+        Placement placement = partitions.placement();
         Map<String, CompletableFuture<CreatableTopicResult>> results = new LinkedHashMap<>();
         for (CreatableTopic topic : request.topics()) {
             if (!results.containsKey(topic.name())) {
                 results.put(topic.name(), changes.run(topic.name(), () -> {
                     inTime.run();
-                    return create(topic, occurrences.get(topic.name()), request.validateOnly(), publication);
+                    return create(topic, occurrences.get(topic.name()), request.validateOnly(), placement, publication);
                 }).exceptionally(error -> failure(topic.name(), TopicChanges.cause(error))));
             }
         }
@@ -73,9 +74,9 @@ final class TopicCreation {
     }
 
     private CompletableFuture<CreatableTopicResult> create(CreatableTopic topic, int occurrences, boolean validateOnly,
-                                                           Publication publication) {
+                                                           Placement placement, Publication publication) {
         checkName(topic.name(), occurrences);
-        TopicRow row = plan(topic);
+        TopicRow row = plan(topic, placement);
         return validateOnly ? CompletableFuture.completedFuture(success(row)) : make(row, publication).thenApply(made -> success(row));
     }
 
@@ -103,11 +104,11 @@ final class TopicCreation {
         }
     }
 
-    private TopicRow plan(CreatableTopic topic) {
+    private TopicRow plan(CreatableTopic topic, Placement placement) {
         Map<String, String> configs = new LinkedHashMap<>();
         topic.configs().forEach(config -> configs.put(config.name(), config.value()));
         ConfigValidation.topic(configs, context.config().get());
-        List<PartitionRow> partitions = topic.assignments().isEmpty() ? automatic(topic) : manual(topic);
+        List<PartitionRow> partitions = topic.assignments().isEmpty() ? automatic(topic, placement) : manual(topic, placement);
         return new TopicRow(Uuid.randomUuid(), topic.name(), Topic.isInternal(topic.name()), false, partitions, configs);
     }
 
@@ -117,7 +118,7 @@ final class TopicCreation {
                 : topic.numPartitions() == -1 ? context.config().get().intValue("num.partitions") : Math.max(0, topic.numPartitions());
     }
 
-    private List<PartitionRow> automatic(CreatableTopic topic) {
+    private List<PartitionRow> automatic(CreatableTopic topic, Placement placement) {
         if (topic.replicationFactor() < -1 || topic.replicationFactor() == 0) {
             throw new InvalidReplicationFactorException("Replication factor must be larger than 0, or -1 to use the default value.");
         }
@@ -126,20 +127,18 @@ final class TopicCreation {
         }
         BrokerConfig config = context.config().get();
         int partitions = topic.numPartitions() == -1 ? config.intValue("num.partitions") : topic.numPartitions();
-        Placement placement = new Placement(context.image());
         int replicas = topic.replicationFactor() == -1 ? placement.replicationFactor(config, "default.replication.factor")
                 : topic.replicationFactor();
         return placement.place(0, partitions, replicas);
     }
 
-    private List<PartitionRow> manual(CreatableTopic topic) {
+    private List<PartitionRow> manual(CreatableTopic topic, Placement placement) {
         if (topic.replicationFactor() != -1) {
             throw new InvalidRequestException("A manual partition assignment was specified, but replication factor was not set to -1.");
         }
         if (topic.numPartitions() != -1) {
             throw new InvalidRequestException("A manual partition assignment was specified, but numPartitions was not set to -1.");
         }
-        Placement placement = new Placement(context.image());
         PartitionRow[] rows = new PartitionRow[topic.assignments().size()];
         int replicationFactor = -1;
         for (CreatableReplicaAssignment assignment : topic.assignments()) {
@@ -152,7 +151,7 @@ final class TopicCreation {
             if (rows[index] != null) {
                 throw new InvalidReplicaAssignmentException("Found multiple manual partition assignments for partition " + index);
             }
-            rows[index] = Placement.row(index, assignment.brokerIds());
+            rows[index] = placement.planned(index, assignment.brokerIds());
         }
         return List.of(rows);
     }

@@ -1,11 +1,15 @@
 package org.milena.broker.controller;
 
 import java.lang.System.Logger.Level;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.TopicConfig;
+import org.apache.kafka.common.internals.Topic;
+import org.milena.broker.config.LogConfigs;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.metadata.SingleCopies;
 import org.milena.broker.time.BrokerClock;
@@ -58,6 +62,12 @@ final class Upkeep {
         }
     }
 
+    /** Something has changed that leaders depend on: they are looked after once it is quiet again. */
+    void again() {
+        sinceNanos = clock.nanoTime();
+        isDone = false;
+    }
+
     private void tellOfSingleCopies() {
         List<String> single = SingleCopies.in(context.image());
         if (!single.isEmpty() && !told.containsAll(single)) {
@@ -72,7 +82,19 @@ final class Upkeep {
         Map<Integer, List<Integer>> more = new MoreReplicas(context.image()).of(topic, wanted);
         if (!more.isEmpty()) {
             LOG.log(Level.INFO, "Topic {0} gets {1} replicas, as there are enough brokers now", topic.name(), String.valueOf(wanted));
-            reassignments.reassign(topic, more);
+            if (topic.name().equals(Topic.TRANSACTION_STATE_TOPIC_NAME)) { // First, because the next controller would find nothing left to copy.
+                raiseMinInSync(topic, InternalTopics.transactionMinInSync(context.config().get(), wanted));
+            }
+            reassignments.reassign(context.image().topic(topic.id()), more);
+        }
+    }
+
+    private void raiseMinInSync(TopicImage topic, int wanted) {
+        if (LogConfigs.of(context.config().get(), topic.configs(), topic.configsHeld()).minInsyncReplicas() < wanted) {
+            Map<String, String> change = Map.of(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG, String.valueOf(wanted));
+            Map<String, String> next = new HashMap<>(topic.configs());
+            next.putAll(change);
+            ConfigAlteration.write(context, topic, change, next);
         }
     }
 }

@@ -46,6 +46,7 @@ public final class Housekeeping implements AutoCloseable {
     private ScheduledThreadPoolExecutor watch;
     private final List<ScheduledThreadPoolExecutor> threads = new ArrayList<>();
     private final Set<LogDirectory> reportedOffline = new HashSet<>();
+    private Set<String> reportedRestrictions = Set.of();
 
     public Housekeeping(Function<String, ThreadFactory> makers, CurrentBrokerConfig config, FileLogManager logs, ReplicaManager replicas,
                         TopicAdministration topics, DiskSpaceGuard diskSpace, DescriptorBudget descriptors, Pulse pulse) {
@@ -153,6 +154,11 @@ public final class Housekeeping implements AutoCloseable {
     private void watch() {
         diskSpace.sample();
         descriptors.sample();
+        Set<String> restrictions = diskSpace.restrictions();
+        if (!restrictions.equals(reportedRestrictions)) {
+            reportedRestrictions = restrictions;
+            topics.spaceChanged();
+        }
         pulse.check(); // so that an answer is there when health asks
         for (LogDirectory directory : logs.directories()) {
             if (!directory.online() && reportedOffline.add(directory)) {
@@ -169,8 +175,9 @@ public final class Housekeeping implements AutoCloseable {
                 partition.changed();
             }
         }
-        LOG.log(Level.ERROR, "Log directory {0} is offline ({1}): {2} partitions have no leader until the broker is started again",
+        LOG.log(Level.ERROR, "Log directory {0} is offline ({1}): this broker leads its {2} partitions no longer, until it is started again",
                 directory.path(), directory.failure().orElse(""), String.valueOf(gone.size()));
+        replicas.leaveFailedDirectories();
         topics.offline(gone);
     }
 

@@ -14,6 +14,9 @@ public final class BootMark implements LastStop {
 
     static final String NAME = "boot-id";
 
+    /** Stands in place of a boot from a start that has found a loss until a controller has heard of it, because a clean stop may come between. */
+    private static final String UNREPORTED = "unreported";
+
     /** Of Linux; elsewhere a process that did not stop by itself counts as a machine that went down. */
     private static final Path BOOT = Path.of("/proc/sys/kernel/random/boot_id");
 
@@ -22,7 +25,7 @@ public final class BootMark implements LastStop {
     private final Disk disk;
     private final List<Path> directories;
     private final String boot;
-    private final boolean intact;
+    private volatile boolean intact;
 
     private BootMark(Disk disk, List<Path> directories, String boot) {
         this.disk = disk;
@@ -33,11 +36,16 @@ public final class BootMark implements LastStop {
 
     /** To be read before the logs are opened, which takes the sign of a clean stop away. */
     public static BootMark read(Disk disk, List<Path> directories) {
-        return new BootMark(disk, directories, boot());
+        return read(disk, directories, boot());
     }
 
-    static BootMark read(Disk disk, List<Path> directories, String boot) {
-        return new BootMark(disk, directories, boot);
+    /** @param boot names this boot of the machine; empty where that is not known */
+    public static BootMark read(Disk disk, List<Path> directories, String boot) {
+        BootMark mark = new BootMark(disk, directories, boot);
+        if (!mark.intact) { // A broker that was always alone has no mark, and nobody to tell.
+            directories.stream().filter(directory -> disk.exists(directory.resolve(NAME))).forEach(directory -> mark.note(directory, UNREPORTED));
+        }
+        return mark;
     }
 
     private static String boot() {
@@ -51,12 +59,12 @@ public final class BootMark implements LastStop {
     /** An unreadable directory has its own ways of being told. */
     private boolean isIntact(Path directory) {
         try {
-            if (!disk.exists(directory) || disk.exists(directory.resolve(LogNames.CLEAN_SHUTDOWN))
-                    || disk.list(directory).stream().allMatch(path -> LogNames.partition(path).isEmpty())) {
+            if (!disk.exists(directory) || disk.list(directory).stream().allMatch(path -> LogNames.partition(path).isEmpty())) {
                 return true;
             }
             Path mark = directory.resolve(NAME);
-            return !boot.isEmpty() && disk.exists(mark) && new String(disk.readAll(mark), StandardCharsets.UTF_8).equals(boot);
+            String noted = disk.exists(mark) ? new String(disk.readAll(mark), StandardCharsets.UTF_8) : "";
+            return !noted.equals(UNREPORTED) && (disk.exists(directory.resolve(LogNames.CLEAN_SHUTDOWN)) || !boot.isEmpty() && noted.equals(boot));
         } catch (IOException e) {
             return true;
         }
@@ -69,13 +77,16 @@ public final class BootMark implements LastStop {
 
     @Override
     public void reckonedWith() {
-        for (Path directory : directories) {
-            try {
-                disk.replace(directory.resolve(NAME), boot.getBytes(StandardCharsets.UTF_8), true);
-            } catch (IOException e) {
-                LOG.log(System.Logger.Level.WARNING, "The boot could not be noted in " + directory
-                        + ": the next start counts as one after a power cut", e);
-            }
+        intact = true;
+        directories.forEach(directory -> note(directory, boot));
+    }
+
+    private void note(Path directory, String text) {
+        try {
+            disk.replace(directory.resolve(NAME), text.getBytes(StandardCharsets.UTF_8), true);
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.WARNING, "The boot could not be noted in " + directory
+                    + ": the next start counts as one after a power cut", e);
         }
     }
 }

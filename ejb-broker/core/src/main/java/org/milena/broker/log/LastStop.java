@@ -9,6 +9,6 @@ public interface LastStop {
     /** True when all is there: the broker stopped by itself, or only its process ended. */
     boolean isIntact();
 
-    /** A controller has reckoned with what may be lost. */
+    /** A controller has reckoned with what may be lost. The logs count as intact from now on, so that later controllers trust them. */
     void reckonedWith();
 }

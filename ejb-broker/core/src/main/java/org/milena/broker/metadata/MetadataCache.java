@@ -14,13 +14,20 @@ public final class MetadataCache {
     private final List<Listener> followers = new CopyOnWriteArrayList<>();
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
     private volatile MetadataImage image;
+    private volatile MetadataImage newest;
 
     public MetadataCache(MetadataImage first) {
         image = first;
+        newest = first;
     }
 
     public MetadataImage image() {
         return image;
+    }
+
+    /** The next {@link #image} while its followers hear of it: a broker that leads no longer can say by it who does. */
+    public MetadataImage newest() {
+        return newest;
     }
 
     /** It hears of every image before anybody sees it, in the order of their coming: so that a client that is shown a leader finds one. */
@@ -35,6 +42,7 @@ public final class MetadataCache {
 
     public synchronized void publish(MetadataImage next) {
         MetadataImage before = image;
+        newest = next;
         followers.forEach(f -> f.changed(before, next));
         image = next;
         if (!next.showsTheSameAs(before)) {

@@ -31,6 +31,22 @@ public interface MetadataStore {
     }
 
     /**
+     * The number of the last change that this broker has made since {@link #decideAs}; 0 before the first. Where the store has fewer, it has
+     * gone back in time, and changes are refused as for a controller whose epoch has ended.
+     */
+    default long lastChange() {
+        return 0;
+    }
+
+    /**
+     * Goes on counting above these numbers, which brokers have seen and the store has forgotten. Everybody then reads everything, and the
+     * controller's epoch ends.
+     */
+    default void countAbove(long changes, long controllerEpoch) {
+        throw new UnsupportedOperationException("This store belongs to one broker");
+    }
+
+    /**
      * What other brokers changed, too. No change is ever missed, in whatever order they were committed; one may be told twice.
      *
      * @param changes of the last answer; 0: tells everything. A broker begins with 0 after each start, when it has registered
@@ -117,7 +133,7 @@ public interface MetadataStore {
     }
 
     /**
-     * @param changes  how many there were; what to ask with the next time
+     * @param changes  how many there were; what to ask with the next time. Fewer than were asked with: the store has gone back in time
      * @param whole    this is all there is, and what is not named is gone; so it is for 0, and may be for whoever has missed very many changes
      * @param topics   were made or changed since: each whole, with all its partitions and settings
      * @param gone     topics that were deleted since

@@ -20,6 +20,12 @@ public final class SingleCopies {
                 && topic.partitions().stream().anyMatch(partition -> partition.replicas().size() < 2)).map(topic -> topic.name()).sorted().toList();
     }
 
+    /** The broker's own topics, with groups and transactions, that one broker only has until others have copied them. */
+    public static List<String> ofOwnTopics(MetadataImage image) {
+        return image.brokers().size() < 2 ? List.of() : image.topicsByName().values().stream().filter(topic -> topic.internal()
+                && topic.partitions().stream().anyMatch(partition -> partition.isr().size() < 2)).map(topic -> topic.name()).sorted().toList();
+    }
+
     /** The first of them, and how many others there are. */
     public static String named(List<String> topics) {
         return topics.stream().limit(NAMED).collect(Collectors.joining(", "))

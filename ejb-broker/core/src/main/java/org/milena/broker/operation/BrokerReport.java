@@ -94,6 +94,10 @@ public final class BrokerReport {
         if (!single.isEmpty()) {
             details.put("one copy only, so a broken disk takes their records", SingleCopies.named(single) + ". " + SingleCopies.ADVICE);
         }
+        List<String> own = SingleCopies.ofOwnTopics(metadata.image());
+        if (!own.isEmpty()) {
+            details.put("on one broker only, until others have copied them", String.join(", ", own));
+        }
         return Check.up(details);
     }
 

@@ -27,6 +27,8 @@ public final class CoordinatorPartitions implements CoordinatorLog {
     private final ReplicaManager replicas;
     private final String topic;
     private final AppendOrigin origin;
+    /** A partition that tells the settings of the topic. In a cluster this broker leads only some. */
+    private volatile int lastUsed;
 
     public CoordinatorPartitions(ReplicaManager replicas, String topic) {
         this(replicas, topic, AppendOrigin.COORDINATOR);
@@ -226,11 +228,8 @@ public final class CoordinatorPartitions implements CoordinatorLog {
 
     @Override
     public int maxBatchBytes() {
-        try {
-            return replicas.partition(topic, 0).log().config().maxMessageBytes();
-        } catch (ApiException e) {
-            return 1 << 20;
-        }
+        Partition any = replicas.led(topic, lastUsed);
+        return any == null ? 1 << 20 : any.log().config().maxMessageBytes();
     }
 
     private Partition leading(int index, int leaderEpoch) {
@@ -239,6 +238,7 @@ public final class CoordinatorPartitions implements CoordinatorLog {
             throw new NotLeaderOrFollowerException("Partition " + partition.topicPartition() + " is led in epoch "
                     + partition.leaderEpoch() + ", not " + leaderEpoch);
         }
+        lastUsed = index;
         return partition;
     }
 }

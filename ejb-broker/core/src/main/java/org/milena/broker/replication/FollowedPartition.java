@@ -77,6 +77,11 @@ public final class FollowedPartition {
         return Math.min(highWatermark, log.logEndOffset());
     }
 
+    /** The leader has committed more than this log has: so this replica is not in sync. */
+    boolean lacksCommitted() {
+        return log.logEndOffset() < highWatermark;
+    }
+
     public Position position() {
         return new Position(log.logEndOffset(), log.latestEpoch().orElse(-1), log.logStartOffset());
     }
@@ -153,6 +158,10 @@ public final class FollowedPartition {
             LOG.log(Level.ERROR, "Partition {0} loses records from {1} to {2}, which were committed: its leader {3} does not have them",
                     topicPartition(),
                     end, highWatermark(), leader);
+        }
+        if (end < log.logEndOffset()) {
+            LOG.log(Level.INFO, "Partition {0} drops the records from {1} to {2}: its leader {3} does not have them", topicPartition(), end,
+                    log.logEndOffset(), leader);
         }
         highWatermark = Math.min(highWatermark, end);
         log.truncateTo(Math.max(end, log.logStartOffset()));

@@ -12,11 +12,13 @@ import org.milena.broker.time.BrokerClock;
  * @param maxLagMs  {@code replica.lag.time.max.ms}: for so long an in-sync follower may be behind
  * @param flushes   at the followers
  * @param lease     says when another may lead by now
+ * @param quota     for what followers copy
  */
 public record LeaderContext(int broker, BrokerClock clock, InSyncChange.Proposals proposals, LongSupplier maxLagMs, ReplicaFlushes flushes,
-                            LeaderLease lease) {
+                            LeaderLease lease, ReplicationQuota quota) {
 
     /** For a broker that has no others beside it. */
     public static final LeaderContext ALONE = new LeaderContext(-1, BrokerClock.SYSTEM, change -> { }, () -> Long.MAX_VALUE / 1_000_000,
-            (broker, topicId, partition, leaderEpoch, end) -> CompletableFuture.completedFuture(null), new LeaderLease(BrokerClock.SYSTEM));
+            (broker, topicId, partition, leaderEpoch, end) -> CompletableFuture.completedFuture(null), new LeaderLease(BrokerClock.SYSTEM),
+            ReplicationQuota.NONE);
 }

@@ -28,21 +28,39 @@ final class LeaderSession {
     record Key(Uuid topicId, int partition) {
     }
 
+    /** Of a request that wants no session. */
+    private static final int LAST = -1;
+
+    private final int first;
     private int id = NO_SESSION;
-    private int epoch = FIRST;
+    private int epoch;
     private Map<Key, FetchPartition> told = Map.of();
+
+    LeaderSession() {
+        this(FIRST);
+    }
+
+    private LeaderSession(int first) {
+        this.first = first;
+        this.epoch = first;
+    }
+
+    /** Each request tells all that it asks for, and the leader remembers nothing. */
+    static LeaderSession none() {
+        return new LeaderSession(LAST);
+    }
 
     /** Adds to a request what of {@code wanted} the leader does not know. */
     void write(FetchRequestData request, Map<Key, FetchPartition> wanted) {
         request.setSessionId(id).setSessionEpoch(epoch);
         Map<Uuid, FetchTopic> topics = new LinkedHashMap<>();
         wanted.forEach((key, partition) -> {
-            if (epoch == FIRST || !partition.equals(told.get(key))) {
+            if (epoch == first || !partition.equals(told.get(key))) {
                 topics.computeIfAbsent(key.topicId, topic -> new FetchTopic().setTopicId(topic)).partitions().add(partition);
             }
         });
         request.setTopics(new ArrayList<>(topics.values()));
-        Set<Key> forgotten = new HashSet<>(epoch == FIRST ? Set.of() : told.keySet());
+        Set<Key> forgotten = new HashSet<>(epoch == first ? Set.of() : told.keySet());
         forgotten.removeAll(wanted.keySet());
         Map<Uuid, List<Integer>> byTopic = new HashMap<>();
         forgotten.forEach(key -> byTopic.computeIfAbsent(key.topicId, topic -> new ArrayList<>()).add(key.partition));
@@ -57,14 +75,14 @@ final class LeaderSession {
             return false;
         }
         id = response.sessionId();
-        epoch = id == NO_SESSION ? FIRST : epoch == Integer.MAX_VALUE ? 1 : epoch + 1;
+        epoch = id == NO_SESSION ? first : epoch == Integer.MAX_VALUE ? 1 : epoch + 1;
         return true;
     }
 
     /** Nobody knows what has arrived. */
     void reset() {
         id = NO_SESSION;
-        epoch = FIRST;
+        epoch = first;
         told = Map.of();
     }
 }

@@ -330,6 +330,16 @@ public final class Partition {
         }
     }
 
+    /** Whether a follower whose log ends at {@code end} gets no records for now: see {@link ReplicationQuota}. */
+    public boolean holdsBack(long end) {
+        return end < highWatermark() && context.quota().holdsBack(topicPartition);
+    }
+
+    /** A follower whose log ends at {@code end} is sent so many bytes of records. */
+    public void copied(long end, int bytes) {
+        context.quota().copied(topicPartition, bytes, end < highWatermark());
+    }
+
     /**
      * Waits until all in-sync replicas have deleted what is before {@code start}, as this one has.
      *

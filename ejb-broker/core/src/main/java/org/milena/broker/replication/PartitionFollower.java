@@ -125,7 +125,8 @@ public final class PartitionFollower implements MetadataCache.Listener {
             boolean isLedElsewhere = partition.leader() >= 0 && partition.leader() != self;
             if (partition.leader() == self) {
                 led.add(partition);
-            } else if (was != null && was.leader() == self && isLedElsewhere) { // where there is none, clients hear here why
+            } else if (was != null && was.leader() == self && (isLedElsewhere || partition.leaderEpoch() > was.leaderEpoch())) {
+                // A partition that has lost its leader in the same epoch stays here: clients hear why.
                 lost.add(partition);
             }
             if (isLedElsewhere) {
@@ -282,9 +283,10 @@ public final class PartitionFollower implements MetadataCache.Listener {
                 missing++;
             }
         }
-        boolean complete = missing == 0;
+        boolean complete = missing == 0 && logs.directories().stream().allMatch(LogDirectory::online);
         CompletableFuture.allOf(places.entrySet().stream().map(each -> start(each.getKey(), () -> partitions.remove(topic, each.getValue())))
-                .toArray(CompletableFuture[]::new)).whenComplete((done, error) -> controller.removed(topic.id(), complete, cause(error)));
+                .toArray(CompletableFuture[]::new)).whenComplete((done, error) -> controller.removed(config.get().nodeId(), topic.id(), complete,
+                        cause(error)));
     }
 
     private CompletableFuture<Void> start(LogDirectory directory, Runnable work) {

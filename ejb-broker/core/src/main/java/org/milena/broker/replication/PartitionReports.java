@@ -22,8 +22,9 @@ public interface PartitionReports {
     /**
      * What was deleted of a topic is gone.
      *
+     * @param broker   that has nothing of it any more
      * @param complete false: some of it was in no log directory, and may come to light with a disk that is not mounted now
      * @param failure  why some of it is still there; or null
      */
-    void removed(Uuid topicId, boolean complete, Throwable failure);
+    void removed(int broker, Uuid topicId, boolean complete, Throwable failure);
 }

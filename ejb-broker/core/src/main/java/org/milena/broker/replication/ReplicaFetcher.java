@@ -21,8 +21,12 @@ import org.milena.broker.time.BrokerClock;
 import org.milena.broker.time.Timer;
 
 /**
- * Pulls what one leader has for the partitions that this broker follows there, by Kafka's own Fetch with an incremental session (KIP-227). One
- * request is under way at a time, and the next one begins where all of its answer is in the logs: so it also says how far this broker has come.
+ * Pulls what one leader has for the partitions that this broker follows there, by Kafka's own Fetch with an incremental session (KIP-227). Of each
+ * partition one request is under way at a time, and the next one begins where all of its answer is in the logs: so it also says how far this broker
+ * has come.
+ *
+ * <p>One request may wait at the leader for long, where nobody writes. A partition that comes meanwhile doesn't wait for its answer, as writers may
+ * wait for this broker: others ask for it, until the long one is over and takes it in.
  *
  * <p>Thread-safe. Nothing blocks: appends run on the threads of their directories.
  */
@@ -31,8 +35,11 @@ final class ReplicaFetcher {
     /** Speaks of topics by id, and says which start of the broker asks (KIP-903). */
     private static final short VERSION = 17;
 
-    /** Short, because a partition that is followed from now on has to wait for the answer that is under way. */
-    private static final int WAIT_MS = 100;
+    /** As Kafka's {@code replica.fetch.wait.max.ms}: idle partitions cost a request in that time. */
+    private static final int WAIT_MS = 500;
+
+    /** For as long two requests may wait for each other before they become one. */
+    private static final int JOINING_MS = 50;
 
     /** A leader that is gone or not ready is asked again after this time, until the metadata names another. */
     private static final int BACKOFF_MS = 100;
@@ -41,7 +48,9 @@ final class ReplicaFetcher {
 
     private static final class Followed {
         private final FollowedPartition partition;
+        /** What the request under way asks for, if there is one. */
         private Position asked;
+        private Line line;
         private long notBeforeNanos;
         private Errors told = Errors.NONE;
 
@@ -51,18 +60,33 @@ final class ReplicaFetcher {
         }
     }
 
+    /** Requests of which one is under way at a time. */
+    private static final class Line {
+        private final LeaderSession session;
+        private boolean underWay;
+        /** Doesn't wait for long, because the other line has partitions to hand over. */
+        private boolean isBrief;
+        /** Appends of the present answer that are not done, and one for the answer itself. */
+        private int outstanding;
+
+        private Line(LeaderSession session) {
+            this.session = session;
+        }
+    }
+
     private final int leader;
     private final Follower self;
     private final ReplicaFetchers.Limits limits;
     private final Peers peers;
     private final Timer timer;
     private final BrokerClock clock;
-    private final LeaderSession session = new LeaderSession();
+    private final Line all = new Line(new LeaderSession());
+    /** For those that {@link #all} doesn't ask for yet: never in a session, as the next request is for others. */
+    private final Line newcomers = new Line(LeaderSession.none());
     private final Map<TopicPartition, Followed> partitions = new LinkedHashMap<>();
-    private boolean underWay;
+    /** {@link #next} comes by itself for those that rest. */
+    private boolean willWake;
     private boolean closed;
-    /** Appends of the present answer that are not done, and one for the answer itself. */
-    private int outstanding;
 
     ReplicaFetcher(int leader, Follower self, ReplicaFetchers.Limits limits, Peers peers, Timer timer, BrokerClock clock) {
         this.leader = leader;
@@ -96,58 +120,87 @@ final class ReplicaFetcher {
 
     private void next() {
         FetchRequestData request;
+        Line line;
         synchronized (this) {
-            if (underWay || closed || partitions.isEmpty()) {
+            line = !all.underWay ? all : newcomers.underWay || all.isBrief ? null : newcomers;
+            Map<LeaderSession.Key, FetchPartition> wanted = line == null || closed ? Map.of() : take(line);
+            if (wanted.isEmpty()) {
                 return;
             }
-            request = request();
-            underWay = true;
+            line.underWay = true;
+            line.isBrief = newcomers.underWay;
+            request = new FetchRequestData().setMaxWaitMs(newcomers.underWay ? JOINING_MS : WAIT_MS).setMinBytes(1)
+                    .setMaxBytes(limits.responseBytes())
+                    .setReplicaState(new FetchRequestData.ReplicaState().setReplicaId(self.broker()).setReplicaEpoch(self.incarnation()));
+            line.session.write(request, wanted);
         }
-        peers.send(leader, ApiKeys.FETCH, VERSION, request).whenComplete(this::answered);
+        peers.send(leader, ApiKeys.FETCH, VERSION, request).whenComplete((answer, error) -> answered(line, answer, error));
     }
 
-    private FetchRequestData request() {
+    /** All that nobody asks for now, but for those that rest. */
+    private Map<LeaderSession.Key, FetchPartition> take(Line line) {
         long now = clock.nanoTime();
+        boolean anyRests = false;
         Map<LeaderSession.Key, FetchPartition> wanted = new LinkedHashMap<>();
         for (Followed followed : partitions.values()) {
-            followed.asked = null;
-            if (now - followed.notBeforeNanos >= 0) {
+            if (followed.line != null) {
+                continue;
+            }
+            if (now - followed.notBeforeNanos < 0) {
+                anyRests = true;
+            } else {
                 FollowedPartition partition = followed.partition;
                 Position position = partition.position();
                 followed.asked = position;
+                followed.line = line;
                 int index = partition.topicPartition().partition();
+                boolean waits = partition.lacksCommitted() && limits.quota().holdsBack(partition.topicPartition());
                 wanted.put(new LeaderSession.Key(partition.topicId(), index), new FetchPartition().setPartition(index)
                         .setFetchOffset(position.offset()).setLastFetchedEpoch(position.lastEpoch()).setLogStartOffset(position.logStart())
-                        .setCurrentLeaderEpoch(partition.leaderEpoch()).setPartitionMaxBytes(limits.partitionBytes()));
+                        .setCurrentLeaderEpoch(partition.leaderEpoch())
+                        .setPartitionMaxBytes(waits ? 0 : Math.max(1, limits.partitionBytes()))); // 0 asks for no records
             }
         }
-        FetchRequestData request = new FetchRequestData().setMaxWaitMs(WAIT_MS).setMinBytes(1).setMaxBytes(limits.responseBytes())
-                .setReplicaState(new FetchRequestData.ReplicaState().setReplicaId(self.broker()).setReplicaEpoch(self.incarnation()));
-        session.write(request, wanted);
-        return request;
+        if (anyRests && !willWake) {
+            willWake = true;
+            timer.schedule(BACKOFF_MS, this::wake);
+        }
+        return wanted;
+    }
+
+    private void wake() {
+        synchronized (this) {
+            willWake = false;
+        }
+        next();
     }
 
     // ---- the answer
 
-    private void answered(ApiMessage message, Throwable error) {
-        boolean isAccepted;
+    private void answered(Line line, ApiMessage message, Throwable error) {
+        boolean isAccepted = error == null && ((FetchResponseData) message).errorCode() == Errors.NONE.code();
         synchronized (this) {
             if (error != null) {
-                session.reset();
+                line.session.reset();
+            } else {
+                line.session.accept((FetchResponseData) message);
             }
-            isAccepted = error == null && session.accept((FetchResponseData) message);
+            line.outstanding = 1;
+            if (!isAccepted) {
+                partitions.values().stream().filter(each -> each.line == line).forEach(this::rest);
+            }
         }
-        if (isAccepted) {
-            take((FetchResponseData) message);
-        } else {
-            later();
+        if (isAccepted && !((FetchResponseData) message).responses().isEmpty()) {
+            take(line, (FetchResponseData) message);
         }
+        done(line);
     }
 
-    private void take(FetchResponseData response) {
-        synchronized (this) {
-            outstanding = 1;
-        }
+    private void rest(Followed followed) {
+        followed.notBeforeNanos = clock.nanoTime() + TimeUnit.MILLISECONDS.toNanos(BACKOFF_MS);
+    }
+
+    private void take(Line line, FetchResponseData response) {
         Map<Uuid, String> names = new HashMap<>();
         synchronized (this) {
             partitions.values().forEach(each -> names.put(each.partition.topicId(), each.partition.topicPartition().topic()));
@@ -157,28 +210,27 @@ final class ReplicaFetcher {
                 Followed followed;
                 synchronized (this) {
                     followed = partitions.get(new TopicPartition(names.getOrDefault(topic.topicId(), ""), data.partitionIndex()));
-                    if (followed == null || followed.asked == null) {
+                    if (followed == null || followed.line != line) {
                         continue;
                     }
-                    outstanding++;
+                    line.outstanding++;
                 }
-                start(followed, followed.asked, data);
+                start(line, followed, followed.asked, data);
             }
         }
-        done();
     }
 
-    private void start(Followed followed, Position asked, FetchResponseData.PartitionData data) {
+    private void start(Line line, Followed followed, Position asked, FetchResponseData.PartitionData data) {
         try {
             followed.partition.execute(() -> {
                 try {
                     take(followed, asked, data);
                 } finally {
-                    done();
+                    done(line);
                 }
             });
         } catch (RejectedExecutionException stopping) {
-            done();
+            done(line);
         }
     }
 
@@ -186,6 +238,8 @@ final class ReplicaFetcher {
         Errors error = Errors.forCode(data.errorCode());
         try {
             if (error == Errors.NONE) {
+                limits.quota().copied(followed.partition.topicPartition(), data.records() == null ? 0 : data.records().sizeInBytes(),
+                        followed.partition.lacksCommitted());
                 followed.partition.take(asked, data);
             } else if (error == Errors.OFFSET_OUT_OF_RANGE && data.logStartOffset() >= 0) {
                 followed.partition.outOfRange(data.logStartOffset(), data.highWatermark());
@@ -199,7 +253,7 @@ final class ReplicaFetcher {
         }
         if (error != Errors.NONE) {
             synchronized (this) {
-                followed.notBeforeNanos = clock.nanoTime() + TimeUnit.MILLISECONDS.toNanos(BACKOFF_MS);
+                rest(followed);
             }
         }
         if (error != followed.told) { // for a moment after each election the two brokers know different leaders
@@ -208,27 +262,14 @@ final class ReplicaFetcher {
         }
     }
 
-    private void done() {
-        boolean idle;
+    private void done(Line line) {
         synchronized (this) {
-            if (--outstanding > 0) {
+            if (--line.outstanding > 0) {
                 return;
             }
-            underWay = false;
-            long now = clock.nanoTime();
-            idle = partitions.values().stream().allMatch(each -> now - each.notBeforeNanos < 0);
+            line.underWay = false;
+            partitions.values().stream().filter(each -> each.line == line).forEach(each -> each.line = null);
         }
-        if (idle) {
-            timer.schedule(BACKOFF_MS, this::next);
-        } else {
-            next();
-        }
-    }
-
-    private void later() {
-        synchronized (this) {
-            underWay = false;
-        }
-        timer.schedule(BACKOFF_MS, this::next);
+        next();
     }
 }

@@ -16,12 +16,14 @@ public final class ReplicaFetchers implements AutoCloseable {
      *
      * @param partitionBytes {@code replica.fetch.max.bytes}
      * @param responseBytes  {@code replica.fetch.response.max.bytes}
+     * @param quota          for what all followers here take
      */
-    public record Limits(int partitionBytes, int responseBytes) {
+    public record Limits(int partitionBytes, int responseBytes, ReplicationQuota quota) {
 
-        public static Limits of(BrokerConfig config) {
+        public static Limits of(BrokerConfig config, ReplicationQuota quota) {
             return new Limits(config.intValue("replica.fetch.max.bytes"),
-                    Math.min(config.intValue("replica.fetch.response.max.bytes"), config.intValue("socket.request.max.bytes"))); // as peers take
+                    Math.min(config.intValue("replica.fetch.response.max.bytes"), config.intValue("socket.request.max.bytes")), // as peers take
+                    quota);
         }
     }
 

@@ -18,6 +18,7 @@ import org.apache.kafka.common.errors.KafkaStorageException;
 import org.apache.kafka.common.errors.NotLeaderOrFollowerException;
 import org.apache.kafka.common.errors.UnknownTopicIdException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.milena.broker.log.AppendOrigin;
 import org.milena.broker.log.LogConfig;
 import org.milena.broker.log.LogDirectory;
 import org.milena.broker.log.LogManager;
@@ -126,7 +127,18 @@ public final class ReplicaManager implements PartitionLifecycle {
         FollowedPartition now = new FollowedPartition(image.id(), log, state);
         now.begin();
         followed.put(tp, now);
-        fetchers.follow(now);
+        if (log.directory().online()) {
+            fetchers.follow(now);
+        }
+    }
+
+    /** A log directory has failed. Where nobody writes, its followers would seem to be in sync for as long as they ask for more. */
+    public void leaveFailedDirectories() {
+        for (FollowedPartition partition : followed.values()) { // none where this broker is alone
+            if (!partition.log().directory().online()) {
+                fetchers.leave(partition);
+            }
+        }
     }
 
     private void leave(FollowedPartition partition) {
@@ -300,13 +312,28 @@ public final class ReplicaManager implements PartitionLifecycle {
                 : new UnknownTopicOrPartitionException("This server does not host the topic-partition " + name + "-" + index + ".");
     }
 
-    /** All logs that are open, with the epoch in which this broker leads the partition. */
+    /** By which a partition that is not led here is looked for. */
+    public MetadataImage metadata() {
+        return metadata.get();
+    }
+
+    /** All logs that are open and on a disk that works, with the epoch in which this broker leads the partition. */
     public List<HeldReplica> held() {
-        return logs.logs().stream().map(log -> {
+        return logs.logs().stream().filter(log -> log.directory().online()).map(log -> {
             Partition led = led(log.topicPartition().topic(), log.topicPartition().partition());
-            return new HeldReplica(log.topicId(), log.topicPartition().partition(), log.latestEpoch().orElse(-1), led == null ? -1
-                    : led.leaderEpoch());
+            return new HeldReplica(log.topicId(), log.topicPartition().partition(), log.latestEpoch().orElse(-1), log.logEndOffset(),
+                    led == null ? -1 : led.leaderEpoch(), hasSpace(log.directory(), AppendOrigin.CLIENT),
+                    hasSpace(log.directory(), AppendOrigin.REPLICATION));
         }).toList();
+    }
+
+    private boolean hasSpace(LogDirectory directory, AppendOrigin origin) {
+        try {
+            gate.check(directory, origin);
+            return true;
+        } catch (ApiException noSpace) {
+            return false;
+        }
     }
 
     /** The partitions that this broker follows. */

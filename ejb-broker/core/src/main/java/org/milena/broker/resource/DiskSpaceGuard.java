@@ -7,9 +7,11 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.NotEnoughReplicasException;
 import org.milena.broker.log.AppendOrigin;
@@ -133,6 +135,12 @@ public final class DiskSpaceGuard implements AppendGate {
 
     public boolean clientsMayWrite(LogDirectory directory) {
         return directories.get(directory).allowed == Writers.ALL;
+    }
+
+    /** Is another set as soon as other writers are refused somewhere. */
+    public Set<String> restrictions() {
+        return directories.values().stream().filter(w -> w.allowed != Writers.ALL).map(w -> w.allowed + " " + w.directory.path())
+                .collect(Collectors.toSet());
     }
 
     public List<State> states() {

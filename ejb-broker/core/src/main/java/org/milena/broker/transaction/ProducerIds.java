@@ -5,6 +5,7 @@ import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import org.milena.broker.metadata.MetadataStore;
+import org.milena.broker.time.BrokerClock;
 
 /**
  * Hands out producer ids, never one twice (rules 7): from a block that the metadata store made durable before the first id of
@@ -38,6 +39,14 @@ public final class ProducerIds {
         this.store = store;
         this.storeExecutor = storeExecutor;
         this.highestSeen = highestSeen;
+    }
+
+    /**
+     * Where other brokers share the store, new ids lie above this one: those that another has handed out can't be seen here should the store
+     * forget them, and its clock was earlier then. No millisecond has more ids than a block.
+     */
+    public static long latest(BrokerClock clock) {
+        return clock.millis() * BLOCK;
     }
 
     /** Never blocks; the callback comes at once while the block lasts, else from the store's executor. */

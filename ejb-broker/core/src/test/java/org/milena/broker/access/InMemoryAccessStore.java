@@ -21,6 +21,8 @@ public final class InMemoryAccessStore implements AccessStore {
     private final Map<String, StoredToken> tokens = new TreeMap<>();
     private final List<AuditedChange> audit = new ArrayList<>();
     private long lastId;
+    /** How often all users were read. */
+    int reads;
     /** Each call fails while it is set. */
     volatile boolean down;
 
@@ -39,6 +41,7 @@ public final class InMemoryAccessStore implements AccessStore {
 
     @Override
     public synchronized List<StoredUser> users() {
+        reads++;
         return List.copyOf(users.values());
     }
 
@@ -96,6 +99,12 @@ public final class InMemoryAccessStore implements AccessStore {
             audit.add(0, new AuditedChange(new Entry(++lastId, entry.at(), entry.user(), entry.address(), entry.origin(), entry.operation(),
                     entry.subject(), entry.before(), entry.after(), entry.result()), change.topic(), change.group()));
         }
+    }
+
+    @Override
+    public synchronized long lastAudited() {
+        ensureUp();
+        return lastId;
     }
 
     @Override

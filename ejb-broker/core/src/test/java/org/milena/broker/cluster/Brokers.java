@@ -1,10 +1,15 @@
 package org.milena.broker.cluster;
 
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -16,31 +21,46 @@ import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.testing.EmbeddedBroker;
 
 /** Three whole brokers in this JVM, each with its own directory and port; all topics have three replicas, of which two are enough. */
-final class Brokers implements AutoCloseable {
+public final class Brokers implements AutoCloseable {
 
     static final long PATIENCE_S = 60;
 
     private final Path dir;
     private final InMemoryMetadataStore store = new InMemoryMetadataStore();
     private final Map<Integer, EmbeddedBroker> running = new TreeMap<>();
+    /** Each broker keeps its own, as clients remember where the brokers were. */
+    private final Map<Integer, Integer> ports = new HashMap<>();
 
-    Brokers(Path dir) throws InterruptedException {
+    public Brokers(Path dir) throws InterruptedException {
         this.dir = dir;
         List.of(1, 2, 3).forEach(this::start);
         await("all know each other", () -> images().stream().allMatch(image -> image.brokers().size() == 3));
     }
 
-    void start(int id) {
+    public void start(int id) {
         running.put(id, EmbeddedBroker.startMember(dir.resolve("node-" + id), store.forAnother(), Map.of("node.id", String.valueOf(id),
+                "listeners", "PLAINTEXT://127.0.0.1:" + ports.computeIfAbsent(id, any -> freePort()),
                 "default.replication.factor", "3", "min.insync.replicas", "2", "offsets.topic.replication.factor", "3",
                 "transaction.state.log.replication.factor", "3", "transaction.state.log.min.isr", "2")));
     }
 
-    void stop(int id) {
+    /** Below 32768: from there on the system takes ports for outgoing connections. */
+    private static int freePort() {
+        while (true) {
+            int port = ThreadLocalRandom.current().nextInt(21_000, 32_000);
+            try (ServerSocket free = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+                return free.getLocalPort();
+            } catch (IOException taken) {
+                // another one is tried
+            }
+        }
+    }
+
+    public void stop(int id) {
         running.remove(id).close();
     }
 
-    EmbeddedBroker broker(int id) {
+    public EmbeddedBroker broker(int id) {
         return running.get(id);
     }
 
@@ -48,7 +68,7 @@ final class Brokers implements AutoCloseable {
         return List.copyOf(running.values());
     }
 
-    Properties properties(String... more) {
+    public Properties properties(String... more) {
         Properties properties = new Properties();
         properties.put("bootstrap.servers", all().stream().map(EmbeddedBroker::bootstrap).collect(Collectors.joining(",")));
         for (int i = 0; i < more.length; i += 2) {
@@ -58,7 +78,7 @@ final class Brokers implements AutoCloseable {
     }
 
     /** One partition for each broker, which leads it. */
-    void create(String topic) throws Exception {
+    public void create(String topic) throws Exception {
         try (Admin admin = Admin.create(properties())) {
             admin.createTopics(List.of(new NewTopic(topic, Map.of(0, List.of(1, 2, 3), 1, List.of(2, 3, 1), 2, List.of(3, 1, 2))))).all()
                     .get(PATIENCE_S, TimeUnit.SECONDS);
@@ -71,7 +91,7 @@ final class Brokers implements AutoCloseable {
     }
 
     /** Waits until all brokers know the partition's leader, which is one that runs. */
-    int leader(String topic, int partition) throws InterruptedException {
+    public int leader(String topic, int partition) throws InterruptedException {
         await(topic + "-" + partition + " has a leader", () -> images().stream().map(image -> leader(image, topic, partition)).distinct().count() == 1
                 && running.containsKey(leader(images().get(0), topic, partition)));
         return leader(images().get(0), topic, partition);
@@ -82,7 +102,7 @@ final class Brokers implements AutoCloseable {
     }
 
     /** Waits until all replicas of all topics are in sync. */
-    void awaitInSync() throws InterruptedException {
+    public void awaitInSync() throws InterruptedException {
         await("all replicas are in sync", () -> images().stream().allMatch(image -> image.topicsByName().values().stream()
                 .flatMap(topic -> topic.partitions().stream()).allMatch(Brokers::isInSync)));
     }

@@ -22,9 +22,10 @@ class ControllerApisTest {
         return cluster.nodes.stream().filter(node -> controls == (node.image().controllerId() == node.id)).findAny().orElseThrow();
     }
 
-    private static Struct noChanges() {
+    private Struct noChanges() {
         Struct request = new Struct(ControllerMessages.IN_SYNC_REQUEST);
-        return request.set("changes", new Object[0]);
+        return request.set("broker", 7).set("incarnation", 1L).set("controller_epoch", cluster.store.view().controllerEpoch()).set("number", 1L)
+                .set("changes", new Object[0]);
     }
 
     private CompletableFuture<Struct> ask(SimNode node, int member) {

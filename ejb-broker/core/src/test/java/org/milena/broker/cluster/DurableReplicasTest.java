@@ -72,7 +72,7 @@ class DurableReplicasTest {
             send("a");
             assertThat(flush()).isCompleted();
             cutPowerEverywhere(random);
-            assertThat(ReplicationSimulation.read(leader().log(), leader().highWatermark())).containsValue("a");
+            assertThat(LogEntry.values(leader().log(), leader().highWatermark())).containsValue("a");
         });
     }
 

@@ -79,7 +79,7 @@ class ReassignmentTest {
 
     private Map<Long, String> records(int node) {
         PartitionLog log = cluster.node(node).log(ORDERS);
-        return ReplicationSimulation.read(log, log.logEndOffset());
+        return LogEntry.values(log, log.logEndOffset());
     }
 
     private List<Integer> holders() {
@@ -214,6 +214,24 @@ class ReassignmentTest {
         cluster.world.advance(5_000);
         assertThat(ongoing()).isEmpty();
         assertThat(partition().isr()).containsExactlyInAnyOrder(3, 4);
+    }
+
+    @Test
+    void newReplicasStayAfterACancellationUntilEnoughOthersAreInSync() {
+        create(2, 1, 2);
+        cluster.node(2).kill();
+        cluster.world.advance(5_000);
+        move(3, 2);
+        cluster.world.advance(5_000);
+        send("a");
+        assertThat(reassign(true, (Integer[]) null).errorCode()).isZero();
+        cluster.world.advance(1_000);
+        assertThat(partition().isr()).as("both that have the record").containsExactlyInAnyOrder(1, 3);
+        cluster.node(2).start();
+        cluster.world.advance(5_000);
+        assertThat(ongoing()).isEmpty();
+        assertThat(partition().replicas()).containsExactlyInAnyOrder(1, 2);
+        assertThat(records(2)).isEqualTo(Map.of(0L, "a"));
     }
 
     @Test

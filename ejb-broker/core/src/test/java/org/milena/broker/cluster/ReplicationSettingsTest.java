@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
@@ -65,6 +66,15 @@ class ReplicationSettingsTest {
         cluster.node(state().leader()).kill(); // so that followers begin anew
         cluster.world.advance(5_000);
         assertThat(asked).containsExactly(2_000, 5_000);
+    }
+
+    @Test
+    void aFollowerThatAsksForTheLeastGetsEachBatch() {
+        create(Map.of("replica.fetch.max.bytes", "0"));
+        cluster.node(state().leader()).replicas.partition("orders", 0).append(
+                MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(new byte[1])).buffer(), AppendOrigin.CLIENT, 1, error -> { });
+        cluster.world.advance(1_000);
+        assertThat(cluster.nodes).allSatisfy(node -> assertThat(node.log(new TopicPartition("orders", 0)).logEndOffset()).isEqualTo(1));
     }
 
     @Test

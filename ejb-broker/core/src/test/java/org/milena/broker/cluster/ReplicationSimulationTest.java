@@ -4,36 +4,53 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import org.milena.broker.cluster.ReplicationSimulation.Fault;
+import org.milena.broker.cluster.SimFaults.Fault;
 
-/** Many histories of a cluster under faults; {@code -Dseed=} repeats one, {@code -Dseeds=} says how many. */
+/**
+ * Many histories of a cluster under faults. {@code -Dseed=} repeats one, and with {@code -Dtrace=true} tells it; {@code -Dseeds=} says how many;
+ * {@code -Dforgets=true} has the metadata go back in time.
+ */
 class ReplicationSimulationTest {
 
-    private static final int STEPS = 150;
+    private static final boolean LONG = Boolean.getBoolean("milena.long");
+    private static final boolean FORGETS = Boolean.getBoolean("forgets");
+
+    /** So many histories have each kind of fault. */
+    private static final int QUICK = 100;
 
     @Test
-    void whatIsAcknowledgedOrSeenStaysWhateverFails() {
-        Long one = Long.getLong("seed");
-        long first = one != null ? one : System.nanoTime();
-        int count = one != null ? 1 : Integer.getInteger("seeds", 100);
+    void allInvariantsHoldWhateverFails() {
+        long first = Long.getLong("seed", LONG ? System.nanoTime() : 0);
+        int count = Integer.getInteger("seeds", Long.getLong("seed") != null ? 1 : LONG ? 10_000 : QUICK);
         Map<Fault, Integer> struck = new EnumMap<>(Fault.class);
-        int acknowledged = 0;
-        int elections = 0;
+        Map<String, Long> counts = new TreeMap<>();
         for (long seed = first; seed < first + count; seed++) {
-            ReplicationSimulation history = new ReplicationSimulation(seed);
-            try {
-                history.run(STEPS);
-            } catch (RuntimeException | Error e) {
-                throw new AssertionError("-Dseed=" + seed + ": " + e.getMessage(), e);
-            }
-            history.struck.forEach((fault, times) -> struck.merge(fault, times, Integer::sum));
-            acknowledged += history.acknowledged();
-            elections += history.elections();
+            ReplicationSimulation history = run(seed);
+            history.faults.struck.forEach((fault, times) -> struck.merge(fault, times, Integer::sum));
+            history.counts().forEach((what, times) -> counts.merge(what, times, Long::sum));
         }
-        System.out.println("ReplicationSimulationTest: " + count + " seeds from " + first + ", " + acknowledged + " records acknowledged, "
-                + elections
-                + " leaders wrote, faults " + struck);
-        assertThat(one != null || struck.keySet().size() == Fault.values().length).as("each kind of fault struck: %s", struck).isTrue();
+        System.out.println("ReplicationSimulationTest: " + count + " seeds from " + first + ", " + counts + ", faults " + struck);
+        if (count >= QUICK) {
+            assertThat(struck).as("each kind of fault struck").hasSize(Fault.values().length - (FORGETS ? 0 : 1));
+        }
+    }
+
+    @Test
+    void aSeedTellsTheWholeHistory() {
+        for (long seed = 0; seed < 5; seed++) {
+            assertThat(run(seed).cluster.random.nextLong()).as("the next random number").isEqualTo(run(seed).cluster.random.nextLong());
+        }
+    }
+
+    private static ReplicationSimulation run(long seed) {
+        ReplicationSimulation history = new ReplicationSimulation(seed, FORGETS);
+        try {
+            history.run();
+        } catch (RuntimeException | Error e) {
+            throw new AssertionError("-Dseed=" + seed + ": " + e.getMessage(), e);
+        }
+        return history;
     }
 }

@@ -1,6 +1,7 @@
 package org.milena.broker.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -9,10 +10,13 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.errors.KafkaStorageException;
+import org.apache.kafka.common.errors.NotLeaderOrFollowerException;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignablePartition;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignableTopic;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
+import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableReplicaAssignment;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
 import org.apache.kafka.common.message.CreateTopicsResponseData;
 import org.apache.kafka.common.message.ElectLeadersRequestData;
@@ -23,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.milena.broker.log.AppendOrigin;
 import org.milena.broker.log.PartitionLog;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
+import org.milena.broker.metadata.SingleCopies;
 
 /** Three brokers share a metadata store: records are copied, and another broker leads when one is gone. */
 class ReplicationTest {
@@ -100,6 +105,69 @@ class ReplicationTest {
         assertThat(partition().isr()).as("it has caught up").hasSize(3);
     }
 
+    @Test
+    void aLeaderThatWasReplacedTakesNothingWhenItsSuccessorIsGoneAsWell() {
+        create(2);
+        SimNode former = cluster.node(partition().leader());
+        former.cutFromStore(true);
+        cluster.world.advance(10_000);
+        int successor = cluster.nodes.stream().filter(node -> node != former).findAny().orElseThrow().image().topic("orders").partitions().get(0)
+                .leader();
+        assertThat(successor).isNotEqualTo(former.id).isNotNegative();
+        cluster.node(successor).kill();
+        cluster.world.advance(10_000);
+        former.cutFromStore(false);
+        cluster.world.advance(5_000);
+        assertThat(former.image().topic("orders").partitions().get(0).leader()).isNegative();
+        assertThatThrownBy(() -> former.replicas.partition("orders", 0)).isInstanceOf(NotLeaderOrFollowerException.class);
+    }
+
+    @Test
+    void anotherLeadsWhereTheLeadersDiskFails() {
+        create();
+        PartitionImage first = partition();
+        SimNode former = cluster.node(first.leader());
+        former.breakDisk();
+        assertThatThrownBy(() -> send("a")).isInstanceOf(KafkaStorageException.class);
+        former.noticeBrokenDisk();
+        cluster.world.advance(200);
+        assertThat(partition().leader()).isNotEqualTo(former.id).isNotNegative();
+        assertThat(partition().isr()).as("without waiting for its lag").hasSize(2).doesNotContain(former.id);
+        CompletableFuture<Void> sent = send("b");
+        cluster.world.advance(40_000);
+        assertThat(sent).isCompleted();
+        assertThat(partition().leader()).as("its broker lives, and can't lead").isNotEqualTo(former.id);
+    }
+
+    @Test
+    void leadersGoWhereThereIsSpaceAndComeBackWhenThereIsSomeAgain() {
+        create();
+        SimNode first = cluster.node(partition().leader());
+        first.full(AppendOrigin.CLIENT);
+        cluster.world.advance(40_000);
+        assertThat(partition().leader()).isNotEqualTo(first.id).isNotNegative();
+        assertThat(partition().isr()).as("replication may go on").hasSize(3);
+        first.full();
+        cluster.world.advance(40_000);
+        assertThat(partition().leader()).isEqualTo(first.id);
+    }
+
+    @Test
+    void writersDontWaitForADiskWithoutSpace() {
+        create();
+        SimNode full = cluster.node(partition().replicas().get(1));
+        full.full(AppendOrigin.CLIENT, AppendOrigin.REPLICATION);
+        cluster.world.advance(5_000);
+        assertThat(partition().isr()).as("though it has all there is").hasSize(2).doesNotContain(full.id);
+        full.full();
+        cluster.world.advance(5_000);
+        assertThat(partition().isr()).hasSize(3);
+
+        cluster.nodes.forEach(node -> node.full(AppendOrigin.CLIENT, AppendOrigin.REPLICATION));
+        cluster.world.advance(1_000);
+        assertThat(partition().leader()).as("where all are full, records can be read and deleted").isNotNegative();
+    }
+
     private void append(String value) {
         cluster.node(partition().leader()).replicas.partition("orders", 0).append(
                 MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(value.getBytes(StandardCharsets.UTF_8))).buffer(), AppendOrigin.CLIENT,
@@ -109,12 +177,12 @@ class ReplicationTest {
 
     private Map<Long, String> records(int node) {
         PartitionLog log = cluster.node(node).log(new TopicPartition("orders", 0));
-        return ReplicationSimulation.read(log, log.logEndOffset());
+        return LogEntry.values(log, log.logEndOffset());
     }
 
     @Test
     void aFollowerCutsItsLogBackBeforeItTakesWhatANewLeaderHas() {
-        create();
+        new SimTopics(cluster).create("orders", 2, 3, 1); // Not led by the controller, whose successor would elect whoever reports first.
         PartitionImage first = partition();
         int shorter = first.replicas().get(1);
         int longer = first.replicas().get(2);
@@ -147,6 +215,34 @@ class ReplicationTest {
         cluster.world.advance(5_000);
         assertThat(partition().leader()).isNotEqualTo(first);
         cluster.nodes.forEach(node -> assertThat(records(node.id)).as("node " + node.id).isEqualTo(Map.of(0L, "a")));
+    }
+
+    /** It is back before anybody has missed it, and its partition is just being moved. */
+    @Test
+    void aBrokerWhoseMachineWentDownLeadsNothingBeforeTheControllerKnows() {
+        cluster.world.advance(2_000);
+        int controller = controller().id;
+        int first = controller % 3 + 1;
+        CreateTopicsRequestData creation = new CreateTopicsRequestData().setTimeoutMs(10_000);
+        CreatableTopic topic = new CreatableTopic().setName("orders").setNumPartitions(-1).setReplicationFactor((short) -1);
+        topic.assignments().add(new CreatableReplicaAssignment().setPartitionIndex(0).setBrokerIds(List.of(first, controller, first % 3 + 1)));
+        creation.topics().add(topic);
+        controller().topics.createTopics(creation);
+        cluster.world.advance(1_000);
+        CompletableFuture<Void> sent = send("a");
+        cluster.world.advance(200);
+        assertThat(sent).isCompleted();
+        cluster.world.advance(Membership.INTERVAL_MS - cluster.world.nanoTime() / 1_000_000 % Membership.INTERVAL_MS + 10); // after a beat
+        cluster.node(first).powerCut(new Random(1));
+        cluster.node(first).start();
+        AlterPartitionReassignmentsRequestData request = new AlterPartitionReassignmentsRequestData()
+                .setTopics(List.of(new ReassignableTopic().setName("orders")
+                .setPartitions(List.of(new ReassignablePartition().setPartitionIndex(0).setReplicas(List.of(first, controller))))));
+        controller().topics.alterPartitionReassignments(request);
+        cluster.world.advance(5_000);
+        assertThat(partition().replicas()).containsExactlyInAnyOrder(first, controller);
+        assertThat(records(controller)).isEqualTo(Map.of(0L, "a"));
+        assertThat(records(first)).isEqualTo(Map.of(0L, "a"));
     }
 
     @Test
@@ -212,6 +308,7 @@ class ReplicationTest {
         cluster.world.advance(2_000);
         create("__consumer_offsets", 1);
         create("orders", 3);
+        assertThat(SingleCopies.ofOwnTopics(controller().image())).containsExactly("__consumer_offsets");
         int preferred = partition().replicas().get(0);
         cluster.node(preferred).kill();
         cluster.world.advance(5_000);
@@ -221,5 +318,6 @@ class ReplicationTest {
         cluster.world.advance(40_000);
         assertThat(partition().leader()).isEqualTo(preferred);
         assertThat(controller().image().topic("__consumer_offsets").partitions().get(0).isr()).hasSize(3);
+        assertThat(SingleCopies.ofOwnTopics(controller().image())).isEmpty();
     }
 }

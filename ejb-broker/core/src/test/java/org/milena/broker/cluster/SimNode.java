@@ -1,12 +1,19 @@
 package org.milena.broker.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.NotEnoughReplicasException;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.MessageUtil;
@@ -30,9 +37,12 @@ import org.milena.broker.handler.member.Members;
 import org.milena.broker.handler.offsets.ListOffsetsHandler;
 import org.milena.broker.handler.offsets.OffsetForLeaderEpochHandler;
 import org.milena.broker.handler.producer.DescribeProducersHandler;
+import org.milena.broker.log.AppendOrigin;
+import org.milena.broker.log.BootMark;
 import org.milena.broker.log.FileLogManager;
 import org.milena.broker.log.Flushes;
 import org.milena.broker.log.LastStop;
+import org.milena.broker.log.LogDirectory;
 import org.milena.broker.log.LogManagerOptions;
 import org.milena.broker.log.PartitionLog;
 import org.milena.broker.log.SimulatedDisk;
@@ -41,6 +51,7 @@ import org.milena.broker.metadata.MetadataCache;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.Address;
 import org.milena.broker.metadata.MetadataImages;
+import org.milena.broker.metadata.MetadataStore;
 import org.milena.broker.operation.LocalNumbers;
 import org.milena.broker.operation.Operations;
 import org.milena.broker.replication.AppendGate;
@@ -52,20 +63,34 @@ import org.milena.broker.replication.PartitionMessages;
 import org.milena.broker.replication.PartitionRequests;
 import org.milena.broker.replication.ReplicaFetchers;
 import org.milena.broker.replication.ReplicaManager;
+import org.milena.broker.replication.ReplicationQuota;
 import org.milena.broker.replication.TopicMetrics;
 
-/** One broker of the simulation: real logs on a simulated disk, real replication, real controller; no sockets and no threads. */
-final class SimNode implements LastStop {
+/** One broker of the simulation: real logs on a simulated disk, real replication, controller and coordinators; no sockets and no threads. */
+final class SimNode {
 
     private static final long COMMIT_MS = 30_000;
+    private static final List<Path> LOG_DIRS = List.of(Path.of("/logs"));
 
     final int id;
     private final SimCluster cluster;
-    private final SimulatedDisk disk = new SimulatedDisk();
+    private SimulatedDisk disk = new SimulatedDisk();
     private final InMemoryMetadataStore store;
+    private final SlowStore slowStore;
     private SimThreads threads;
+    private SimBlockingThread beats;
+    private SimCoordinators coordinators;
     private FileLogManager logs;
-    private boolean intact = true;
+    private int boots;
+    /** It has lost records, and no controller has heard so. */
+    private boolean hasUnreportedLoss;
+    private boolean isCutFromStore;
+    /** When it reached the metadata store again after it could not. */
+    private long reachedNanos = Long.MIN_VALUE / 2;
+    /** When it went on after it had hung. */
+    long wokeNanos = Long.MIN_VALUE / 2;
+    private long startedNanos;
+    private AppendGate gate = AppendGate.OPEN;
     ReplicaManager replicas;
     TopicAdministration topics;
     private MetadataCache cache;
@@ -80,6 +105,7 @@ final class SimNode implements LastStop {
         this.id = id;
         this.cluster = cluster;
         this.store = store;
+        this.slowStore = new SlowStore(store, cluster);
     }
 
     SimThreads threads() {
@@ -108,48 +134,56 @@ final class SimNode implements LastStop {
     }
 
     void start() {
+        startedNanos = cluster.world.nanoTime();
+        store.decideAs(0); // each start has a store of its own
         SimThreads mine = new SimThreads(cluster.world);
         threads = mine;
+        beats = new SimBlockingThread(cluster.world, mine);
+        SimBlockingThread serial = new SimBlockingThread(cluster.world, mine);
         Map<String, String> settings = new HashMap<>(Map.of("node.id", String.valueOf(id), "log.dirs", "/logs", "replica.lag.time.max.ms", "2000"));
         settings.putAll(cluster.settings);
         config = new CurrentBrokerConfig(BrokerConfig.of(settings));
         cache = new MetadataCache(MetadataImages.empty(""));
         cache.addFollower(config);
         cache.addListener((before, after) -> cluster.trace(() -> "broker " + id + " sees controller " + after.controllerId() + ", topics "
-                + after.topicsByName().values().stream().map(topic -> topic.partitions()).toList()));
-        logs = FileLogManager.open(new LogManagerOptions(List.of(Path.of("/logs")), id, disk, mine, path -> mine, Runnable::run, 100,
+                + after.topicsByName().values().stream().map(topic -> topic.name() + topic.partitions()).toList()));
+        LastStop lastStop = lastStop();
+        logs = FileLogManager.open(new LogManagerOptions(LOG_DIRS, id, disk, mine, path -> mine, Runnable::run, 100,
                 86_400_000, LogConfigs.of(config.get(), Map.of(), false)));
         String clusterId = store.clusterId(null);
         logs.joinCluster(clusterId);
         peers = new SimPeers(this, cluster);
         lease = new LeaderLease(mine);
-        replicas = new ReplicaManager(logs, AppendGate.OPEN, () -> cache.image(),
+        replicas = new ReplicaManager(logs, (directory, origin) -> gate.check(directory, origin), () -> cache.newest(),
                 new LeaderContext(id, mine, change -> controllership.propose(change),
-                () -> config.get().longValue("replica.lag.time.max.ms"), new PartitionRequests(peers), lease),
-                new ReplicaFetchers(() -> new Follower(id, topics.incarnation()), ReplicaFetchers.Limits.of(config.get()), peers,
-                        mine, mine));
-        topics = new TopicAdministration(new AdminContext(config, store, cache, logs,
+                () -> config.get().longValue("replica.lag.time.max.ms"), new PartitionRequests(peers), lease,
+                        ReplicationQuota.ofLeaders(config, () -> cache.image(), mine)),
+                new ReplicaFetchers(() -> new Follower(id, topics.incarnation()), ReplicaFetchers.Limits.of(config.get(),
+                        ReplicationQuota.ofFollowers(config, () -> cache.image(), mine)), peers, mine, mine));
+        topics = new TopicAdministration(new AdminContext(config, slowStore.calledBy(serial, MetadataStore.class), cache, logs,
                 new PartitionFollower(config, logs, replicas, directory -> mine),
-                mine, directory -> mine, (topic, deletion) -> deletion.get()), mine);
-        controllership = topics.join(clusterId, store.view().members(), this, replicas, peers, mine, () -> mine.execute(this::look));
+                serial, directory -> mine, (topic, deletion) -> deletion.get()), mine);
+        controllership = topics.join(clusterId, store.view().members(), lastStop, replicas, peers, mine, () -> beats.execute(this::look));
         registry = new ApiRegistry().register(ApiKeys.FETCH, new FetchHandler(replicas, TopicMetrics.NONE, mine, 100, 50 << 20, 50 << 20))
                 .register(ApiKeys.LIST_OFFSETS, new ListOffsetsHandler(replicas))
                 .register(ApiKeys.OFFSET_FOR_LEADER_EPOCH, new OffsetForLeaderEpochHandler(replicas))
                 .register(ApiKeys.DESCRIBE_PRODUCERS, new DescribeProducersHandler(replicas));
+        coordinators = new SimCoordinators(this, config, peers);
+        coordinators.register(registry);
         AdminHandlers.register(registry, cache, config, topics);
         registry.register(new PrivateApi(PartitionMessages.FLUSH, "FlushReplica", "", PartitionMessages.FLUSH_REQUEST, (context, message) ->
                 flush(((StructMessage) message).struct()).thenAccept(flushed -> context.reply(new StructMessage(PartitionMessages.FLUSH, flushed)))));
         ControllerApis.register(registry, new Members(id, () -> clusterId, new byte[0], mine), controllership::answer);
         long incarnation = topics.incarnation();
+        membership = new Membership(slowStore.calledBy(beats, MemberStore.class), id, incarnation, mine, controllership);
         register(Member.State.ACTIVE, List.of(new Address("PLAINTEXT", "node-" + id, 9092)));
-        membership = new Membership(store, id, incarnation, mine, controllership);
         beat(mine);
         review(mine);
     }
 
     private void beat(SimThreads mine) {
         look();
-        mine.schedule(Membership.INTERVAL_MS, () -> beat(mine));
+        mine.schedule(Membership.INTERVAL_MS, () -> beats.execute(() -> beat(mine)));
     }
 
     private void look() {
@@ -167,7 +201,13 @@ final class SimNode implements LastStop {
             partition.reviewFollowers();
             partition.expireCommits(COMMIT_MS);
         });
+        coordinators.review();
         mine.schedule(1_000, () -> review(mine));
+    }
+
+    /** Topics of which some broker may still have logs. */
+    Set<Uuid> deleted() {
+        return store.load().deleted();
     }
 
     /** The process ends; its page cache stays. */
@@ -183,13 +223,14 @@ final class SimNode implements LastStop {
             register(Member.State.STOPPED, List.of());
             look();
             store.resign(id, topics.incarnation());
+            topics.leave();
         } catch (RuntimeException unreachable) {
             // the others find out by themselves
         }
     }
 
     private void register(Member.State state, List<Address> addresses) {
-        store.register(new Member(id, topics.incarnation(), 0, state, addresses, null, 1));
+        membership.register(new Member(id, topics.incarnation(), 0, state, addresses, null, 1));
     }
 
     /** The machine loses what was not on disk. */
@@ -197,7 +238,40 @@ final class SimNode implements LastStop {
         threads.end();
         threads = null;
         disk.powerCut(random);
-        intact = false;
+        boots++;
+        hasUnreportedLoss = true;
+    }
+
+    /** The process ends, and its next start has an empty disk. */
+    void loseDisk() {
+        kill();
+        disk = new SimulatedDisk();
+        hasUnreportedLoss = true;
+    }
+
+    /** @param refused who may not write for want of space: as housekeeping notices */
+    void full(AppendOrigin... refused) {
+        gate = (directory, origin) -> {
+            if (List.of(refused).contains(origin)) {
+                throw new NotEnoughReplicasException("full");
+            }
+        };
+        topics.spaceChanged();
+    }
+
+    /** Nothing can be written any more. Housekeeping notices after the first failure. */
+    void breakDisk() {
+        disk.fault((operation, file) -> {
+            if (operation == SimulatedDisk.Operation.WRITE) {
+                throw new IOException("broken");
+            }
+        });
+    }
+
+    void noticeBrokenDisk() {
+        assertThat(logs.directories()).noneMatch(LogDirectory::online);
+        replicas.leaveFailedDirectories();
+        topics.offline(List.of());
     }
 
     void hang() {
@@ -205,11 +279,37 @@ final class SimNode implements LastStop {
     }
 
     void goOn() {
+        wokeNanos = cluster.world.nanoTime();
         threads.goOn();
     }
 
+    /** It has read the metadata again since the controller heard what it has. */
+    boolean hasSettled() {
+        return cluster.world.nanoTime() - startedNanos > TimeUnit.MILLISECONDS.toNanos(4 * Membership.INTERVAL_MS);
+    }
+
+    boolean reachesStore() {
+        return !isCutFromStore;
+    }
+
+    /** The others have seen it beat since it was silent last. */
+    boolean isHeard() {
+        return cluster.world.nanoTime() - Math.max(wokeNanos, reachedNanos) > TimeUnit.MILLISECONDS.toNanos(2 * Membership.INTERVAL_MS);
+    }
+
     void cutFromStore(boolean cut) {
+        reachedNanos = isCutFromStore && !cut ? cluster.world.nanoTime() : reachedNanos;
+        isCutFromStore = cut;
         store.failWith(cut ? new IllegalStateException("the database can't be reached") : null);
+    }
+
+    /** So many of its coming statements, or their answers, are late. */
+    void delayStore(int times) {
+        slowStore.delay(times);
+    }
+
+    InMemoryMetadataStore store() {
+        return store;
     }
 
     /** The next change of partitions that it decides is made, and it does not hear so. */
@@ -217,14 +317,24 @@ final class SimNode implements LastStop {
         store.loseNextAnswer();
     }
 
-    @Override
-    public boolean isIntact() {
-        return intact;
+    boolean hasUnreportedLoss() {
+        return hasUnreportedLoss;
     }
 
-    @Override
-    public void reckonedWith() {
-        intact = true;
+    private LastStop lastStop() {
+        LastStop mark = BootMark.read(disk, LOG_DIRS, "boot " + boots);
+        return new LastStop() {
+            @Override
+            public boolean isIntact() {
+                return mark.isIntact();
+            }
+
+            @Override
+            public void reckonedWith() {
+                mark.reckonedWith();
+                hasUnreportedLoss = false;
+            }
+        };
     }
 
     /** As a client does, in the latest version. */
@@ -243,7 +353,7 @@ final class SimNode implements LastStop {
 
     void refused(int broker) {
         membership.refused(broker);
-        threads.execute(this::look);
+        beats.execute(this::look);
     }
 
     CompletableFuture<ApiMessage> serve(int from, ApiKeys key, short version, ApiMessage request) {

@@ -22,20 +22,20 @@ record SimPeers(SimNode from, SimCluster cluster) implements Peers {
     @Override
     public CompletableFuture<ApiMessage> send(int broker, ApiKeys api, short version, ApiMessage request) {
         cluster.observer.accept(request);
-        return send(broker, to -> to.serve(from.id, api, version, request)
-                .thenApply(answer -> answer instanceof FetchResponseData fetch ? copied(fetch) : answer));
+        return send(broker, to -> to.serve(from.id, api, version, request).thenApply(SimPeers::copied));
     }
 
     @Override
     public CompletableFuture<Struct> send(int broker, short privateApi, Struct request, Schema answer) {
-        return send(broker, to -> to.serve(from.id, privateApi, request));
+        boolean isCarried = cluster.carries.test(new SimCluster.PrivateRequest(from.id, broker, privateApi, request));
+        return send(broker, to -> isCarried ? to.serve(from.id, privateApi, request) : new CompletableFuture<>());
     }
 
     private <T> CompletableFuture<T> send(int broker, Function<SimNode, CompletableFuture<T>> request) {
         CompletableFuture<T> answer = new CompletableFuture<>();
         SimThreads here = from.threads();
         SimNode to = cluster.node(broker);
-        here.schedule(TIMEOUT_MS, () -> answer.completeExceptionally(new DisconnectException("no answer")));
+        here.schedule(TIMEOUT_MS, () -> answer.completeExceptionally(DisconnectException.INSTANCE));
         cluster.carry(from.id, broker, () -> {
             if (to == null || !to.running()) {
                 cluster.carry(broker, from.id, () -> here.execute(() -> {
@@ -56,22 +56,29 @@ record SimPeers(SimNode from, SimCluster cluster) implements Peers {
     }
 
     /** As they come over the network: the leader's log may have changed when they arrive. */
-    private static ApiMessage copied(FetchResponseData response) {
-        response.responses().forEach(topic -> topic.partitions().forEach(partition -> {
-            if (partition.records() instanceof LogRead read) {
-                ByteBuffer bytes = ByteBuffer.allocate(read.sizeInBytes());
-                try {
-                    while (bytes.hasRemaining() && read.read(bytes, bytes.position()) > 0) {
-                        // reads on
-                    }
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e);
-                } finally {
-                    read.release();
+    static ApiMessage copied(ApiMessage answer) {
+        if (answer instanceof FetchResponseData response) {
+            response.responses().forEach(topic -> topic.partitions().forEach(partition -> {
+                if (partition.records() instanceof LogRead read) {
+                    partition.setRecords(copy(read));
                 }
-                partition.setRecords(MemoryRecords.readableRecords(bytes.flip()));
+            }));
+        }
+        return answer;
+    }
+
+    /** Reads the range, and releases it. */
+    static MemoryRecords copy(LogRead read) {
+        ByteBuffer bytes = ByteBuffer.allocate(read.sizeInBytes());
+        try {
+            while (bytes.hasRemaining() && read.read(bytes, bytes.position()) > 0) {
+                // reads on
             }
-        }));
-        return response;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } finally {
+            read.release();
+        }
+        return MemoryRecords.readableRecords(bytes.flip());
     }
 }

@@ -25,7 +25,8 @@ import org.milena.broker.network.WireClient;
 class OperatorsKeysTest {
 
     static final List<String> KEYS = List.of("max.connections", "max.connections.per.ip", "log.cleaner.threads", "log.cleaner.backoff.ms",
-            "log.cleaner.dedupe.buffer.size", "log.cleaner.io.max.bytes.per.second");
+            "log.cleaner.dedupe.buffer.size", "log.cleaner.io.max.bytes.per.second",
+            "leader.replication.throttled.rate", "follower.replication.throttled.rate");
 
     private static final long HOUR = 3_600_000;
 

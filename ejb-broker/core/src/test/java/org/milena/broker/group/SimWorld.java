@@ -73,7 +73,7 @@ public final class SimWorld implements BrokerClock, Timer, Executor {
                 run();
             }
         }
-        nowMs = end;
+        nowMs = Math.max(nowMs, end); // A task that blocks has moved the clock itself.
         run();
     }
 

@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -28,18 +29,19 @@ import org.apache.kafka.common.serialization.LongDeserializer;
 import org.apache.kafka.common.serialization.LongSerializer;
 
 /**
- * Clients of one topic, each a transactional producer and a member of one group. A transaction sends a few numbers to random partitions
+ * Clients of some partitions, each a transactional producer and a member of one group. A transaction sends a few numbers to random partitions
  * and consumes what a poll brought; some are aborted. Members leave and come back, so that the group rebalances all the time; who meets
- * an error begins anew with the same transactional id. Everything they do and see becomes a {@link History}.
+ * an error begins anew with the same transactional id. Everything they do and see becomes a {@link History}, where a partition's number is its
+ * place in the list of all.
  */
 public final class Workload implements AutoCloseable {
 
-    private final String group;
+    /** Of the clients: for all of them, and for producers and consumers alone. */
+    private record Settings(Map<String, Object> all, Map<String, Object> producer, Map<String, Object> consumer) { }
 
-    private final Map<String, Object> cluster;
-    private final String topic;
-    private final int partitions;
-    private final Map<String, Object> member;
+    private final String group;
+    private final List<TopicPartition> partitions;
+    private final Settings settings;
     private final Duration patience;
     private final List<Thread> threads = new ArrayList<>();
     private final AtomicReference<Throwable> error = new AtomicReference<>();
@@ -60,21 +62,37 @@ public final class Workload implements AutoCloseable {
      */
     public Workload(String bootstrap, String topic, int partitions, int clients, String protocol, int sessionMs, Duration patience,
                     long seed) {
-        this.cluster = Map.of("bootstrap.servers", bootstrap, "reconnect.backoff.max.ms", 200, "retry.backoff.max.ms", 200,
-                "request.timeout.ms", 5000);
-        this.topic = topic;
-        this.group = topic + "-readers";
+        this(IntStream.range(0, partitions).mapToObj(partition -> new TopicPartition(topic, partition)).toList(), clients,
+                impatient(bootstrap, protocol, sessionMs), patience, seed);
+    }
+
+    /** Clients that keep Kafka's own defaults. @param partitions all those of some topics, which are empty */
+    public Workload(String bootstrap, List<TopicPartition> partitions, int clients, String protocol, Duration patience, long seed) {
+        this(partitions, clients, new Settings(Map.of("bootstrap.servers", bootstrap), Map.of(), Map.of("group.protocol", protocol)), patience, seed);
+    }
+
+    private Workload(List<TopicPartition> partitions, int clients, Settings settings, Duration patience, long seed) {
         this.partitions = partitions;
-        this.member = protocol.equals("consumer") ? Map.of("group.protocol", "consumer")
-                : Map.of("group.protocol", "classic", "session.timeout.ms", sessionMs, "heartbeat.interval.ms", 300);
+        this.group = partitions.get(0).topic() + "-readers";
+        this.settings = settings;
         this.patience = patience;
         for (int i = 0; i < clients; i++) {
-            String id = "c" + i;
+            String id = partitions.get(0).topic() + "-writer-" + i;
             Random random = new Random(seed + i);
             Thread thread = new Thread(() -> liveAgainAndAgain(id, random), id);
             threads.add(thread);
             thread.start();
         }
+    }
+
+    private static Settings impatient(String bootstrap, String protocol, int sessionMs) {
+        Map<String, Object> consumer = new HashMap<>(Map.of("group.protocol", protocol, "max.poll.records", 30, "default.api.timeout.ms", 10_000,
+                "fetch.max.wait.ms", 50));
+        if (protocol.equals("classic")) {
+            consumer.putAll(Map.of("session.timeout.ms", sessionMs, "heartbeat.interval.ms", 300));
+        }
+        return new Settings(Map.of("bootstrap.servers", bootstrap, "reconnect.backoff.max.ms", 200, "retry.backoff.max.ms", 200,
+                "request.timeout.ms", 5000), Map.of("linger.ms", 1, "max.block.ms", 20_000, "delivery.timeout.ms", 20_000), consumer);
     }
 
     /** The last life only begins, so that what the one before left open is aborted. */
@@ -98,33 +116,33 @@ public final class Workload implements AutoCloseable {
     }
 
     private KafkaProducer<byte[], Long> producer(String id) {
-        Map<String, Object> configs = new HashMap<>(cluster);
-        configs.putAll(Map.of("transactional.id", id, "linger.ms", 1, "max.block.ms", 20_000, "delivery.timeout.ms", 20_000));
+        Map<String, Object> configs = new HashMap<>(settings.all);
+        configs.putAll(settings.producer);
+        configs.put("transactional.id", id);
         return new KafkaProducer<>(configs, new ByteArraySerializer(), new LongSerializer());
     }
 
     private KafkaConsumer<byte[], Long> consumer(String group) {
-        Map<String, Object> configs = new HashMap<>(cluster);
-        configs.putAll(member);
-        configs.putAll(Map.of("group.id", group, "isolation.level", "read_committed", "enable.auto.commit", false, "auto.offset.reset", "earliest",
-                "max.poll.records", 30, "default.api.timeout.ms", 10_000, "fetch.max.wait.ms", 50));
+        Map<String, Object> configs = new HashMap<>(settings.all);
+        configs.putAll(settings.consumer);
+        configs.putAll(Map.of("group.id", group, "isolation.level", "read_committed", "enable.auto.commit", false, "auto.offset.reset", "earliest"));
         return new KafkaConsumer<>(configs, new ByteArrayDeserializer(), new LongDeserializer());
     }
 
     private void live(String id, KafkaProducer<byte[], Long> producer, KafkaConsumer<byte[], Long> consumer, Random random) {
         Map<Integer, List<Read>> open = new HashMap<>();
-        consumer.subscribe(List.of(topic), new ConsumerRebalanceListener() {
+        consumer.subscribe(partitions.stream().map(TopicPartition::topic).distinct().toList(), new ConsumerRebalanceListener() {
             @Override
             public void onPartitionsRevoked(Collection<TopicPartition> revoked) {
-                revoked.forEach(partition -> open.remove(partition.partition()));
+                revoked.forEach(partition -> open.remove(partitions.indexOf(partition)));
             }
 
             @Override
             public void onPartitionsAssigned(Collection<TopicPartition> assigned) {
-                assigned.forEach(partition -> open.remove(partition.partition()));
+                assigned.forEach(partition -> open.remove(partitions.indexOf(partition)));
             }
         });
-        for (int left = 5 + random.nextInt(60); left > 0 && !stopping; left--) {
+        for (int left = 5 + random.nextInt(60); left > 0 && !stopping; left -= hasJoined(consumer) ? 1 : 0) {
             Transaction transaction = new Transaction(id);
             transactions.add(transaction);
             producer.beginTransaction();
@@ -132,7 +150,7 @@ public final class Workload implements AutoCloseable {
             consume(transaction, producer, consumer, open);
             if (random.nextInt(5) > 0) {
                 transaction.ended(Transaction.Outcome.UNKNOWN);
-                commit(producer, random);
+                commit(producer, hasJoined(consumer) && random.nextInt(30) == 0);
                 transaction.ended(Transaction.Outcome.COMMITTED);
                 committed.incrementAndGet();
                 consumed.addAndGet(transaction.consumed.size());
@@ -146,9 +164,14 @@ public final class Workload implements AutoCloseable {
         }
     }
 
-    /** Sometimes asks for the commit and dies before the answer: the next life's first request races with it. */
-    private static void commit(KafkaProducer<byte[], Long> producer, Random random) {
-        if (random.nextInt(30) == 0) {
+    /** Members that leave before the group's first rebalance has ended would prolong it for ever. */
+    private static boolean hasJoined(KafkaConsumer<byte[], Long> consumer) {
+        return consumer.groupMetadata().generationId() >= 0;
+    }
+
+    /** @param dies after it has asked for the commit, before the answer: the next life's first request races with it */
+    private static void commit(KafkaProducer<byte[], Long> producer, boolean dies) {
+        if (dies) {
             Thread.currentThread().interrupt();
         }
         try {
@@ -160,11 +183,12 @@ public final class Workload implements AutoCloseable {
 
     private void send(Transaction transaction, KafkaProducer<byte[], Long> producer, Random random) {
         for (int i = random.nextInt(6); i >= 0; i--) {
-            Transaction.Send send = new Transaction.Send(random.nextInt(partitions), value.getAndIncrement());
+            Transaction.Send send = new Transaction.Send(random.nextInt(partitions.size()), value.getAndIncrement());
             transaction.sends.add(send);
-            producer.send(new ProducerRecord<>(topic, send.partition(), null, send.value()), (metadata, failure) -> {
+            TopicPartition to = partitions.get(send.partition());
+            producer.send(new ProducerRecord<>(to.topic(), to.partition(), null, send.value()), (metadata, failure) -> {
                 if (failure == null) {
-                    acknowledged.add(new Read(metadata.partition(), metadata.offset(), send.value()));
+                    acknowledged.add(new Read(send.partition(), metadata.offset(), send.value()));
                 }
             });
         }
@@ -175,18 +199,22 @@ public final class Workload implements AutoCloseable {
         ConsumerRecords<byte[], Long> records = consumer.poll(Duration.ofMillis(50));
         Map<TopicPartition, OffsetAndMetadata> ends = new HashMap<>();
         for (ConsumerRecord<byte[], Long> record : records) {
-            Read read = new Read(record.partition(), record.offset(), record.value());
+            Read read = read(record);
             transaction.consumed.add(read);
             open.computeIfAbsent(read.partition(), p -> {
                 List<Read> session = new ArrayList<>();
                 sessions.add(session);
                 return session;
             }).add(read);
-            ends.put(new TopicPartition(topic, read.partition()), new OffsetAndMetadata(read.offset() + 1));
+            ends.put(partitions.get(read.partition()), new OffsetAndMetadata(read.offset() + 1));
         }
         if (!ends.isEmpty()) {
             producer.sendOffsetsToTransaction(ends, consumer.groupMetadata());
         }
+    }
+
+    private Read read(ConsumerRecord<byte[], Long> record) {
+        return new Read(partitions.indexOf(new TopicPartition(record.topic(), record.partition())), record.offset(), record.value());
     }
 
     /** What was consumed in vain is read again. */
@@ -195,7 +223,7 @@ public final class Workload implements AutoCloseable {
         transaction.consumed.forEach(read -> firsts.merge(read.partition(), read.offset(), Math::min));
         firsts.forEach((partition, first) -> {
             open.remove(partition);
-            consumer.seek(new TopicPartition(topic, partition), first);
+            consumer.seek(partitions.get(partition), first);
         });
     }
 
@@ -211,6 +239,11 @@ public final class Workload implements AutoCloseable {
             }
             TimeUnit.MILLISECONDS.sleep(5);
         }
+    }
+
+    /** Transactions whose commit was acknowledged. */
+    public long committed() {
+        return committed.get();
     }
 
     private void check() {
@@ -230,13 +263,13 @@ public final class Workload implements AutoCloseable {
         }
         check();
         Map<Integer, Long> offsets = new HashMap<>();
-        try (Admin admin = Admin.create(cluster)) {
+        try (Admin admin = Admin.create(settings.all)) {
             admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata().get(patience.toSeconds(), TimeUnit.SECONDS)
-                    .forEach((partition, offset) -> offsets.put(partition.partition(), offset.offset()));
+                    .forEach((partition, offset) -> offsets.put(partitions.indexOf(partition), offset.offset()));
         }
         Map<Integer, List<Read>> log = new HashMap<>();
-        for (int i = 0; i < partitions; i++) {
-            log.put(i, readCommitted(new TopicPartition(topic, i)));
+        for (int i = 0; i < partitions.size(); i++) {
+            log.put(i, readCommitted(partitions.get(i)));
         }
         return new History(List.copyOf(transactions), List.copyOf(acknowledged), List.copyOf(sessions), log, offsets);
     }
@@ -245,13 +278,13 @@ public final class Workload implements AutoCloseable {
     private List<Read> readCommitted(TopicPartition partition) {
         List<Read> reads = new ArrayList<>();
         try (KafkaConsumer<byte[], Long> consumer = consumer("nobody");
-             KafkaConsumer<byte[], Long> all = new KafkaConsumer<>(cluster, new ByteArrayDeserializer(), new LongDeserializer())) {
+             KafkaConsumer<byte[], Long> all = new KafkaConsumer<>(settings.all, new ByteArrayDeserializer(), new LongDeserializer())) {
             long end = all.endOffsets(List.of(partition), patience).get(partition);
             consumer.assign(List.of(partition));
             consumer.seekToBeginning(List.of(partition));
             long deadline = System.nanoTime() + patience.toNanos();
             while (consumer.position(partition) < end) {
-                consumer.poll(Duration.ofMillis(100)).forEach(record -> reads.add(new Read(record.partition(), record.offset(), record.value())));
+                consumer.poll(Duration.ofMillis(100)).forEach(record -> reads.add(read(record)));
                 if (System.nanoTime() > deadline) {
                     throw new AssertionError("The last stable offset of " + partition + " does not come to its end " + end
                             + ": reader is at " + consumer.position(partition));

@@ -39,15 +39,44 @@ public final class InMemoryMetadataStore implements MetadataStore, MemberStore {
         private String clusterId;
         private long nextProducerId;
         private long changes;
+        /** Whoever has seen no later change is told everything. */
+        private long wholeBefore = 1;
         private long settingsChanged;
         private int controller = -1;
         private long controllerEpoch;
         private int level = 1;
         private byte[] secret;
+
+        private void become(Data other) {
+            replace(topics, other.topics);
+            configs.clear();
+            other.configs.forEach((type, byName) -> byName.forEach((name, values) ->
+                    configs.computeIfAbsent(type, t -> new HashMap<>()).put(name, new HashMap<>(values))));
+            deleted.clear();
+            deleted.addAll(other.deleted);
+            replace(incarnations, other.incarnations);
+            replace(members, other.members);
+            replace(changed, other.changed);
+            clusterId = other.clusterId;
+            nextProducerId = other.nextProducerId;
+            changes = other.changes;
+            wholeBefore = other.wholeBefore;
+            settingsChanged = other.settingsChanged;
+            controller = other.controller;
+            controllerEpoch = other.controllerEpoch;
+            level = other.level;
+            secret = other.secret;
+        }
+
+        private static <K, V> void replace(Map<K, V> map, Map<K, V> other) {
+            map.clear();
+            map.putAll(other);
+        }
     }
 
     private final Data data;
     private long decidesAs;
+    private long lastChange;
     private RuntimeException failure;
     private String unlucky;
     private Error error;
@@ -86,21 +115,15 @@ public final class InMemoryMetadataStore implements MetadataStore, MemberStore {
     public InMemoryMetadataStore copy() {
         synchronized (data) {
             Data copy = new Data();
-            copy.topics.putAll(data.topics);
-            data.configs.forEach((type, byName) -> byName.forEach((name, values) ->
-                    copy.configs.computeIfAbsent(type, t -> new HashMap<>()).put(name, new HashMap<>(values))));
-            copy.deleted.addAll(data.deleted);
-            copy.incarnations.putAll(data.incarnations);
-            copy.members.putAll(data.members);
-            copy.changed.putAll(data.changed);
-            copy.clusterId = data.clusterId;
-            copy.nextProducerId = data.nextProducerId;
-            copy.changes = data.changes;
-            copy.settingsChanged = data.settingsChanged;
-            copy.controller = data.controller;
-            copy.controllerEpoch = data.controllerEpoch;
-            copy.secret = data.secret;
+            copy.become(data);
             return new InMemoryMetadataStore(copy);
+        }
+    }
+
+    /** All brokers that share this store see it as it was then. */
+    public void goBackTo(InMemoryMetadataStore backup) {
+        synchronized (data) {
+            data.become(backup.data);
         }
     }
 
@@ -133,6 +156,9 @@ public final class InMemoryMetadataStore implements MetadataStore, MemberStore {
         if (decidesAs != 0 && decidesAs != data.controllerEpoch) {
             throw new NotControllerException("Controller epoch " + decidesAs + " has ended; it is " + data.controllerEpoch + " now");
         }
+        if (decidesAs != 0 && data.changes < lastChange) {
+            throw new NotControllerException("The store has gone back from change " + lastChange + " to " + data.changes);
+        }
     }
 
     private void answer() {
@@ -141,8 +167,13 @@ public final class InMemoryMetadataStore implements MetadataStore, MemberStore {
         }
     }
 
+    private long count() {
+        lastChange = ++data.changes;
+        return lastChange;
+    }
+
     private void changed(Uuid topic) {
-        data.changed.put(topic, ++data.changes);
+        data.changed.put(topic, count());
     }
 
     private void put(TopicRow row) {
@@ -154,6 +185,24 @@ public final class InMemoryMetadataStore implements MetadataStore, MemberStore {
     public void decideAs(long controllerEpoch) {
         synchronized (data) {
             decidesAs = controllerEpoch;
+            lastChange = 0;
+        }
+    }
+
+    @Override
+    public long lastChange() {
+        synchronized (data) {
+            return lastChange;
+        }
+    }
+
+    @Override
+    public void countAbove(long changes, long controllerEpoch) {
+        synchronized (data) {
+            decide();
+            data.changes = Math.max(data.changes, changes) + 1;
+            data.wholeBefore = data.changes;
+            data.controllerEpoch = Math.max(data.controllerEpoch, controllerEpoch) + 1;
         }
     }
 
@@ -185,14 +234,15 @@ public final class InMemoryMetadataStore implements MetadataStore, MemberStore {
     public Changes changesSince(long changes) {
         synchronized (data) {
             reach();
-            List<TopicRow> topics = data.topics.values().stream().filter(topic -> changes == 0 || data.changed.get(topic.id()) > changes).toList();
+            boolean whole = changes < data.wholeBefore || changes > data.changes;
+            List<TopicRow> topics = data.topics.values().stream().filter(topic -> whole || data.changed.get(topic.id()) > changes).toList();
             Set<Uuid> gone = new HashSet<>();
             data.changed.forEach((id, change) -> {
-                if (changes > 0 && change > changes && !data.topics.containsKey(id)) {
+                if (!whole && change > changes && !data.topics.containsKey(id)) {
                     gone.add(id);
                 }
             });
-            return new Changes(data.changes, changes == 0, topics, gone, changes == 0 || data.settingsChanged > changes ? settings() : null,
+            return new Changes(data.changes, whole, topics, gone, whole || data.settingsChanged > changes ? settings() : null,
                     Set.copyOf(data.deleted));
         }
     }
@@ -256,7 +306,7 @@ public final class InMemoryMetadataStore implements MetadataStore, MemberStore {
         synchronized (data) {
             decide();
             if (data.deleted.removeAll(ids)) {
-                data.changes++;
+                count();
             }
         }
     }
@@ -343,7 +393,7 @@ public final class InMemoryMetadataStore implements MetadataStore, MemberStore {
                 return;
             }
             data.configs.computeIfAbsent(type, t -> new HashMap<>()).compute(name, (n, old) -> changed(old == null ? Map.of() : old, changes));
-            data.settingsChanged = ++data.changes;
+            data.settingsChanged = count();
         }
     }
 

@@ -226,6 +226,28 @@ public abstract class SharedStoreContract {
     }
 
     @Test
+    void countingGoesOnAboveWhatBrokersHaveSeen() {
+        Member one = start(a, 1);
+        long epoch = takeControl(a, one);
+        assertThat(a.metadata.lastChange()).isZero();
+        a.metadata.createTopic(topic(Map.of()));
+        long before = now(b);
+        assertThat(a.metadata.lastChange()).isEqualTo(before);
+
+        a.metadata.countAbove(before + 50, epoch + 7);
+
+        Changes all = b.metadata.changesSince(before);
+        assertThat(all.changes()).isGreaterThan(before + 50);
+        assertThat(all.whole()).as("nobody knows what was forgotten").isTrue();
+        assertThat(b.metadata.changesSince(all.changes() + 3).changes()).as("fewer than were asked with").isEqualTo(all.changes());
+        assertThatThrownBy(() -> a.metadata.createTopic(topic(Map.of()))).isInstanceOf(NotControllerException.class);
+        assertThat(takeControl(a, one)).isGreaterThan(epoch + 7);
+        TopicRow next = topic(Map.of());
+        a.metadata.createTopic(next);
+        assertThat(b.metadata.changesSince(all.changes()).topics()).containsExactly(next);
+    }
+
+    @Test
     void whoDecidesNothingChangesNothing() {
         TopicRow topic = topic(Map.of());
         a.metadata.createTopic(topic);

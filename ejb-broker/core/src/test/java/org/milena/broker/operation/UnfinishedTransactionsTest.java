@@ -16,6 +16,7 @@ import org.milena.broker.api.operation.Page;
 import org.milena.broker.api.operation.UnfinishedTransaction;
 import org.milena.broker.api.operation.UnfinishedTransaction.HeldPartition;
 import org.milena.broker.api.operation.UnfinishedTransaction.State;
+import org.milena.broker.faults.Scene;
 import org.milena.broker.testing.PreparedBranches;
 import org.milena.broker.transaction.BranchId;
 
@@ -36,6 +37,11 @@ class UnfinishedTransactionsTest extends OperationsFixture {
         producer.initTransactions();
         producer.beginTransaction();
         return producer;
+    }
+
+    private void awaitUnfinished(String... transactionalIds) throws Exception {
+        Scene.await("only these are unfinished: " + List.of(transactionalIds), () ->
+                unfinished().stream().map(UnfinishedTransaction::transactionalId).toList().equals(List.of(transactionalIds)));
     }
 
     @Test
@@ -60,9 +66,9 @@ class UnfinishedTransactionsTest extends OperationsFixture {
             assertThat(open.get(0).held()).containsExactly(new HeldPartition("orders", 0, 3));
             assertThat(open.get(1).held()).containsExactly(new HeldPartition("orders", 0, 2), new HeldPartition("orders", 1, 1));
             first.commitTransaction();
-            assertThat(unfinished()).extracting(UnfinishedTransaction::transactionalId).containsExactly("second");
+            awaitUnfinished("second"); // a commit is answered before its markers are written
         }
-        assertThat(unfinished()).as("its producer was closed, which aborts").isEmpty();
+        awaitUnfinished(); // the producer was closed, which aborts
     }
 
     @Test

@@ -109,6 +109,11 @@ public final class DatabaseAccessStore implements AccessStore {
     }
 
     @Override
+    public long lastAudited() {
+        return database.last(AccessRepository.AUDIT);
+    }
+
+    @Override
     public List<Entry> audit(Query query) {
         return find(query).stream().map(DatabaseAccessStore::entry).toList();
     }

@@ -40,6 +40,7 @@ public final class DatabaseMetadataStore implements MetadataStore {
 
     private final Database database;
     private volatile long controllerEpoch;
+    private volatile long lastChange;
 
     /** @param database may be shared with other brokers; each has a store of its own */
     public DatabaseMetadataStore(Database database) {
@@ -54,6 +55,21 @@ public final class DatabaseMetadataStore implements MetadataStore {
     @Override
     public void decideAs(long controllerEpoch) {
         this.controllerEpoch = controllerEpoch;
+        this.lastChange = 0;
+    }
+
+    @Override
+    public long lastChange() {
+        return lastChange;
+    }
+
+    @Override
+    public void countAbove(long changes, long epoch) {
+        refuseUnlessDeciding();
+        database.callDurably(entities -> {
+            Turn.take(entities, controllerEpoch, lastChange).countAbove(changes, epoch);
+            return null;
+        });
     }
 
     @Override
@@ -123,20 +139,15 @@ public final class DatabaseMetadataStore implements MetadataStore {
     /** Whatever a power cut brings back is forgotten again: on H2 this is not worth a sync. */
     @Override
     public void forgetDeleted(Collection<Uuid> ids) {
-        Function<EntityManager, Void> work = entities -> {
-            Turn turn = Turn.take(entities, controllerEpoch);
+        Function<EntityManager, Long> work = entities -> {
+            Turn turn = Turn.take(entities, controllerEpoch, lastChange);
             if (new TopicRepository(entities).forgetDeleted(ids.stream().map(MetadataRows::java).toList())) {
                 turn.changedDeleted();
             }
-            turn.end();
-            return null;
+            return turn.end();
         };
         refuseUnlessDeciding();
-        if (database.isShared()) {
-            database.callDurably(work);
-        } else {
-            database.call(work);
-        }
+        lastChange = database.isShared() ? database.callDurably(work) : database.call(work);
     }
 
     @Override
@@ -246,20 +257,20 @@ public final class DatabaseMetadataStore implements MetadataStore {
      */
     private void change(Consumer<Turn> change, Predicate<EntityManager> made) {
         refuseUnlessDeciding();
-        boolean[] written = new boolean[1];
+        long[] written = new long[] {-1};
         try {
             database.callDurably(entities -> {
-                Turn turn = Turn.take(entities, controllerEpoch);
+                Turn turn = Turn.take(entities, controllerEpoch, lastChange);
                 change.accept(turn);
-                turn.end();
-                written[0] = true;
+                written[0] = turn.end();
                 return null;
             });
         } catch (RuntimeException e) {
-            if (!written[0] || !isMade(made, e)) {
+            if (written[0] < 0 || !isMade(made, e)) {
                 throw e;
             }
         }
+        lastChange = written[0];
     }
 
     private void refuseUnlessDeciding() {
@@ -271,7 +282,7 @@ public final class DatabaseMetadataStore implements MetadataStore {
     private boolean isMade(Predicate<EntityManager> made, RuntimeException lost) {
         for (int attempt = 1;; attempt++) {
             try {
-                return database.call(entities -> {
+                return database.callDurably(entities -> {
                     new ClusterRepository(entities).takeTurn(false); // the commit may be under way still: a standby's answer, say, is awaited
                     return made.test(entities);
                 });

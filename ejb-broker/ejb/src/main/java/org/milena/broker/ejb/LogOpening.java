@@ -32,14 +32,9 @@ final class LogOpening {
         this.transactions = transactions;
     }
 
-    /** The one place that holds clusters back, which are not offered yet. */
-    private static boolean isClusterOffered() {
-        return Boolean.getBoolean("milena.cluster");
-    }
-
     /** Whether this server may have others beside it, and learns from the database which broker it is. */
     static boolean needsDatabase(Settings settings) {
-        return isClusterOffered() && settings.databaseMayBeShared();
+        return settings.databaseMayBeShared();
     }
 
     /** The first of two calls, as soon as there are settings. */
@@ -70,7 +65,7 @@ final class LogOpening {
     /** Null where this broker is alone. */
     private MemberStore members() {
         MemberStore members = parts.get(MemberStore.class);
-        return isClusterOffered() && members.shared() ? members : null;
+        return members.shared() ? members : null;
     }
 
     /** Changes nothing where this server can't be a broker of the database's cluster. */
@@ -95,7 +90,7 @@ final class LogOpening {
      */
     void refuseSecondBroker() {
         Settings settings = parts.get(Settings.class);
-        if (isClusterOffered() && settings.nodeId().isPresent() && !parts.get(MemberStore.class).shared()) {
+        if (settings.nodeId().isPresent() && !parts.get(MemberStore.class).shared()) {
             ids(settings).refuseSecond(parts.get(BrokerConfig.class).nodeId(), parts.get(MetadataStore.class).load());
         }
     }

@@ -26,12 +26,17 @@ final class Turn {
      * Waits for those before.
      *
      * @param controllerEpoch 0: nothing is checked
-     * @throws NotControllerException there is a later controller
+     * @param lastChange      of this controller
+     * @throws NotControllerException there is a later controller, or the database has forgotten changes of this one
      */
-    static Turn take(EntityManager entities, long controllerEpoch) {
+    static Turn take(EntityManager entities, long controllerEpoch, long lastChange) {
         Controller controller = new ClusterRepository(entities).takeTurn(true);
         if (controllerEpoch != 0 && controllerEpoch != controller.getEpoch()) {
             throw new NotControllerException("Controller epoch " + controllerEpoch + " has ended; it is " + controller.getEpoch() + " now");
+        }
+        if (controllerEpoch != 0 && controller.getChanges() < lastChange) {
+            throw new NotControllerException("The metadata database has gone back in time, from change " + lastChange + " to "
+                    + controller.getChanges());
         }
         return new Turn(entities, controller);
     }
@@ -55,10 +60,17 @@ final class Turn {
         changed = true;
     }
 
-    void end() {
+    /** @return how many changes there were until now */
+    long end() {
         if (changed) {
             new ClusterRepository(entities).tell(controller, topics, settings);
         }
         entities.flush();
+        return controller.getChanges();
+    }
+
+    /** In place of a change: see {@link org.milena.broker.metadata.MetadataStore#countAbove}. */
+    void countAbove(long changes, long epoch) {
+        controller.countAbove(changes, epoch);
     }
 }

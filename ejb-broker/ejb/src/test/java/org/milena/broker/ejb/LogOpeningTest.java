@@ -24,7 +24,6 @@ import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,8 +40,6 @@ import org.postgresql.Driver;
 /** How a server becomes a broker: the beans' way, without the server around them. */
 class LogOpeningTest {
 
-    private static final String CLUSTER = "milena.cluster";
-
     private static PostgreSql postgres;
 
     @TempDir
@@ -58,11 +55,6 @@ class LogOpeningTest {
         if (postgres != null) {
             postgres.close();
         }
-    }
-
-    @AfterEach
-    void forgetSwitch() {
-        System.clearProperty(CLUSTER);
     }
 
     private final class Server implements AutoCloseable {
@@ -119,8 +111,7 @@ class LogOpeningTest {
         try (Server alone = new Server("a", Map.of())) {
             send(alone, "before");
         }
-        assertThat(dir.resolve("a/milena/meta.properties")).as("an earlier release writes none").doesNotExist();
-        System.setProperty(CLUSTER, "true");
+        forgetWhatEarlierReleasesDontWrite();
         assertThatThrownBy(() -> new Server("b", Map.of()).close()).isInstanceOf(ConfigException.class)
                 .hasMessageContaining("has not been started with this release yet");
         try (Server first = new Server("a", Map.of())) {
@@ -139,13 +130,19 @@ class LogOpeningTest {
         }
     }
 
+    private void forgetWhatEarlierReleasesDontWrite() throws Exception {
+        Files.delete(dir.resolve("a/milena/meta.properties"));
+        try (Connection connection = connect(); Statement statement = connection.createStatement()) {
+            statement.execute("delete from milena_member");
+        }
+    }
+
     /** The way from one node to three, and what must not happen on it. */
     @Test
     void topicsComeAlongFromTheDatabaseThatAServerHadAloneButNotThoseOfAFormerMember() throws Exception {
         try (Server alone = new Server("f", Map.of("milena.datasource.url", "jdbc:h2:file:" + dir.resolve("own")))) {
             send(alone, "before");
         }
-        System.setProperty(CLUSTER, "true");
         Map<String, String> shared = newDatabase("brought_along");
         try (Server first = new Server("f", shared); Server second = new Server("g", shared)) {
             assertThat(first.id()).isEqualTo(1);
@@ -164,7 +161,6 @@ class LogOpeningTest {
         try (Server alone = new Server("h", Map.of("milena.datasource.url", "jdbc:h2:file:" + dir.resolve("own")))) {
             send(alone, "before");
         }
-        System.setProperty(CLUSTER, "true");
         Map<String, String> shared = newDatabase("too_late");
         Files.createDirectories(dir.resolve("i/milena"));
         Files.copy(dir.resolve("h/milena/logs/meta.properties"), dir.resolve("i/milena/meta.properties"));
@@ -178,14 +174,17 @@ class LogOpeningTest {
     }
 
     private static Map<String, String> newDatabase(String name) throws SQLException {
-        if (!Driver.isRegistered()) {
-            Driver.register(); // Database takes it out of the JVM's list
-        }
-        try (Connection connection = DriverManager.getConnection(postgres.url(), postgres.user(), "");
-             Statement statement = connection.createStatement()) {
+        try (Connection connection = connect(); Statement statement = connection.createStatement()) {
             statement.execute("create database " + name);
         }
         return Map.of("milena.datasource.url", postgres.url().replace("/postgres", "/" + name));
+    }
+
+    private static Connection connect() throws SQLException {
+        if (!Driver.isRegistered()) {
+            Driver.register(); // Database takes it out of the JVM's list
+        }
+        return DriverManager.getConnection(postgres.url(), postgres.user(), "");
     }
 
     private static void send(Server server, String value) throws Exception {
@@ -212,7 +211,6 @@ class LogOpeningTest {
     @Test
     void aSecondBrokerOnADatabaseThatCantBeSharedIsRefused() throws Exception {
         String url = "jdbc:h2:file:" + dir.resolve("metadata");
-        System.setProperty(CLUSTER, "true");
         try (Server first = new Server("d", Map.of("milena.datasource.url", url))) {
             send(first, "");
         }

@@ -99,7 +99,7 @@ final class DescribeTopicPartitionsHandler implements RequestHandler<DescribeTop
             result.partitions().add(new DescribeTopicPartitionsResponsePartition().setPartitionIndex(index)
                     .setErrorCode((leader < 0 ? Errors.LEADER_NOT_AVAILABLE : Errors.NONE).code())
                     .setLeaderId(leader).setLeaderEpoch(partition.leaderEpoch()).setReplicaNodes(partition.replicas())
-                    .setIsrNodes(partition.isr()).setEligibleLeaderReplicas(List.of()).setLastKnownElr(List.of())
+                    .setIsrNodes(partition.isr()).setEligibleLeaderReplicas(partition.eligible()).setLastKnownElr(List.of())
                     .setOfflineReplicas(living.offline(partition)));
         }
         return result;

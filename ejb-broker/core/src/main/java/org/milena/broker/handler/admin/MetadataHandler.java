@@ -131,8 +131,10 @@ final class MetadataHandler implements RequestHandler<MetadataRequestData> {
             if (error != null) {
                 LOG.log(WARNING, "Topics " + names + ", which a client asked for, could not be created", error);
             } else {
-                response.topics().stream().filter(result -> result.errorCode() != Errors.NONE.code()).forEach(result -> LOG.log(WARNING,
-                        "Topic {0}, which a client asked for, was not created: {1}", result.name(), result.errorMessage()));
+                response.topics().stream().filter(result -> result.errorCode() != Errors.NONE.code()
+                        && result.errorCode() != Errors.TOPIC_ALREADY_EXISTS.code()) // another client's request was quicker, or came to another broker
+                        .forEach(result -> LOG.log(WARNING, "Topic {0}, which a client asked for, was not created: {1}", result.name(),
+                                result.errorMessage()));
             }
         });
     }

@@ -41,6 +41,8 @@ public final class ControllerApis {
         registry.register(apis.api(members, ControllerMessages.HELD, "TellReplicas", ControllerMessages.HELD_REQUEST))
                 .register(apis.api(members, ControllerMessages.REPORTS, "ReportLogs", ControllerMessages.REPORTS_REQUEST))
                 .register(apis.api(members, ControllerMessages.IN_SYNC, "ChangeInSyncReplicas", ControllerMessages.IN_SYNC_REQUEST))
+                .register(apis.api(members, ControllerMessages.SIZE, "TellSizeOfLogs", ControllerMessages.SIZE_REQUEST))
+                .register(apis.api(members, ControllerMessages.PING, "PingBroker", ControllerMessages.NEWS_REQUEST))
                 .register(apis.api(members, ControllerMessages.NEWS, "TellOfNewMetadata", ControllerMessages.NEWS_REQUEST));
     }
 

@@ -1,6 +1,11 @@
 package org.milena.broker.handler.fetch;
 
+import java.util.function.Supplier;
 import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.protocol.Errors;
+import org.milena.broker.handler.NewLeaders;
+import org.milena.broker.handler.RequestContext;
+import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.replication.Partition;
 import org.milena.broker.replication.TopicMetrics;
 
@@ -9,14 +14,18 @@ import org.milena.broker.replication.TopicMetrics;
  *
  * @param session null when the client is served without one
  * @param full    every partition is told, not only those with news
- * @param version of the request
+ * @param context of the request
+ * @param metadata to find new leaders by
  */
-record FetchAnswer(FetchSession session, boolean full, short version, TopicMetrics metrics) {
+record FetchAnswer(FetchSession session, boolean full, RequestContext context, TopicMetrics metrics, Supplier<MetadataImage> metadata) {
+
+    private static final short NEW_LEADERS_SINCE = 16;
 
     /** Takes the results: they belong to the response, or are released. */
     FetchResponseData of(PartitionReads reads) {
         FetchResponseData response = new FetchResponseData().setSessionId(session == null ? 0 : session.id());
         FetchResponseData.FetchableTopicResponse topic = null;
+        NewLeaders leaders = null;
         for (int i = 0; i < reads.size(); i++) {
             FetchPartition want = reads.wanted(i);
             PartitionResult result = reads.take(i);
@@ -30,10 +39,27 @@ record FetchAnswer(FetchSession session, boolean full, short version, TopicMetri
                 topic = new FetchResponseData.FetchableTopicResponse().setTopic(key.topic()).setTopicId(key.topicId());
                 response.responses().add(topic);
             }
-            topic.partitions().add(result.toResponse(key.index(), version));
+            FetchResponseData.PartitionData data = result.toResponse(key.index(), context.apiVersion());
+            topic.partitions().add(data);
+            if (isLedElsewhere(result.error())) {
+                leaders = leaders == null ? new NewLeaders(metadata.get()) : leaders;
+                leaders.find(key.topic(), key.topicId(), key.index(),
+                        (broker, epoch) -> data.currentLeader().setLeaderId(broker).setLeaderEpoch(epoch));
+            }
             count(reads.partition(i), result);
+            if (reads.reader().follows() && result.bytes() > 0) {
+                reads.partition(i).copied(want.fetchOffset(), result.bytes());
+            }
+        }
+        if (leaders != null) {
+            leaders.endpoints(context.listenerName(), (broker, host, port, rack) -> response.nodeEndpoints()
+                    .add(new FetchResponseData.NodeEndpoint().setNodeId(broker).setHost(host).setPort(port).setRack(rack)));
         }
         return response;
+    }
+
+    private boolean isLedElsewhere(Errors error) {
+        return context.apiVersion() >= NEW_LEADERS_SINCE && (error == Errors.NOT_LEADER_OR_FOLLOWER || error == Errors.FENCED_LEADER_EPOCH);
     }
 
     private void count(Partition partition, PartitionResult result) {

@@ -1,6 +1,7 @@
 package org.milena.broker.handler.fetch;
 
 import java.util.List;
+import java.util.SplittableRandom;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.replication.ReplicaManager;
@@ -33,9 +34,11 @@ final class FetchOperation {
         this.request = request;
         this.budget = budget;
         this.wait = new FetchWait(context, metrics, clock, request.maxWaitMs(), reader.follows(), this::read);
-        this.reads = new PartitionReads(wanted, session != null, maxBytes, new PartitionLookup(replicas, context.apiVersion()),
+        // Chance comes from the clock, so that a simulation can repeat it.
+        int first = session != null || wanted.size() < 2 ? 0 : new SplittableRandom(clock.nanoTime()).nextInt(wanted.size());
+        this.reads = new PartitionReads(wanted, first, maxBytes, new PartitionLookup(replicas, context.apiVersion()),
                 reader, wait);
-        this.answer = new FetchAnswer(session, full, context.apiVersion(), metrics);
+        this.answer = new FetchAnswer(session, full, context, metrics, replicas::metadata);
     }
 
     void start() {

@@ -47,7 +47,13 @@ final class PartitionReader {
     /** True when reading would touch the disk; else {@link #read} answers at once. */
     boolean touchesDisk(Partition partition, FetchPartition request) {
         long offset = request.fetchOffset();
-        return offset < bound(partition) && offset >= partition.log().logStartOffset() || request.lastFetchedEpoch() >= 0 && follower == null;
+        return !wantsNoRecords(request) && offset < bound(partition) && offset >= partition.log().logStartOffset()
+                || request.lastFetchedEpoch() >= 0 && follower == null;
+    }
+
+    /** A follower that keeps within its quota still tells how far it is, and hears the high watermark. */
+    private boolean wantsNoRecords(FetchPartition request) {
+        return follower != null && request.maxBytes() == 0;
     }
 
     private long bound(Partition partition) {
@@ -93,7 +99,7 @@ final class PartitionReader {
             throw new OffsetOutOfRangeException("Received request for offset " + offset + " for partition " + partition.topicPartition()
                     + ", but we only have log segments from offset " + log.logStartOffset() + " up to " + log.logEndOffset() + ".");
         }
-        if (offset >= bound) {
+        if (offset >= bound || wantsNoRecords(request) || follower != null && partition.holdsBack(offset)) {
             if (follower == null) {
                 partition.ensureLeading(); // what a consumer waits for here may come elsewhere
             }

@@ -2,7 +2,6 @@ package org.milena.broker.handler.fetch;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
 import org.apache.kafka.common.errors.ApiException;
 import org.milena.broker.replication.Partition;
 
@@ -26,14 +25,14 @@ final class PartitionReads {
     private int favoured;
     private boolean leftOut;
 
-    /** @param inTurn {@code wanted} is in the order in which the partitions shall be served */
-    PartitionReads(List<FetchPartition> wanted, boolean inTurn, int maxBytes, PartitionLookup lookup, PartitionReader reader, FetchWait wait) {
+    /** @param first the index in {@code wanted} of the partition that is served first */
+    PartitionReads(List<FetchPartition> wanted, int first, int maxBytes, PartitionLookup lookup, PartitionReader reader, FetchWait wait) {
         this.wanted = wanted;
         this.maxBytes = maxBytes;
         this.lookup = lookup;
         this.reader = reader;
         this.wait = wait;
-        this.first = inTurn || wanted.isEmpty() ? 0 : ThreadLocalRandom.current().nextInt(wanted.size());
+        this.first = first;
         this.partitions = new Partition[wanted.size()];
         this.results = new PartitionResult[wanted.size()];
     }

@@ -82,7 +82,7 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
     }
 
     private void produce(RequestContext context, ProduceRequestData request) {
-        ProduceOperation operation = new ProduceOperation(context, request.acks());
+        ProduceOperation operation = new ProduceOperation(context, request.acks(), replicas::metadata);
         if (request.transactionalId() == null) {
             if (isTransactional(request)) {
                 context.fail(new TransactionalIdAuthorizationException("Transactional records come with a transactional id"));

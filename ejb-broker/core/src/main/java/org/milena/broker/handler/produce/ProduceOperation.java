@@ -5,11 +5,14 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.message.ProduceResponseData.BatchIndexAndErrorMessage;
 import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
 import org.apache.kafka.common.protocol.Errors;
+import org.milena.broker.handler.NewLeaders;
 import org.milena.broker.handler.RequestContext;
+import org.milena.broker.metadata.MetadataImage;
 
 /**
  * A produce request in work: counts the partitions that are not committed yet and answers when there are none.
@@ -21,15 +24,19 @@ final class ProduceOperation {
     private static final Set<Errors> NOTHING_TO_SAY_OF_THE_LOG = EnumSet.of(Errors.MESSAGE_TOO_LARGE, Errors.RECORD_LIST_TOO_LARGE,
             Errors.CORRUPT_MESSAGE, Errors.KAFKA_STORAGE_ERROR);
 
+    private static final short NEW_LEADERS_SINCE = 10;
+
     private final RequestContext context;
     private final short acks;
+    private final Supplier<MetadataImage> metadata;
     private final ProduceResponseData response = new ProduceResponseData();
     private final AtomicInteger pending = new AtomicInteger(1);
     private volatile boolean anyFailed;
 
-    ProduceOperation(RequestContext context, short acks) {
+    ProduceOperation(RequestContext context, short acks, Supplier<MetadataImage> metadata) {
         this.context = context;
         this.acks = acks;
+        this.metadata = metadata;
     }
 
     short acks() {
@@ -74,12 +81,27 @@ final class ProduceOperation {
         return errors;
     }
 
+    private void tellNewLeaders() {
+        NewLeaders leaders = new NewLeaders(metadata.get());
+        response.responses().forEach(topic -> topic.partitionResponses().stream()
+                .filter(partition -> partition.errorCode() == Errors.NOT_LEADER_OR_FOLLOWER.code())
+                .forEach(partition -> leaders.find(topic.name(), topic.topicId(), partition.index(),
+                        (broker, epoch) -> partition.currentLeader().setLeaderId(broker).setLeaderEpoch(epoch))));
+        if (!leaders.isEmpty()) {
+            leaders.endpoints(context.listenerName(), (broker, host, port, rack) -> response.nodeEndpoints()
+                    .add(new ProduceResponseData.NodeEndpoint().setNodeId(broker).setHost(host).setPort(port).setRack(rack)));
+        }
+    }
+
     /** One part is done; the last one answers. */
     void done() {
         if (pending.decrementAndGet() > 0) {
             return;
         }
         if (acks != 0) {
+            if (anyFailed && context.apiVersion() >= NEW_LEADERS_SINCE) {
+                tellNewLeaders();
+            }
             context.reply(response);
         } else if (anyFailed) {
             context.closeConnection(); // all the protocol has for a client that wants no answer

@@ -1,0 +1,48 @@
+package org.milena.broker.faults;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.milena.broker.cluster.Brokers;
+import org.milena.persistence.testing.PostgreSql;
+import org.postgresql.xa.PGXADataSource;
+
+/** Distributed transactions over PostgreSQL and a cluster: they go on when a broker stops, and what is wrong is seen. */
+class XaLoadTest {
+
+    @TempDir
+    Path dir;
+
+    @Test
+    void tableAndTopicAgree() throws Exception {
+        try (PostgreSql server = PostgreSql.startOrSkip(); Brokers brokers = new Brokers(dir)) {
+            PGXADataSource database = new PGXADataSource();
+            database.setUrl(server.url());
+            database.setUser(server.user());
+            brokers.create("booked");
+            try (XaLoad load = new XaLoad(brokers.properties().getProperty("bootstrap.servers"), "booked", 3, database,
+                    Scene.seed("tableAndTopicAgree"))) {
+                load.awaitProgress();
+                brokers.stop(2);
+                load.awaitProgress();
+                server.restart();
+                load.awaitProgress();
+                Scene.await("it was cut off", () -> load.lives() > 1);
+                load.finish();
+                load.verify();
+                System.out.println("XaLoadTest: " + load.committed() + " transactions, begun " + load.lives() + " times");
+            }
+        }
+    }
+
+    @Test
+    void whatIsWrongIsSeen() {
+        XaLoad.verify("a table", List.of(1, 2), List.of(2, 1));
+        assertThatThrownBy(() -> XaLoad.verify("a table", List.of(1, 2), List.of(1))).hasMessageContaining("committed, and not in a table");
+        assertThatThrownBy(() -> XaLoad.verify("a table", List.of(1), List.of(1, 1))).hasMessageContaining("twice in a table");
+        assertThatThrownBy(() -> XaLoad.verify("a table", List.of(1), List.of(1, 3))).hasMessageContaining("not committed, and in a table");
+    }
+}

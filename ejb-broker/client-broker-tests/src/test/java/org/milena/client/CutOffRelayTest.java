@@ -1,0 +1,45 @@
+package org.milena.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.milena.broker.cluster.Brokers;
+
+/** The broker that a client has connected to first tells metadata, but can't ask the others which branches are in doubt. */
+class CutOffRelayTest {
+
+    @TempDir
+    Path dir;
+
+    private static Dialer withSilentBootstrap(Dialer sockets) {
+        return new Tampering(sockets) {
+            @Override
+            public Transport open(Endpoint endpoint) throws IOException {
+                return endpoint.nodeId() == Endpoint.UNKNOWN ? super.open(endpoint) : sockets.open(endpoint);
+            }
+
+            @Override
+            CompletionStage<ByteBuffer> send(ByteBuffer frame, Transport broker) {
+                return key(frame) == BranchMessages.KEY ? new CompletableFuture<>() : broker.send(frame);
+            }
+        };
+    }
+
+    @Test
+    void theNextRecoveryAsksTheController() throws Exception {
+        try (Brokers brokers = new Brokers(dir);
+             SocketIo sockets = new SocketIo(Endpoint.parse(brokers.broker(3).bootstrap()), task -> new Thread(task).start());
+             Cluster cluster = new Cluster(withSilentBootstrap(sockets), ClientConfig.DEFAULT)) {
+            BranchRequests requests = new BranchRequests(cluster, new ServerProcess("server", "1"));
+            assertThatThrownBy(() -> requests.recover(false)).isInstanceOf(ClientException.class);
+            assertThat(requests.recover(true)).isEmpty();
+        }
+    }
+}

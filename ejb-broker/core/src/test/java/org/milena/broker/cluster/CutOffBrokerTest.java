@@ -1,0 +1,58 @@
+package org.milena.broker.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.milena.broker.metadata.MetadataImage.PartitionImage;
+
+/** The network between the brokers splits, and all still reach the metadata store. Broker 1 is the controller. */
+class CutOffBrokerTest {
+
+    private static final long NOTICED_MS = Reachability.SILENCE_MS + 3_000;
+
+    private final SimCluster cluster = new SimCluster(new Random(1), 3, Map.of("min.insync.replicas", "2", "replica.lag.time.max.ms", "30000"));
+    private final SimTopics topics = new SimTopics(cluster);
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void theMajorityGoesOnWithoutALeaderThatIsAlone(int alone) {
+        topics.create("orders", alone, 3 - alone, 3);
+        cluster.isolate(alone);
+        cluster.world.advance(NOTICED_MS);
+        topics.write("orders", "meanwhile");
+        PartitionImage state = topics.state("orders");
+        assertThat(state.isr()).containsExactly(3 - alone, 3);
+        assertThat(topics.controller().id).isNotEqualTo(alone);
+
+        cluster.world.advance(120_000);
+        assertThat(topics.state("orders")).as("leadership does not flip").isEqualTo(state);
+
+        cluster.heal();
+        cluster.world.advance(5_000);
+        assertThat(cluster.isInSync()).isTrue();
+    }
+
+    @Test
+    void aBrokerThatReachesOneOtherStays() {
+        topics.create("orders", 2, 3);
+        cluster.cut(2, 1);
+        cluster.world.advance(2 * NOTICED_MS);
+        assertThat(topics.state("orders").leaderEpoch()).isZero();
+    }
+
+    @Test
+    void allComeBackAfterEachWasAlone() {
+        topics.create("orders", 1, 2, 3);
+        topics.write("orders", "kept");
+        cluster.nodes.forEach(node -> cluster.isolate(node.id));
+        cluster.world.advance(3 * NOTICED_MS);
+        cluster.heal();
+        cluster.world.advance(5_000);
+        assertThat(cluster.isInSync()).isTrue();
+        assertThat(topics.read("orders")).containsExactly("kept");
+    }
+}

@@ -1,0 +1,71 @@
+package org.milena.broker.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.message.CreateTopicsRequestData;
+import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableReplicaAssignment;
+import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.Test;
+import org.milena.broker.log.AppendOrigin;
+import org.milena.broker.replication.Partition;
+
+/** Followers of partitions to which nobody writes ask rarely, and no other partition waits for their requests. */
+class IdleFollowersTest {
+
+    private final SimCluster cluster = new SimCluster(new Random(1), 3);
+
+    private void create(String name, Integer... replicas) {
+        CreateTopicsRequestData request = new CreateTopicsRequestData().setTimeoutMs(10_000);
+        CreatableTopic topic = new CreatableTopic().setName(name).setNumPartitions(-1).setReplicationFactor((short) -1);
+        topic.assignments().add(new CreatableReplicaAssignment().setPartitionIndex(0).setBrokerIds(List.of(replicas)));
+        request.topics().add(topic);
+        cluster.node(1).ask(request);
+    }
+
+    @Test
+    void twoRequestsInASecondAreEnough() {
+        cluster.world.advance(2_000);
+        create("a", 1, 2, 3);
+        create("b", 2, 3, 1);
+        create("c", 3, 1, 2);
+        cluster.world.advance(5_000);
+        List<FetchRequestData> asked = new ArrayList<>();
+        cluster.observer = request -> {
+            if (request instanceof FetchRequestData fetch) {
+                asked.add(fetch);
+            }
+        };
+        cluster.world.advance(10_000);
+        assertThat(asked).as("of two followers of each of three leaders in ten seconds").hasSizeBetween(60, 120);
+    }
+
+    @Test
+    void theFirstRecordOfANewPartitionDoesNotWaitForThem() {
+        cluster.world.advance(2_000);
+        create("idle", 1, 2, 3);
+        for (int i = 0; i < 20; i++) {
+            cluster.world.advance(2_000 + 37 * i);
+            String topic = "new-" + i;
+            create(topic, 1, 2, 3);
+            Partition led = null;
+            while (led == null) {
+                cluster.world.advance(1);
+                led = cluster.node(1).replicas.led(topic, 0);
+            }
+            CompletableFuture<Void> sent = new CompletableFuture<>();
+            led.append(MemoryRecords.withRecords(Compression.NONE, new SimpleRecord("a".getBytes(StandardCharsets.UTF_8))).buffer(),
+                    AppendOrigin.CLIENT, -1, error -> sent.complete(null));
+            cluster.world.advance(100); // An idle request waits for 500.
+            assertThat(sent).as("the record in " + topic).isCompleted();
+        }
+    }
+}

@@ -1,0 +1,119 @@
+package org.milena.broker.cluster;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.TopicPartition;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Test;
+import org.milena.broker.cluster.LogEntry.Kind;
+
+/** Each check of the simulation fires: by more faults than a cluster promises to survive, or by what a wrong broker would show. */
+class InvariantTest {
+
+    private static final long PRODUCER = 7;
+
+    private final TransactionHistory transactions = new TransactionHistory();
+    private final PartitionHistory left = new PartitionHistory(new TopicPartition("left", 0), transactions);
+    private final PartitionHistory right = new PartitionHistory(new TopicPartition("right", 0), transactions);
+
+    private static LogEntry plain(long offset, String value) {
+        return new LogEntry(offset, 0, 0, Kind.PLAIN, -1, -1, -1, value);
+    }
+
+    private static LogEntry produced(long offset, Kind kind, int epoch, int sequence) {
+        return new LogEntry(offset, 0, 0, kind, PRODUCER, epoch, sequence, "");
+    }
+
+    private static void breaks(int invariant, String message, ThrowingCallable observation) {
+        assertThatThrownBy(observation).hasMessageStartingWith("Invariant " + invariant + " is broken").hasMessageContaining(message);
+    }
+
+    private static ReplicationSimulation withoutFaults() {
+        ReplicationSimulation simulation = new ReplicationSimulation(1, false);
+        IntStream.range(0, 100).forEach(step -> simulation.work(20));
+        return simulation;
+    }
+
+    @Test
+    void powerCutsEverywhereLoseRecords() {
+        ReplicationSimulation simulation = withoutFaults();
+        simulation.cluster.nodes.forEach(node -> node.powerCut(simulation.cluster.random));
+        simulation.faults.mendAll();
+        breaks(1, "", simulation::finish);
+    }
+
+    @Test
+    void aClusterThatStaysDownMakesNoProgress() {
+        ReplicationSimulation simulation = withoutFaults();
+        simulation.cluster.nodes.forEach(SimNode::hang);
+        breaks(12, "waited in vain", simulation::finish);
+    }
+
+    @Test
+    void aRecordChangesOrIsMissingOrIsAcknowledgedTooEarly() {
+        left.committed(plain(0, "a"));
+        breaks(1, "and now has", () -> left.committed(plain(0, "b")));
+        breaks(1, "0 of 1 committed records", () -> left.leads(1, 0, 0));
+        breaks(1, "was acknowledged", () -> left.acknowledged(1, "b"));
+    }
+
+    @Test
+    void offsetsLeapOrGoBack() {
+        breaks(2, "gap", () -> left.committed(plain(1, "a")));
+        left.tells(0, 5, 3);
+        breaks(2, "goes back", () -> left.tells(1, 4, 3));
+        breaks(2, "goes back", () -> left.tells(1, 5, 2));
+    }
+
+    @Test
+    void aConsumerSeesWhatIsUncommittedOpenOrAborted() {
+        LogEntry record = produced(0, Kind.TRANSACTIONAL, 0, 0);
+        breaks(3, "not committed", () -> left.fetched(record));
+        left.committed(record);
+        breaks(3, "shows", () -> transactions.fetched(record, false));
+        left.committed(produced(1, Kind.ABORT, 1, -1));
+        breaks(3, "shows", () -> transactions.fetched(record, false));
+    }
+
+    @Test
+    void aBatchIsDoubledOrOutOfOrder() {
+        left.committed(produced(0, Kind.PLAIN, 0, 0));
+        breaks(4, "after", () -> left.committed(produced(1, Kind.PLAIN, 0, 0)));
+        breaks(4, "after", () -> right.committed(produced(0, Kind.PLAIN, 0, 1)));
+    }
+
+    @Test
+    void aTransactionIsTornOrGetsALateRecord() {
+        List.of(left, right).forEach(partition -> partition.committed(produced(0, Kind.TRANSACTIONAL, 0, 0)));
+        transactions.asksToCommit(PRODUCER, 0, 42);
+        left.committed(produced(1, Kind.COMMIT, 1, -1));
+        breaks(5, "committed and aborted", () -> right.committed(produced(1, Kind.ABORT, 1, -1)));
+        breaks(5, "group's offset", () -> transactions.groupOffset(41));
+        breaks(5, "late", () -> left.committed(produced(2, Kind.TRANSACTIONAL, 0, 1)));
+    }
+
+    @Test
+    void aTransactionIsCommittedUnaskedOrRunsIntoTheNext() {
+        left.committed(produced(0, Kind.TRANSACTIONAL, 0, 0));
+        breaks(5, "begins within", () -> left.committed(produced(1, Kind.TRANSACTIONAL, 1, 0)));
+        breaks(5, "nobody asked", () -> left.committed(produced(2, Kind.COMMIT, 2, -1)));
+    }
+
+    @Test
+    void twoLeadInOneEpochOrCommittedRecordsAreTruncated() {
+        left.leads(1, 3, 0);
+        breaks(6, "in epoch 3", () -> left.leads(2, 3, 0));
+        breaks(6, "truncated", () -> left.ends(5, 4));
+    }
+
+    @Test
+    void aPartitionHasTwoOwnersOrAZombieCommits() {
+        OwnershipHistory owners = new OwnershipHistory();
+        owners.assigned(0, 1, "a");
+        breaks(7, "own partition 0", () -> owners.assigned(0, 1, "b"));
+        owners.assigned(0, 2, "b");
+        breaks(7, "zombie", owners.commits(0, 1, "a")::run);
+    }
+}

@@ -1,0 +1,84 @@
+package org.milena.broker.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.milena.broker.cluster.SimCluster.PrivateRequest;
+import org.milena.broker.controller.ControllerMessages;
+import org.milena.broker.log.AppendOrigin;
+import org.milena.broker.metadata.MetadataImage.PartitionImage;
+
+/** A request that a broker has given up on may still reach the controller, after later ones. Broker 1 is the controller. */
+class LateRequestsTest {
+
+    private final SimCluster cluster = new SimCluster(new Random(1), 3);
+    private final SimTopics topics = new SimTopics(cluster);
+    private final List<PrivateRequest> withheld = new ArrayList<>();
+
+    private void withhold(int from, short api) {
+        cluster.carries = request -> request.from() != from || request.api() != api || !withheld.add(request);
+    }
+
+    private void deliver(PrivateRequest request) {
+        cluster.node(request.to()).serve(request.from(), request.api(), request.content());
+        cluster.world.advance(10);
+    }
+
+    @Test
+    void aReportThatIsOlderThanAPartitionDoesNotTakeItsLeader() {
+        cluster.world.advance(2_000);
+        withhold(2, ControllerMessages.HELD);
+        cluster.node(2).topics.spaceChanged();
+        topics.create("orders", 2);
+        deliver(withheld.get(0));
+        assertThat(topics.state("orders").leader()).isEqualTo(2);
+    }
+
+    @Test
+    void anOvertakenReportOfAFullDiskMovesNoLeader() {
+        topics.create("orders", 2, 3);
+        withhold(2, ControllerMessages.HELD);
+        cluster.node(2).full(AppendOrigin.CLIENT);
+        cluster.world.run();
+        cluster.carries = request -> true;
+        cluster.node(2).full();
+        cluster.world.advance(100);
+        deliver(withheld.get(0));
+        assertThat(topics.state("orders").leader()).isEqualTo(2);
+    }
+
+    @Test
+    void aPowerCutThatIsReportedTwiceCountsOnce() {
+        topics.create("orders", 3, 2);
+        cluster.node(2).powerCut(cluster.random);
+        withhold(2, ControllerMessages.HELD);
+        cluster.node(2).start();
+        cluster.world.advance(2_000);
+        deliver(withheld.get(0));
+        cluster.world.advance(2_000);
+        PartitionImage caughtUp = topics.state("orders");
+        assertThat(caughtUp.isr()).contains(2);
+        deliver(withheld.get(1));
+        assertThat(topics.state("orders")).isEqualTo(caughtUp);
+    }
+
+    /** After the refusal the leader commits without the follower, which must not be elected then. */
+    @Test
+    void aReplicaThatWasRefusedIsNotLetInByAnEarlierAttempt() {
+        topics.create("orders", 2, 3);
+        withhold(2, ControllerMessages.IN_SYNC);
+        cluster.node(3).cutFromStore(true);
+        cluster.world.advance(5_000);
+        cluster.cut(3, 2);
+        cluster.carries = request -> true;
+        cluster.world.advance(3_000);
+        topics.write("orders", "only at the leader");
+        cluster.node(3).cutFromStore(false);
+        cluster.world.advance(1_000);
+        deliver(withheld.get(0));
+        assertThat(topics.state("orders").isr()).containsExactly(2);
+    }
+}

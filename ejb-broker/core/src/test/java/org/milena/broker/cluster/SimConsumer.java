@@ -1,0 +1,67 @@
+package org.milena.broker.cluster;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
+import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.FetchResponseData.PartitionData;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+
+/** Reads one partition by Fetch, and has all that it gets checked. */
+final class SimConsumer {
+
+    /** The last version that names topics. */
+    private static final int VERSION = 12;
+
+    private final SimClient client;
+    private final ClusterHistory history;
+    private final TopicPartition partition;
+    private final IsolationLevel isolation;
+    private long position;
+
+    SimConsumer(SimClient client, ClusterHistory history, TopicPartition partition, IsolationLevel isolation) {
+        this.client = client;
+        this.history = history;
+        this.partition = partition;
+        this.isolation = isolation;
+    }
+
+    boolean hasReadAll() {
+        return position == history.of(partition).committed().size();
+    }
+
+    void poll() {
+        FetchRequestData request = new FetchRequestData().setIsolationLevel(isolation.id()).setTopics(List.of(new FetchTopic()
+                .setTopic(partition.topic()).setPartitions(List.of(new FetchPartition().setPartition(partition.partition()).setFetchOffset(position)
+                        .setPartitionMaxBytes(1 << 20)))));
+        client.send(client.leader(partition), VERSION, () -> request, FetchResponseData.class,
+                answer -> take(answer.responses().get(0).partitions().get(0)), () -> { });
+    }
+
+    private void take(PartitionData data) {
+        if (data.records() instanceof MemoryRecords records && records.sizeInBytes() > 0) {
+            List<LogEntry> entries = LogEntry.of(records);
+            position = Math.max(position, entries.get(entries.size() - 1).offset() + 1);
+            history.checkLater(() -> check(entries, data));
+        }
+    }
+
+    private void check(List<LogEntry> entries, PartitionData data) {
+        Map<Long, Long> lastMarkers = new HashMap<>();
+        for (LogEntry entry : entries) {
+            history.of(partition).fetched(entry);
+            if (entry.kind() == LogEntry.Kind.ABORT) {
+                lastMarkers.put(entry.producerId(), entry.offset());
+            } else if (entry.kind() == LogEntry.Kind.TRANSACTIONAL && isolation == IsolationLevel.READ_COMMITTED) {
+                long lastMarker = lastMarkers.getOrDefault(entry.producerId(), -1L);
+                history.transactions.fetched(entry, data.abortedTransactions().stream().anyMatch(aborted -> aborted.producerId() == entry.producerId()
+                        && aborted.firstOffset() > lastMarker && aborted.firstOffset() <= entry.offset()));
+            }
+        }
+    }
+}

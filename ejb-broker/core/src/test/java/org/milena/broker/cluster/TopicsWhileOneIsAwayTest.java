@@ -1,0 +1,111 @@
+package org.milena.broker.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.message.CreatePartitionsRequestData;
+import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsTopic;
+import org.apache.kafka.common.message.CreatePartitionsResponseData;
+import org.apache.kafka.common.message.CreateTopicsRequestData;
+import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableReplicaAssignment;
+import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
+import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopicConfig;
+import org.apache.kafka.common.message.CreateTopicsResponseData;
+import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicResult;
+import org.apache.kafka.common.message.DescribeTopicPartitionsRequestData;
+import org.apache.kafka.common.message.DescribeTopicPartitionsResponseData;
+import org.apache.kafka.common.message.ElectLeadersRequestData;
+import org.apache.kafka.common.message.ElectLeadersResponseData;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.Test;
+import org.milena.broker.log.AppendOrigin;
+import org.milena.broker.metadata.MetadataImage.PartitionImage;
+
+/** While a server restarts, applications make topics with as many replicas as always. */
+class TopicsWhileOneIsAwayTest {
+
+    private final SimCluster cluster = new SimCluster(new Random(1), 3);
+
+    private SimNode controller() {
+        return cluster.nodes.stream().filter(node -> node.answers() && node.image().controllerId() == node.id).findAny().orElseThrow();
+    }
+
+    @SuppressWarnings("unchecked")
+    private <T extends ApiMessage> T ask(ApiMessage request) {
+        CompletableFuture<ApiMessage> answer = controller().ask(request);
+        cluster.world.advance(1_000);
+        return (T) answer.join();
+    }
+
+    private CreatableTopicResult create(CreatableTopic topic) {
+        CreateTopicsRequestData request = new CreateTopicsRequestData().setTimeoutMs(10_000);
+        request.topics().add(topic);
+        CreateTopicsResponseData answer = ask(request);
+        return answer.topics().iterator().next();
+    }
+
+    private List<PartitionImage> partitions() {
+        return controller().image().topic("orders").partitions();
+    }
+
+    private static CreatableTopic on(String name, Integer... brokers) {
+        CreatableTopic topic = new CreatableTopic().setName(name).setNumPartitions(-1).setReplicationFactor((short) -1);
+        topic.assignments().add(new CreatableReplicaAssignment().setPartitionIndex(0).setBrokerIds(List.of(brokers)));
+        topic.configs().add(new CreatableTopicConfig().setName("min.insync.replicas").setValue("2"));
+        return topic;
+    }
+
+    @Test
+    void toolsAreToldWhoCouldLeadAndWhyNobodyDoes() {
+        cluster.world.advance(2_000);
+        SimNode away = cluster.node(controller().id % 3 + 1);
+        create(on("pair", controller().id, away.id));
+        create(on("alone", away.id));
+        away.kill();
+        cluster.world.advance(5_000);
+        DescribeTopicPartitionsResponseData described = ask(new DescribeTopicPartitionsRequestData().setTopics(List.of(
+                new DescribeTopicPartitionsRequestData.TopicRequest().setName("pair"))));
+        assertThat(described.topics().find("pair").partitions().get(0)).satisfies(pair -> {
+            assertThat(pair.isrNodes()).containsExactly(controller().id);
+            assertThat(pair.eligibleLeaderReplicas()).containsExactly(away.id);
+        });
+        ElectLeadersResponseData elected = ask(new ElectLeadersRequestData().setTopicPartitions(null));
+        assertThat(elected.replicaElectionResults()).singleElement().satisfies(alone ->
+                assertThat(alone.partitionResult().get(0).errorMessage()).isEqualTo("No replica of alone-0 that could lead is there."));
+    }
+
+    @Test
+    void theBrokerThatIsAwayGetsItsReplicasWhenItIsBack() {
+        cluster.world.advance(2_000);
+        SimNode away = cluster.node(controller().id % 3 + 1);
+        away.kill();
+        cluster.world.advance(5_000);
+        assertThat(create(new CreatableTopic().setName("orders").setNumPartitions(2).setReplicationFactor((short) 3)).errorMessage()).isNull();
+        CreatePartitionsRequestData more = new CreatePartitionsRequestData().setTimeoutMs(10_000);
+        more.topics().add(new CreatePartitionsTopic().setName("orders").setCount(3).setAssignments(null));
+        CreatePartitionsResponseData grown = ask(more);
+        assertThat(grown.results().get(0).errorMessage()).isNull();
+        assertThat(partitions()).hasSize(3).allSatisfy(partition -> {
+            assertThat(partition.replicas()).containsExactlyInAnyOrder(1, 2, 3);
+            assertThat(partition.isr()).hasSize(2).doesNotContain(away.id).contains(partition.leader());
+        });
+        CompletableFuture<Void> sent = new CompletableFuture<>();
+        cluster.node(partitions().get(0).leader()).replicas.partition("orders", 0).append(
+                MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(new byte[1])).buffer(), AppendOrigin.CLIENT, -1, error ->
+                        sent.complete(null));
+        cluster.world.advance(100);
+        assertThat(sent).as("nobody waits for it").isCompleted();
+        assertThat(create(on("bills", away.id)).errorMessage())
+                .isEqualTo("All brokers specified in the manual partition assignment for partition 0 are fenced or in controlled shutdown.");
+        assertThat(create(new CreatableTopic().setName("bills").setNumPartitions(1).setReplicationFactor((short) 4)).errorMessage())
+                .endsWith("because only 3 broker(s) are registered.");
+        away.start();
+        cluster.world.advance(5_000);
+        assertThat(partitions()).allSatisfy(partition -> assertThat(partition.isr()).hasSize(3));
+    }
+}

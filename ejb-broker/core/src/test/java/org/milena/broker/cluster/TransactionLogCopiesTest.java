@@ -1,0 +1,52 @@
+package org.milena.broker.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.milena.broker.transaction.TransactionTopic;
+
+/** A decision that only one broker has is lost with its disk, after some of the markers are written. So in a cluster of three it takes two. */
+class TransactionLogCopiesTest {
+
+    private static SimCluster cluster(Map<String, String> settings, int away) {
+        SimCluster cluster = new SimCluster(new Random(1), 3, settings);
+        cluster.nodes.subList(3 - away, 3).forEach(SimNode::kill);
+        cluster.world.advance(5_000);
+        cluster.node(1).topics.internalTopic(TransactionTopic.NAME);
+        cluster.world.advance(1_000);
+        return cluster;
+    }
+
+    private static int minInSync(SimCluster cluster) {
+        return new SimTopics(cluster).leader(TransactionTopic.NAME).log().config().minInsyncReplicas();
+    }
+
+    private static void join(SimCluster cluster, int broker) {
+        cluster.node(broker).start();
+        cluster.world.advance(35_000);
+    }
+
+    @Test
+    void aNewClusterNeedsTwo() {
+        assertThat(minInSync(cluster(Map.of(), 0))).isEqualTo(2);
+    }
+
+    @Test
+    void aGrowingClusterNeedsTwoFromItsThirdBrokerOn() {
+        SimCluster cluster = cluster(Map.of(), 2);
+        join(cluster, 2);
+        assertThat(minInSync(cluster)).isEqualTo(1);
+        join(cluster, 3);
+        assertThat(minInSync(cluster)).isEqualTo(2);
+        assertThat(cluster.isInSync()).isTrue();
+    }
+
+    @Test
+    void whatTheOperatorHasSetHolds() {
+        SimCluster cluster = cluster(Map.of("transaction.state.log.min.isr", "1"), 1);
+        join(cluster, 3);
+        assertThat(minInSync(cluster)).isEqualTo(1);
+    }
+}

@@ -13,6 +13,7 @@
   <properties>
     <milena.clients.required>${env.CI}</milena.clients.required>
     <milena.test.wildfly/>
+    <milena.test.payara/>
     <milena.test.ear/>
     <milena.tests.excluded>long</milena.tests.excluded>
     <kafka.libs>${project.basedir}/../kafka-libs/target</kafka.libs>
@@ -25,6 +26,14 @@
     </dependency>
     <dependency><!-- the load and its verification: the same for the broker alone and in the server -->
       <groupId>org.milena</groupId><artifactId>milena-broker-core</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency><!-- XaLoad, and its database -->
+      <groupId>org.milena</groupId><artifactId>milena-client-broker-tests</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><scope>test</scope></dependency>
@@ -56,6 +65,7 @@
             <milena.test.target>${project.build.directory}</milena.test.target>
             <milena.test.kafka.libs>${kafka.libs}</milena.test.kafka.libs>
             <milena.test.wildfly>${milena.test.wildfly}</milena.test.wildfly>
+            <milena.test.payara>${milena.test.payara}</milena.test.payara>
             <milena.test.ear>${milena.test.ear}</milena.test.ear>
           </systemPropertyVariables>
         </configuration>
@@ -110,7 +120,32 @@
     <profile>
       <!-- every advertised API in every version, compared with Apache Kafka's answers: minutes, not seconds -->
       <id>long</id>
-      <properties><milena.tests.excluded>none</milena.tests.excluded></properties>
+      <properties>
+        <milena.tests.excluded>none</milena.tests.excluded>
+        <milena.test.payara>${project.build.directory}/payara6</milena.test.payara>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>payara</id>
+                <phase>process-test-resources</phase>
+                <goals><goal>unpack</goal></goals>
+                <configuration>
+                  <artifactItems>
+                    <artifactItem>
+                      <groupId>fish.payara.distributions</groupId><artifactId>payara</artifactId><version>${version.payara}</version><type>zip</type>
+                      <outputDirectory>${project.build.directory}</outputDirectory>
+                    </artifactItem>
+                  </artifactItems>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 </project>

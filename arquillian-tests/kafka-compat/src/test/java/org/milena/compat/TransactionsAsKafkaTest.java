@@ -34,7 +34,7 @@ class TransactionsAsKafkaTest {
     @TempDir
     private Path directory;
 
-    /** Transactional ids that a client of an older protocol has ended a transaction of, since their last InitProducerId. */
+    /** Transactional ids that a client of an older protocol has ended a transaction of, since the last InitProducerId that was granted. */
     private final Set<String> endedByOlder = new HashSet<>();
 
     /** One request, and the state afterwards. */
@@ -94,9 +94,14 @@ class TransactionsAsKafkaTest {
         String who = " of " + id + ", version " + version + ", as producer " + which + (delta == 0 ? "" : ", epoch " + delta + " further");
         Step step;
         if (operation < 2) {
-            endedByOlder.remove(id);
             done.add("init" + who + (flag ? " resuming" : ""));
-            step = client -> client.init(id, version, flag ? producer(client, which, delta) : null);
+            step = client -> {
+                String answer = client.init(id, version, flag ? producer(client, which, delta) : null);
+                if (answer.startsWith("NONE")) {
+                    endedByOlder.remove(id);
+                }
+                return answer;
+            };
         } else if (operation < 6) {
             done.add("add " + partition + who);
             step = client -> client.add(id, version, producer(client, which, delta), partition);

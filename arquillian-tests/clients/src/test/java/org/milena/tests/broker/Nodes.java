@@ -1,31 +1,91 @@
 package org.milena.tests.broker;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
 
-/** Several WildFly servers that are one cluster over one PostgreSQL: {@code arquillian-tests/cluster/nodes}. */
+/** Several servers, each a host of its own, that are one cluster over one PostgreSQL: {@code arquillian-tests/cluster/nodes}. Needs root. */
 public final class Nodes implements AutoCloseable {
 
     private static final Path SCRIPT = Path.of("../cluster/nodes").toAbsolutePath().normalize();
 
     private final Path dir;
     private final int count;
+    private final String server;
 
-    /** Starts them. The directory must not exist, or hold what an earlier cluster of as many nodes has left. */
+    /** Starts WildFly servers. The directory must not exist, or hold what an earlier cluster of as many nodes has left. */
     public Nodes(Path dir, int count) throws IOException, InterruptedException {
+        this(dir, count, System.getProperty("milena.test.wildfly"));
+    }
+
+    /** @param server the home of a WildFly or of a Payara */
+    public Nodes(Path dir, int count, String server) throws IOException, InterruptedException {
+        requireHosts();
+        this.server = server;
         this.dir = dir.toAbsolutePath();
         this.count = count;
         run("up", String.valueOf(count));
     }
 
     public String bootstrap() {
-        return IntStream.rangeClosed(1, count).mapToObj(node -> "127.0.0.1:" + (19090 + node)).collect(Collectors.joining(","));
+        return IntStream.rangeClosed(1, count).mapToObj(node -> "10.98.0." + node + ":" + (19090 + node)).collect(Collectors.joining(","));
+    }
+
+    public String databaseUrl() {
+        return "jdbc:postgresql://10.98.0.254:20990/postgres";
+    }
+
+    /** Skips the test where hosts can't be made, or fails where all tools are required. */
+    private static void requireHosts() {
+        String missing = !"root".equals(System.getProperty("user.name")) ? "root" : Stream.of("/usr/sbin/ip", "/usr/lib/postgresql")
+                .filter(file -> !Files.exists(Path.of(file))).findFirst().orElse(null);
+        if (missing != null) {
+            System.out.println("[SKIPPED] A cluster under faults needs " + missing + "; -Dmilena.clients.required=true makes this a failure");
+            assertThat(System.getProperty("milena.clients.required", "")).isNotEqualTo("true");
+            Assumptions.abort("needs " + missing);
+        }
+    }
+
+    /** How often the partitions of users' topics have been given a leader, their first included: epochs in which nobody wrote don't count. */
+    public long elections() throws IOException {
+        Map<String, Long> epochs = new HashMap<>();
+        for (Path logs : logs().values()) {
+            try (Stream<Path> partitions = Files.list(logs)) {
+                for (Path file : partitions.map(partition -> partition.resolve("leader-epoch-checkpoint")).filter(Files::exists).toList()) {
+                    long lines = Files.readAllLines(file).size();
+                    epochs.merge(file.getParent().getFileName().toString(), lines - 2, Math::max); // version and count first
+                }
+            }
+        }
+        return epochs.entrySet().stream().filter(each -> !each.getKey().startsWith("__")).mapToLong(Map.Entry::getValue).sum();
+    }
+
+    /** How many lines of all nodes' logs match. */
+    public long logged(String pattern) throws IOException {
+        long found = 0;
+        for (int node = 1; node <= count; node++) {
+            try (Stream<String> lines = Files.lines(dir.resolve("node-" + node + ".log"))) {
+                found += lines.filter(Pattern.compile(pattern).asPredicate()).count();
+            }
+        }
+        return found;
+    }
+
+    /** Where each node has its logs. */
+    public Map<Integer, Path> logs() {
+        return IntStream.rangeClosed(1, count).boxed().collect(Collectors.toMap(node -> node, node -> dir.resolve("disk-" + node + "/logs")));
     }
 
     /** Ends like a process that crashes. */
@@ -43,6 +103,11 @@ public final class Nodes implements AutoCloseable {
         run("start", IntStream.of(nodes).mapToObj(String::valueOf).toArray(String[]::new));
     }
 
+    /** Gives a WildFly that is stopped another EAR. */
+    public void install(int node, Path ear) throws IOException, InterruptedException {
+        run("install", String.valueOf(node), ear.toAbsolutePath().toString());
+    }
+
     /** The process does nothing any more, but is there. */
     public void hang(int node) throws IOException, InterruptedException {
         run("hang", String.valueOf(node));
@@ -56,6 +121,21 @@ public final class Nodes implements AutoCloseable {
         run("database", up ? "start" : "stop");
     }
 
+    /** What one sends to the other is lost from now on; either may be "database". */
+    public void cut(String from, String to) throws IOException, InterruptedException {
+        run("cut", from, to);
+    }
+
+    /** No packet is lost any more. */
+    public void heal() throws IOException, InterruptedException {
+        run("heal");
+    }
+
+    /** "fill", "free", "fail", or "replace" by an empty one while the node is stopped. */
+    public void disk(int node, String what) throws IOException, InterruptedException {
+        run("disk", String.valueOf(node), what);
+    }
+
     @Override
     public void close() throws IOException, InterruptedException {
         run("down");
@@ -66,8 +146,12 @@ public final class Nodes implements AutoCloseable {
         command.addAll(List.of(arguments));
         Path output = Files.createTempFile("nodes", ".out");
         ProcessBuilder process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
-        process.environment().put("SERVER", System.getProperty("milena.test.wildfly"));
+        process.environment().put("SERVER", server);
+        process.environment().put("HOSTS", "1");
+        process.environment().put("NODE_OPTS", "-Dmilena.min.insync.replicas=2");
         process.environment().put("EAR", System.getProperty("milena.test.ear"));
+        // The optimizing compiler would take half of the machine after each start.
+        process.environment().put("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1");
         Process running = process.start();
         boolean ended = running.waitFor(10, TimeUnit.MINUTES);
         String said = Files.readString(output);

@@ -31,6 +31,7 @@ public final class Load implements AutoCloseable {
     private final String bootstrap;
     private final String topic;
     private final int partitions;
+    private final int restMs;
     private final List<Thread> threads = new ArrayList<>();
     private final AtomicReference<Throwable> error = new AtomicReference<>();
     private final AtomicLong acknowledged = new AtomicLong();
@@ -48,7 +49,13 @@ public final class Load implements AutoCloseable {
     }
 
     public Load(String bootstrap, String topic, int partitions, int producers) {
+        this(bootstrap, topic, partitions, producers, 0);
+    }
+
+    /** @param restMs of each producer, after {@value #IN_FLIGHT} records: servers that start need the processor, too */
+    public Load(String bootstrap, String topic, int partitions, int producers, int restMs) {
         this.bootstrap = bootstrap;
+        this.restMs = restMs;
         this.topic = topic;
         this.partitions = partitions;
         this.committed = new long[partitions];
@@ -84,6 +91,9 @@ public final class Load implements AutoCloseable {
         try (KafkaProducer<byte[], byte[]> producer = Scene.producer(bootstrap, "acks", "all", "enable.idempotence", "true", "linger.ms", "1",
                 "delivery.timeout.ms", "600000", "request.timeout.ms", "10000", "max.block.ms", "600000")) {
             for (int n = 0; !stopping && error.get() == null; n++) {
+                if (restMs > 0 && n % IN_FLIGHT == 0) {
+                    TimeUnit.MILLISECONDS.sleep(restMs);
+                }
                 free.acquire();
                 int record = n;
                 sent.set(number, n);
@@ -130,9 +140,9 @@ public final class Load implements AutoCloseable {
         return commits.get();
     }
 
-    /** Waits until records and a commit have been acknowledged since now. */
+    /** Waits until a commit and so many records have been acknowledged since now that no partition can have stood still. */
     public void awaitProgress() throws Exception {
-        long records = acknowledged() + 100;
+        long records = acknowledged() + (long) IN_FLIGHT * acks.size();
         long before = commits() + 1;
         try {
             Scene.await("new acknowledgements", () -> {
@@ -140,7 +150,7 @@ public final class Load implements AutoCloseable {
                 return acknowledged() > records && commits() > before;
             });
         } catch (AssertionError e) {
-            throw new AssertionError(e.getMessage() + ": " + (acknowledged() - records + 100) + " records and " + (commits() - before + 1)
+            throw new AssertionError(e.getMessage() + ": " + (acknowledged() - records + (long) IN_FLIGHT * acks.size()) + " records and " + (commits() - before + 1)
                     + " commits since", e);
         }
     }

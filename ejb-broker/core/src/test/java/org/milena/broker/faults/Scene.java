@@ -23,7 +23,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.milena.broker.testing.EmbeddedBroker;
 
 /** What the fault tests have in common: real clients, deadlines that no healthy run reaches, and the seed of a random run. */
-final class Scene {
+public final class Scene {
 
     static final boolean LONG = Boolean.getBoolean("milena.long");
     static final long PATIENCE_S = 120;
@@ -49,7 +49,7 @@ final class Scene {
     }
 
     /** Waits for something that happens on another thread. */
-    static void await(String what, Callable<Boolean> condition) throws Exception {
+    public static void await(String what, Callable<Boolean> condition) throws Exception {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_S);
         while (!condition.call()) {
             if (System.nanoTime() > deadline) {
@@ -129,20 +129,36 @@ final class Scene {
     /** Up to the end that the partition has now. */
     static void read(String bootstrap, TopicPartition partition, Consumer<ConsumerRecord<byte[], byte[]>> reader) {
         try (KafkaConsumer<byte[], byte[]> consumer = consumer(bootstrap)) {
-            consumer.assign(List.of(partition));
-            long end = consumer.endOffsets(List.of(partition), Duration.ofSeconds(PATIENCE_S)).get(partition);
-            consumer.seekToBeginning(List.of(partition));
-            long before = -1;
-            long deadline = 0;
-            for (long position = consumer.position(partition); position < end; position = consumer.position(partition)) {
-                if (position > before) {
-                    before = position;
-                    deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_S);
-                } else if (System.nanoTime() > deadline) {
-                    throw new AssertionError("Read " + partition + " up to " + position + " and not to " + end);
-                }
-                consumer.poll(Duration.ofMillis(100)).forEach(reader);
+            read(consumer, partition, end(consumer, partition), reader);
+        }
+    }
+
+    /** Likewise what was committed; waits until nothing before that end is undecided. */
+    static void readCommitted(String bootstrap, TopicPartition partition, Consumer<ConsumerRecord<byte[], byte[]>> reader) {
+        try (KafkaConsumer<byte[], byte[]> all = consumer(bootstrap);
+             KafkaConsumer<byte[], byte[]> committed = consumer(bootstrap, "isolation.level", "read_committed")) {
+            read(committed, partition, end(all, partition), reader);
+        }
+    }
+
+    private static long end(KafkaConsumer<byte[], byte[]> consumer, TopicPartition partition) {
+        return consumer.endOffsets(List.of(partition), Duration.ofSeconds(PATIENCE_S)).get(partition);
+    }
+
+    private static void read(KafkaConsumer<byte[], byte[]> consumer, TopicPartition partition, long end,
+                             Consumer<ConsumerRecord<byte[], byte[]>> reader) {
+        consumer.assign(List.of(partition));
+        consumer.seekToBeginning(List.of(partition));
+        long before = -1;
+        long deadline = 0;
+        for (long position = consumer.position(partition); position < end; position = consumer.position(partition)) {
+            if (position > before) {
+                before = position;
+                deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_S);
+            } else if (System.nanoTime() > deadline) {
+                throw new AssertionError("Read " + partition + " up to " + position + " and not to " + end);
             }
+            consumer.poll(Duration.ofMillis(100)).forEach(reader);
         }
     }
 

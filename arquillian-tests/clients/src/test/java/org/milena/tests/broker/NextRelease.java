@@ -1,0 +1,86 @@
+package org.milena.tests.broker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+
+/** Builds the EAR of a later release out of this one: its level is higher, and it has one more migration of the schema. */
+public final class NextRelease {
+
+    public static final int LEVEL = 999;
+
+    private static final String MIGRATION = "V999__next.sql";
+
+    private final FileSystem ear;
+    private final Path work;
+
+    private NextRelease(FileSystem ear, Path work) {
+        this.ear = ear;
+        this.work = work;
+    }
+
+    /** @param work an empty directory, which also gets the result */
+    public static Path build(Path current, Path work) throws IOException {
+        Path next = Files.copy(current, work.resolve("milena.ear"));
+        try (FileSystem ear = FileSystems.newFileSystem(next)) {
+            new NextRelease(ear, work).change();
+        }
+        return next;
+    }
+
+    private void change() throws IOException {
+        for (Path jar : files(ear.getPath("/"), ".jar")) {
+            Files.copy(jar, work.resolve(jar.getFileName().toString()));
+        }
+        // The compiler copies the level into the classes that use it.
+        recompile("ejb-broker/core", "lib/milena-broker-core.jar", "int LEVEL = |Membership\\.LEVEL");
+        recompile("ejb-broker/ejb", "milena-ejb-broker.jar", "Membership\\.LEVEL");
+        Path migrations = Files.createDirectories(work.resolve("persistence/org/milena/persistence/migration"));
+        Files.writeString(migrations.resolve(MIGRATION), "create table milena_next (id int primary key);");
+        recompile("persistence", "lib/milena-persistence.jar", "SCRIPTS = ");
+    }
+
+    private static String edited(String source) {
+        return source.replaceFirst("int LEVEL = \\d+", "int LEVEL = " + LEVEL)
+                .replace("SCRIPTS = List.of(", "SCRIPTS = List.of(\"" + MIGRATION + "\", ");
+    }
+
+    /** Compiles the sources of a module in which the pattern is found, and puts the result into its jar. */
+    private void recompile(String module, String jar, String pattern) throws IOException {
+        Path classes = Files.createDirectories(work.resolve(module));
+        List<String> arguments = new ArrayList<>(List.of("-proc:none", "-nowarn", "--release", "17", "-d", classes.toString(), "-cp",
+                files(work, ".jar").stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator))));
+        for (Path source : files(Path.of("../..", module, "src/main/java"), ".java")) {
+            String text = Files.readString(source);
+            if (Pattern.compile(pattern).matcher(text).find()) {
+                arguments.add(Files.writeString(work.resolve(source.getFileName()), edited(text)).toString());
+            }
+        }
+        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(String[]::new))).as("javac in " + module).isZero();
+        Path copy = work.resolve(Path.of(jar).getFileName());
+        try (FileSystem archive = FileSystems.newFileSystem(copy)) {
+            for (Path file : files(classes, "")) {
+                Files.copy(file, archive.getPath(classes.relativize(file).toString()), StandardCopyOption.REPLACE_EXISTING);
+            }
+        }
+        Files.copy(copy, ear.getPath(jar), StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    private static List<Path> files(Path directory, String suffix) throws IOException {
+        try (Stream<Path> all = Files.walk(directory)) {
+            return all.filter(file -> Files.isRegularFile(file) && file.toString().endsWith(suffix)).toList();
+        }
+    }
+}

@@ -1,0 +1,218 @@
+package org.milena.tests.faults;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.milena.broker.faults.DefaultClients;
+import org.milena.tests.broker.Cluster;
+import org.milena.tests.broker.NextRelease;
+import org.milena.tests.broker.Nodes;
+
+/**
+ * Three WildFly servers that are one cluster, and what operators and machines do to them on ordinary days: each is restarted or upgraded in
+ * turn, or one hangs. Kafka's clients have the settings they have by default.
+ */
+@Tag("long")
+@Isolated("servers that are started again and again need the machine")
+class ClusterRestartsTest {
+
+    private static final int NODES = 3;
+    private static final String TOPIC = "t";
+
+    private static Nodes nodes;
+
+    @BeforeAll
+    static void start() throws Exception {
+        Assumptions.assumeTrue(System.getProperty("milena.bootstrap", "").isEmpty(), "only servers of our own are stopped");
+        Path dir = Path.of(System.getProperty("milena.test.target", "target"), "restarts-" + System.currentTimeMillis()); // of this run alone
+        nodes = new Nodes(dir, NODES);
+        try (Admin admin = admin(nodes.bootstrap())) {
+            Cluster.get(admin.createTopics(List.of(new NewTopic(TOPIC, Map.of(0, List.of(1, 2, 3), 1, List.of(2, 3, 1), 2, List.of(3, 1, 2)))
+                    .configs(Map.of("min.insync.replicas", "2")))).all());
+        }
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        if (nodes != null) {
+            nodes.close();
+        }
+    }
+
+    private static Admin admin(String bootstrap) {
+        return Admin.create(Map.of("bootstrap.servers", bootstrap));
+    }
+
+    @Test
+    void clientsDoNotNoticeThatEachServerIsRestarted() throws Exception {
+        try (Admin admin = admin(nodes.bootstrap()); DefaultClients clients = new DefaultClients(nodes.bootstrap(), TOPIC, NODES)) {
+            awaitInSync(admin);
+            for (int node = 1; node <= NODES; node++) {
+                clients.reset();
+                nodes.stop(node);
+                clients.awaitProgress();
+                report("stop of " + node, clients);
+                nodes.start(node);
+                awaitInSync(admin);
+                clients.awaitProgress();
+                report("start of " + node, clients);
+            }
+            await("the preferred leaders are back", () -> partitions(admin).stream().allMatch(p -> p.leader().id() == p.replicas().get(0).id()));
+            clients.awaitProgress();
+            report("preferred leaders", clients);
+            assertThat(clients.rebalances()).as("rebalances").isZero();
+        }
+    }
+
+    @Test
+    void twoReleasesAreOneClusterUntilAllHaveTheNewOne(@TempDir Path work) throws Exception {
+        Path current = Path.of(System.getProperty("milena.test.ear"));
+        Path next = NextRelease.build(current, work);
+        String raised = "All servers of the cluster have level " + NextRelease.LEVEL;
+        try (Admin admin = admin(nodes.bootstrap()); DefaultClients clients = new DefaultClients(nodes.bootstrap(), TOPIC, NODES)) {
+            replace(1, next, admin, clients);
+            assertThat(nodes.logged("schema of the metadata database is now at version 999")).isOne();
+            replace(1, current, admin, clients);
+            for (int node = 1; node <= NODES; node++) {
+                assertThat(nodes.logged(raised)).isZero();
+                replace(node, next, admin, clients);
+            }
+            await("the new level is in use", () -> nodes.logged(raised) > 0);
+
+            assertThatThrownBy(() -> replace(1, current, admin, clients)).hasMessageContaining("This release is too old for the cluster");
+            replace(1, next, admin, clients);
+        }
+    }
+
+    private static void replace(int node, Path ear, Admin admin, DefaultClients clients) throws Exception {
+        nodes.stop(node);
+        nodes.install(node, ear);
+        nodes.start(node);
+        awaitInSync(admin);
+        clients.awaitProgress();
+    }
+
+    private static void report(String what, DefaultClients clients) {
+        System.out.println("ClusterRestartsTest: " + what + ", longest waits in ms " + clients.longestWaits());
+        clients.reset();
+    }
+
+    private static List<TopicPartitionInfo> partitions(Admin admin) {
+        return Cluster.get(admin.describeTopics(List.of(TOPIC)).allTopicNames()).get(TOPIC).partitions();
+    }
+
+    private static void awaitInSync(Admin admin) throws Exception {
+        await("all replicas are in sync", () -> partitions(admin).stream().allMatch(partition -> partition.isr().size() == NODES));
+    }
+
+    private interface Condition {
+        boolean holds() throws Exception;
+    }
+
+    private static void await(String what, Condition condition) throws Exception {
+        long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(3);
+        while (!holds(condition)) {
+            assertThat(System.nanoTime()).as("Not within 3 minutes: " + what).isLessThan(deadline);
+            TimeUnit.MILLISECONDS.sleep(100);
+        }
+    }
+
+    private static boolean holds(Condition condition) throws Exception {
+        try {
+            return condition.holds();
+        } catch (TimeoutException askedTheOneThatHangs) {
+            return false;
+        }
+    }
+
+    /** The time is printed. What clients wait for that had asked the server when it hung is their own request.timeout.ms, and not measured here. */
+    @Test
+    void aServerThatHangsIsReplaced() throws Exception {
+        int controller;
+        try (Admin admin = admin(nodes.bootstrap())) {
+            awaitInSync(admin);
+            controller = Cluster.get(admin.describeCluster().controller()).id();
+        }
+        for (int hung : List.of(controller, controller % NODES + 1)) {
+            String others = List.of(nodes.bootstrap().split(",")).stream().filter(address -> !address.endsWith(String.valueOf(19_090 + hung)))
+                    .reduce((a, b) -> a + "," + b).orElseThrow();
+            String group;
+            try (Admin admin = Admin.create(Map.of("bootstrap.servers", others, "request.timeout.ms", "1000", "default.api.timeout.ms", "1000"))) {
+                awaitInSync(admin);
+                group = groupCoordinatedBy(hung, admin);
+                nodes.hang(hung);
+                long since = System.nanoTime();
+                try {
+                    await("others lead", () -> partitions(admin).stream().noneMatch(p -> p.leader() == null || p.leader().id() == hung));
+                    await("another coordinates", () -> coordinator(group, admin).filter(id -> id != hung).isPresent());
+                    long replaced = System.nanoTime();
+                    write(others);
+                    commit(others, group);
+                    long served = System.nanoTime();
+                    System.out.println("ClusterRestartsTest: server " + hung + (hung == controller ? ", the controller," : "")
+                            + " was replaced after "
+                            + TimeUnit.NANOSECONDS.toMillis(replaced - since) + " ms, all was written and committed after "
+                            + TimeUnit.NANOSECONDS.toMillis(served - since) + " ms");
+                } finally {
+                    nodes.resume(hung);
+                }
+                awaitInSync(admin);
+            }
+        }
+    }
+
+    private static String groupCoordinatedBy(int node, Admin admin) throws Exception {
+        for (int i = 0;; i++) {
+            String group = "g" + i;
+            commit(nodes.bootstrap(), group);
+            if (coordinator(group, admin).filter(id -> id == node).isPresent()) {
+                return group;
+            }
+        }
+    }
+
+    private static Optional<Integer> coordinator(String group, Admin admin) {
+        return Optional.ofNullable(Cluster.get(admin.describeConsumerGroups(List.of(group)).all()).get(group).coordinator()).map(node -> node.id());
+    }
+
+    private static void write(String bootstrap) throws Exception {
+        try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(Map.of("bootstrap.servers", bootstrap), new ByteArraySerializer(),
+                new ByteArraySerializer())) {
+            for (int partition = 0; partition < NODES; partition++) {
+                producer.send(new ProducerRecord<>(TOPIC, partition, null, new byte[10])).get();
+            }
+        }
+    }
+
+    private static void commit(String bootstrap, String group) {
+        try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(Map.of("bootstrap.servers", bootstrap, "group.id", group),
+                new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
+            TopicPartition partition = new TopicPartition(TOPIC, 0);
+            consumer.assign(List.of(partition));
+            consumer.commitSync(Map.of(partition, new OffsetAndMetadata(1)));
+        }
+    }
+}

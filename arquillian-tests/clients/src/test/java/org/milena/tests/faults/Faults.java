@@ -1,0 +1,150 @@
+package org.milena.tests.faults;
+
+import java.io.IOException;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
+import org.apache.kafka.common.Node;
+import org.milena.broker.faults.Scene;
+import org.milena.tests.broker.Cluster;
+import org.milena.tests.broker.Nodes;
+
+/** Lets faults strike a cluster, heals them, and counts. */
+final class Faults {
+
+    private final Nodes nodes;
+    private final int count;
+    private final Admin admin;
+    private final Random random;
+    private final Loads loads;
+    private final Map<Fault, Integer> struck = new EnumMap<>(Fault.class);
+
+    /** @param loads must get on although one node, or one node's disk, is missing */
+    Faults(Nodes nodes, int count, Admin admin, Random random, Loads loads) {
+        this.nodes = nodes;
+        this.count = count;
+        this.admin = admin;
+        this.random = random;
+        this.loads = loads;
+    }
+
+    /** How often each fault has come. */
+    Map<Fault, Integer> struck() {
+        return struck;
+    }
+
+    void strike(Fault fault) throws Exception {
+        pause(1000); // the random moment
+        int node = 1 + random.nextInt(count);
+        System.out.println("ClusterFaultsTest: " + fault);
+        switch (fault) {
+            case KILL_LEADER -> killed(leader());
+            case KILL_FOLLOWER -> killed(1 + leader() % count);
+            case KILL_CONTROLLER -> killed(Cluster.get(admin.describeCluster().controller()).id());
+            case KILL_ALL -> {
+                for (int each = 1; each <= count; each++) {
+                    nodes.kill(each);
+                }
+                nodes.start(1, 2, 3);
+            }
+            case RESTART -> {
+                nodes.stop(node);
+                nodes.start(node);
+            }
+            case HANG -> {
+                nodes.hang(node);
+                pause(9000); // it may or may not be missed
+                nodes.resume(node);
+            }
+            case DATABASE_AWAY -> withoutDatabase();
+            case SPLIT, SPLIT_BETWEEN_NODES, SPLIT_WITH_DATABASE, SPLIT_OF_ALL -> split(fault, node);
+            case ONE_WAY_SPLIT -> {
+                nodes.cut(String.valueOf(node), List.of("database", String.valueOf(1 + node % count)).get(random.nextInt(2)));
+                pause(15_000);
+                nodes.heal();
+            }
+            case FULL_DISK -> {
+                int leader = leader();
+                nodes.disk(leader, "fill");
+                loads.awaitProgress();
+                nodes.disk(leader, "free");
+            }
+            case BROKEN_DISK -> {
+                int leader = leader();
+                nodes.disk(leader, "fail");
+                loads.awaitProgress();
+                nodes.kill(leader);
+                nodes.disk(leader, "replace");
+                nodes.start(leader);
+            }
+            default -> throw new AssertionError(fault);
+        }
+        struck.merge(fault, 1, Integer::sum);
+    }
+
+    private int leader() throws Exception {
+        Node leader;
+        do {
+            leader = Cluster.get(admin.describeTopics(List.of("t")).allTopicNames()).get("t").partitions().get(0).leader();
+        } while (leader == null);
+        return leader.id();
+    }
+
+    private void killed(int node) throws Exception {
+        nodes.kill(node);
+        loads.awaitProgress();
+        nodes.start(node);
+    }
+
+    /** The clients are on the database's side, and must get on where two nodes are there together. */
+    private void split(Fault fault, int node) throws Exception {
+        String alone = String.valueOf(node);
+        String second = String.valueOf(1 + node % count);
+        String third = String.valueOf(1 + (node + 1) % count);
+        separate(alone, second, third);
+        switch (fault) {
+            case SPLIT -> separate("database", alone);
+            case SPLIT_WITH_DATABASE -> separate("database", second, third);
+            case SPLIT_OF_ALL -> separate(second, third);
+            default -> { }
+        }
+        if (fault == Fault.SPLIT || fault == Fault.SPLIT_BETWEEN_NODES) {
+            loads.awaitProgress();
+        } else {
+            pause(20_000);
+        }
+        nodes.heal();
+    }
+
+    private void separate(String one, String... others) throws Exception {
+        for (String other : others) {
+            nodes.cut(one, other);
+            nodes.cut(other, one);
+        }
+    }
+
+    private void withoutDatabase() throws Exception {
+        Scene.await("all replicas in sync, as nobody can change that meanwhile", this::isInSync);
+        nodes.database(false);
+        long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(2);
+        do {
+            loads.awaitProgressWithoutDatabase();
+        } while (System.nanoTime() - end < 0);
+        nodes.database(true);
+    }
+
+    private boolean isInSync() {
+        Set<String> topics = Cluster.get(admin.listTopics(new ListTopicsOptions().listInternal(true)).names());
+        return Cluster.get(admin.describeTopics(topics).allTopicNames()).values().stream().flatMap(topic -> topic.partitions().stream())
+                .allMatch(partition -> partition.isr().size() == partition.replicas().size());
+    }
+
+    private void pause(int atMost) throws InterruptedException, IOException {
+        TimeUnit.MILLISECONDS.sleep(random.nextInt(atMost));
+    }
+}

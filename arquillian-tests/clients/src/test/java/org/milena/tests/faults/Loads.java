@@ -1,0 +1,76 @@
+package org.milena.tests.faults;
+
+import java.util.List;
+import org.milena.broker.faults.GroupLoad;
+import org.milena.broker.faults.Load;
+import org.milena.broker.faults.TransactionalLoad;
+import org.milena.broker.faults.XaLoad;
+import org.milena.tests.broker.Nodes;
+import org.postgresql.xa.PGXADataSource;
+
+/** Applications of all kinds at once: idempotent and transactional producers, groups of both protocols, and transactions with a database. */
+final class Loads implements AutoCloseable {
+
+    static final int PARTITIONS = 3;
+    static final List<String> TOPICS = List.of("t", "left", "right", "classic", "consumer", "booked");
+
+    private final Load records;
+    private final TransactionalLoad transactions;
+    private final GroupLoad classic;
+    private final GroupLoad consumer;
+    private final XaLoad distributed;
+
+    Loads(Nodes nodes, long seed) {
+        String bootstrap = nodes.bootstrap();
+        PGXADataSource database = new PGXADataSource();
+        database.setUrl(nodes.databaseUrl());
+        database.setUser("milena");
+        records = new Load(bootstrap, "t", PARTITIONS, 2, 200);
+        transactions = new TransactionalLoad(bootstrap, "left", "right", PARTITIONS, 2, "classic", seed);
+        classic = new GroupLoad(bootstrap, "classic", PARTITIONS, 2, "classic", seed);
+        consumer = new GroupLoad(bootstrap, "consumer", PARTITIONS, 2, "consumer", seed);
+        distributed = new XaLoad(bootstrap, "booked", PARTITIONS, database, seed);
+    }
+
+    /** Each has got on since now. */
+    void awaitProgress() throws Exception {
+        awaitProgressWithoutDatabase();
+        distributed.awaitProgress();
+    }
+
+    /** Likewise, but for those that write to the database as well. */
+    void awaitProgressWithoutDatabase() throws Exception {
+        records.awaitProgress();
+        transactions.awaitProgress();
+        classic.awaitProgress();
+        consumer.awaitProgress();
+    }
+
+    void finish() throws Exception {
+        records.finish();
+        transactions.finish();
+        classic.finish();
+        consumer.finish();
+        distributed.finish();
+    }
+
+    void verify() throws Exception {
+        records.verify();
+        transactions.verify();
+        classic.verify();
+        consumer.verify();
+        distributed.verify();
+    }
+
+    String summary() {
+        return records.acknowledged() + " records, " + records.commits() + " commits, " + transactions.committed() + " transactions, "
+                + (classic.read() + consumer.read()) + " records read by groups, " + distributed.committed() + " distributed transactions";
+    }
+
+    @Override
+    public void close() throws Exception {
+        try (records; transactions; classic; consumer; distributed) {
+            // each, whatever another's close does
+        }
+    }
+}

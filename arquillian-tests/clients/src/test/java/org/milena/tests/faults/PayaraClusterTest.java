@@ -1,0 +1,58 @@
+package org.milena.tests.faults;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.milena.broker.faults.Load;
+import org.milena.tests.broker.Cluster;
+import org.milena.tests.broker.Nodes;
+
+/**
+ * Three Payara servers that are one cluster. What clients then see is the same as with WildFly, where {@link ClusterFaultsTest} looks at it more
+ * closely: this is about what the server does with a broker that has others beside it.
+ */
+@Tag("long")
+@Isolated("servers that are started again need the machine")
+class PayaraClusterTest {
+
+    private static final int NODES = 3;
+    private static final int PARTITIONS = 3;
+
+    @Test
+    void keepsWhatWasAcknowledgedWhenAServerIsKilledOrStopped() throws Exception {
+        Assumptions.assumeTrue(System.getProperty("milena.bootstrap", "").isEmpty(), "only servers of our own are killed");
+        Path dir = Path.of(System.getProperty("milena.test.target", "target"), "payara-cluster-" + System.currentTimeMillis()); // of this run alone
+        try (Nodes nodes = new Nodes(dir, NODES, System.getProperty("milena.test.payara"));
+                Admin admin = Admin.create(Map.of("bootstrap.servers", nodes.bootstrap()))) {
+            Cluster.get(admin.createTopics(List.of(new NewTopic("t", PARTITIONS, (short) NODES).configs(Map.of("min.insync.replicas", "2")))).all());
+            try (Load load = new Load(nodes.bootstrap(), "t", PARTITIONS, 3, 200)) {
+                load.awaitProgress();
+                int killed = leader(admin);
+                nodes.kill(killed);
+                load.awaitProgress();
+                nodes.start(killed);
+                load.awaitProgress();
+                int stopped = 1 + killed % NODES;
+                nodes.stop(stopped);
+                load.awaitProgress();
+                nodes.start(stopped);
+                load.awaitProgress();
+                load.finish();
+                load.verify();
+            }
+            assertThat(Cluster.get(admin.describeCluster().nodes())).hasSize(NODES);
+        }
+    }
+
+    private static int leader(Admin admin) {
+        return Cluster.get(admin.describeTopics(List.of("t")).allTopicNames()).get("t").partitions().get(0).leader().id();
+    }
+}

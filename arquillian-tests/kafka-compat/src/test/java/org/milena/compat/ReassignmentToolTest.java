@@ -1,0 +1,134 @@
+package org.milena.compat;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.milena.broker.metadata.InMemoryMetadataStore;
+import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.broker.testing.KafkaPeer;
+
+/** Kafka's own tool moves a partition between three brokers and keeps to a limit meanwhile; it says what it says beside Apache Kafka. */
+class ReassignmentToolTest {
+
+    private static final String TOOL = "org.apache.kafka.tools.reassign.ReassignPartitionsCommand";
+    private static final String MOVED = "{\"version\":1,\"partitions\":[{\"topic\":\"orders\",\"partition\":0,\"replicas\":[3,1]}]}";
+    private static final String BACK = "{\"version\":1,\"partitions\":[{\"topic\":\"orders\",\"partition\":0,\"replicas\":[1,2]}]}";
+    private static final int RECORDS = 50;
+
+    @TempDir
+    private Path directory;
+    private final InMemoryMetadataStore store = new InMemoryMetadataStore();
+    private List<EmbeddedBroker> brokers = List.of();
+    private Admin admin;
+
+    @BeforeEach
+    void start() throws Exception {
+        brokers = IntStream.rangeClosed(1, 3).mapToObj(id -> EmbeddedBroker.startMember(directory.resolve("node-" + id), store.forAnother(),
+                Map.of("node.id", String.valueOf(id), "milena.log.dir.min.free", "0", "replica.fetch.max.bytes", "1000"))).toList();
+        admin = Admin.create(Map.of("bootstrap.servers", bootstrap()));
+        await(() -> brokers.stream().allMatch(broker -> broker.broker().metadata().image().brokers().size() == 3)); // the controller, too
+        admin.createTopics(List.of(new NewTopic("orders", Map.of(0, List.of(1, 2))))).all().get(60, TimeUnit.SECONDS);
+        try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(Map.of("bootstrap.servers", bootstrap(), "batch.size", "0"),
+                new ByteArraySerializer(), new ByteArraySerializer())) {
+            for (int i = 0; i < RECORDS; i++) {
+                producer.send(new ProducerRecord<>("orders", new byte[1_000])).get(60, TimeUnit.SECONDS);
+            }
+        }
+    }
+
+    @AfterEach
+    void stop() {
+        if (admin != null) {
+            admin.close();
+        }
+        brokers.forEach(EmbeddedBroker::close);
+    }
+
+    private String bootstrap() {
+        return brokers.stream().map(EmbeddedBroker::bootstrap).collect(Collectors.joining(","));
+    }
+
+    private interface Condition {
+        boolean holds() throws Exception;
+    }
+
+    private static void await(Condition condition) throws Exception {
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
+        while (!condition.holds()) {
+            assertThat(System.nanoTime() - deadline).as("waited for 60 s").isNegative();
+            TimeUnit.MILLISECONDS.sleep(20);
+        }
+    }
+
+    private String tool(String... arguments) throws IOException, InterruptedException {
+        return KafkaPeer.tool(TOOL, Stream.concat(Stream.of("--bootstrap-server", bootstrap()), Stream.of(arguments)).toArray(String[]::new));
+    }
+
+    private String with(String plan, String... arguments) throws IOException, InterruptedException {
+        Path file = Files.writeString(directory.resolve("plan.json"), plan);
+        return tool(Stream.concat(Stream.of(arguments), Stream.of("--reassignment-json-file", file.toString())).toArray(String[]::new));
+    }
+
+    /** What holds replication back, of the topic and of all brokers. */
+    private Map<String, String> throttles() throws Exception {
+        Map<String, String> set = new TreeMap<>();
+        List<ConfigResource> resources = Stream.concat(Stream.of(new ConfigResource(ConfigResource.Type.TOPIC, "orders")),
+                IntStream.rangeClosed(1, 3).mapToObj(id -> new ConfigResource(ConfigResource.Type.BROKER, String.valueOf(id)))).toList();
+        admin.describeConfigs(resources).all().get(60, TimeUnit.SECONDS).forEach((resource, config) -> config.entries().stream()
+                .filter(entry -> entry.name().contains("throttled") && entry.source() != ConfigEntry.ConfigSource.DEFAULT_CONFIG)
+                .forEach(entry -> set.put(resource.name() + " " + entry.name(), entry.value())));
+        return set;
+    }
+
+    @Test
+    void aPartitionMovesWithinALimitThatVerifyTakesBack() throws Exception {
+        Path topics = Files.writeString(directory.resolve("topics.json"), "{\"version\":1,\"topics\":[{\"topic\":\"orders\"}]}");
+        assertThat(tool("--generate", "--topics-to-move-json-file", topics.toString(), "--broker-list", "1,2,3"))
+                .contains("Current partition replica assignment\n" + BACK.replace("]}]}", "],\"log_dirs\":[\"" + directory.resolve("node-1/logs")
+                        + "\",\"" + directory.resolve("node-2/logs") + "\"]}]}"),
+                        "Proposed partition reassignment configuration\n{\"version\":1,");
+
+        assertThat(with(MOVED, "--execute", "--throttle", "1")).contains("Save this to use as the --reassignment-json-file option during rollback",
+                "Warning: You must run --verify periodically", "The inter-broker throttle limit was set to 1 B/s",
+                "Successfully started partition reassignment for orders-0");
+        assertThat(throttles()).containsEntry("orders leader.replication.throttled.replicas", "0:1,0:2")
+                .containsEntry("orders follower.replication.throttled.replicas", "0:3")
+                .containsEntry("3 follower.replication.throttled.rate", "1").hasSize(8);
+        assertThat(tool("--list")).contains("Current partition reassignments:\norders-0: replicas: 3,1,2. adding: 3. removing: 2.");
+        assertThat(with(MOVED, "--verify")).contains("Reassignment of partition orders-0 is still in progress.").doesNotContain("Clearing");
+        assertThatThrownBy(() -> with(BACK, "--execute")).hasMessageContaining("Cannot execute because there is an existing partition assignment.");
+
+        assertThat(with(MOVED, "--execute", "--additional", "--throttle", "100000000")).contains("Successfully started");
+        await(() -> admin.listPartitionReassignments().reassignments().get(60, TimeUnit.SECONDS).isEmpty());
+        assertThat(with(MOVED, "--verify")).contains("Reassignment of partition orders-0 is completed.",
+                "Clearing broker-level throttles on brokers 1,2,3", "Clearing topic-level throttles on topic orders");
+        assertThat(throttles()).isEmpty();
+
+        with(BACK, "--execute", "--throttle", "1");
+        assertThat(with(BACK, "--cancel")).contains("Successfully cancelled partition reassignment for: orders-0", "Clearing broker-level throttles");
+        assertThat(throttles()).isEmpty();
+        assertThat(with(BACK, "--verify"))
+                .contains("There is no active reassignment of partition orders-0, but replica set is 1,3 rather than 1,2.");
+    }
+}

@@ -1,0 +1,89 @@
+package org.milena.broker.faults;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.milena.broker.cluster.Brokers;
+import org.milena.broker.history.History;
+import org.milena.broker.history.Read;
+
+/** What runs in a cluster while faults strike: each goes on when a broker stops, finds all in order, and sees what is wrong. */
+class LoadsTest {
+
+    private static final List<String> INTERNAL = List.of("__consumer_offsets", "__transaction_state");
+
+    @TempDir
+    Path dir;
+
+    private Brokers brokers;
+
+    @BeforeEach
+    void start() throws Exception {
+        brokers = new Brokers(dir);
+    }
+
+    @AfterEach
+    void stop() {
+        brokers.close();
+    }
+
+    private String bootstrap() {
+        return brokers.properties().getProperty("bootstrap.servers");
+    }
+
+    @Test
+    void theyGoOnWhenABrokerStopsAndFindAllInOrder() throws Exception {
+        List<String> topics = List.of("left", "right", "classic", "consumer");
+        for (String topic : topics) {
+            brokers.create(topic);
+        }
+        long seed = Scene.seed("LoadsTest");
+        try (TransactionalLoad transactions = new TransactionalLoad(bootstrap(), "left", "right", 3, 2, "consumer", seed);
+             GroupLoad classic = new GroupLoad(bootstrap(), "classic", 3, 2, "classic", seed);
+             GroupLoad consumer = new GroupLoad(bootstrap(), "consumer", 3, 2, "consumer", seed)) {
+            transactions.awaitProgress();
+            classic.awaitProgress();
+            consumer.awaitProgress();
+            brokers.stop(2);
+            transactions.awaitProgress();
+            classic.awaitProgress();
+            consumer.awaitProgress();
+            transactions.finish();
+            classic.finish();
+            consumer.finish();
+            System.out.println("LoadsTest: " + transactions.committed() + " transactions; read by members: " + classic.read() + " records by "
+                    + classic.joined() + ", " + consumer.read() + " by " + consumer.joined() + ", " + consumer.contended() + " times two owners");
+            transactions.verify();
+            classic.verify();
+            consumer.verify();
+            tear(transactions.history());
+        }
+        brokers.start(2);
+        assertThat(replicas().verify(topics)).isPositive();
+        assertThat(replicas().verify(INTERNAL)).isPositive();
+    }
+
+    /** One partition's part of each transaction is gone. */
+    private static void tear(History whole) {
+        Map<Integer, List<Read>> log = new HashMap<>(whole.log());
+        log.put(5, List.of());
+        History torn = new History(whole.transactions(), whole.acknowledged(), whole.sessions(), log, whole.groupOffsets());
+        assertThatThrownBy(() -> TransactionalLoad.verify(torn)).isInstanceOf(AssertionError.class);
+    }
+
+    private Replicas replicas() {
+        return new Replicas(bootstrap(), Map.of(1, logDir(1), 2, logDir(2), 3, logDir(3)));
+    }
+
+    private Path logDir(int node) {
+        return brokers.broker(node).broker().logs().directories().get(0).path();
+    }
+}

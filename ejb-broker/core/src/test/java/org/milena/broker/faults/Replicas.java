@@ -1,0 +1,167 @@
+package org.milena.broker.faults;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.config.TopicConfig;
+import org.apache.kafka.common.record.internal.Record;
+import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.common.utils.Utils;
+
+/** Compares what the brokers of a cluster have on their disks: up to the high watermark all replicas of a partition hold the same batches. */
+public final class Replicas {
+
+    private final String bootstrap;
+    private final Map<Integer, Path> logDirs;
+
+    /** @param logDirs each node's directory with all its partitions, by node id */
+    public Replicas(String bootstrap, Map<Integer, Path> logDirs) {
+        this.bootstrap = bootstrap;
+        this.logDirs = Map.copyOf(logDirs);
+    }
+
+    /**
+     * Waits until all replicas of the topics are in sync, and compares them from the leader's log start on. Where retention is at work, a follower
+     * may have come before its leader, and seems to lack records.
+     *
+     * @return the number of batches, or in compacted topics records, that each replica has
+     * @throws AssertionError naming partition, offset and nodes
+     */
+    public long verify(Collection<String> topics) throws Exception {
+        long compared = 0;
+        try (Admin admin = Admin.create(Scene.properties(bootstrap))) {
+            Scene.await("all replicas of " + topics + " are in sync", () -> get(admin.describeTopics(topics).allTopicNames()).values().stream()
+                    .flatMap(topic -> topic.partitions().stream())
+                    .allMatch(partition -> partition.leader() != null && partition.isr().size() == partition.replicas().size()));
+            for (TopicDescription topic : get(admin.describeTopics(topics).allTopicNames()).values()) {
+                ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic.name());
+                Config config = get(admin.describeConfigs(List.of(resource)).all()).get(resource);
+                boolean compacted = config.get(TopicConfig.CLEANUP_POLICY_CONFIG).value().contains(TopicConfig.CLEANUP_POLICY_COMPACT);
+                for (TopicPartitionInfo info : topic.partitions()) {
+                    TopicPartition partition = new TopicPartition(topic.name(), info.partition());
+                    long start = offset(admin, partition, OffsetSpec.earliest());
+                    long end = offset(admin, partition, OffsetSpec.latest());
+                    List<Integer> nodes = info.replicas().stream().map(node -> node.id()).toList();
+                    compared += compacted ? compareRecords(partition, nodes, start, end) : compareBatches(partition, nodes, start, end);
+                }
+            }
+        }
+        return compared;
+    }
+
+    private static long offset(Admin admin, TopicPartition partition, OffsetSpec which) throws Exception {
+        return get(admin.listOffsets(Map.of(partition, which)).partitionResult(partition)).offset();
+    }
+
+    private static <T> T get(KafkaFuture<T> answer) throws Exception {
+        return answer.get(Scene.PATIENCE_S, TimeUnit.SECONDS);
+    }
+
+    private interface Comparison {
+        long run(List<ReplicaFiles> replicas) throws IOException;
+    }
+
+    private long compare(TopicPartition partition, List<Integer> nodes, long start, long end, Comparison comparison) throws IOException {
+        List<ReplicaFiles> replicas = new ArrayList<>();
+        try {
+            for (int node : nodes) {
+                replicas.add(new ReplicaFiles(node, logDirs.get(node), partition, start, end));
+            }
+            return comparison.run(replicas);
+        } finally {
+            for (ReplicaFiles replica : replicas) {
+                replica.close();
+            }
+        }
+    }
+
+    /** Of {@code start} to {@code end}, the high watermark. */
+    long compareBatches(TopicPartition partition, List<Integer> nodes, long start, long end) throws IOException {
+        return compare(partition, nodes, start, end, replicas -> {
+            ReplicaFiles first = replicas.get(0);
+            long compared = 0;
+            for (long next = start; next < end; compared++) {
+                ByteBuffer expected = first.batch() == null ? null : first.bytes();
+                for (ReplicaFiles replica : replicas) {
+                    if (replica.batch() == null || !replica.bytes().equals(expected)) {
+                        throw new AssertionError(difference(partition, next, first, described(first.batch()), replica, described(replica.batch())));
+                    }
+                }
+                next = first.batch().nextOffset();
+                for (ReplicaFiles replica : replicas) {
+                    replica.next();
+                }
+            }
+            return compared;
+        });
+    }
+
+    private static String difference(TopicPartition partition, long offset, ReplicaFiles one, Object here, ReplicaFiles other, Object there) {
+        return "Replicas of " + partition + " differ at offset " + offset + ", below the high watermark: node " + one.node() + " has " + here
+                + ", node " + other.node() + " has " + there;
+    }
+
+    private static String described(RecordBatch batch) {
+        return batch == null ? "nothing" : batch + " of leader epoch " + batch.partitionLeaderEpoch() + " and producer " + batch.producerId();
+    }
+
+    /** Each broker compacts when it likes: a record that one has and another lacks must be one that compaction removes. */
+    long compareRecords(TopicPartition partition, List<Integer> nodes, long start, long end) throws IOException {
+        return compare(partition, nodes, start, end, replicas -> {
+            for (ReplicaFiles replica : replicas) {
+                replica.nextRecord();
+            }
+            Map<ByteBuffer, String> lacking = new HashMap<>();
+            long compared = 0;
+            for (ReplicaFiles first = first(replicas); first != null; first = first(replicas), compared++) {
+                Record record = first.record();
+                ByteBuffer key = record.hasKey() ? ByteBuffer.wrap(Utils.toArray(record.key())) : null; // a slice would keep its batch
+                boolean mayGo = !record.hasValue() || first.batch().isTransactional();
+                lacking.remove(key);
+                for (ReplicaFiles replica : replicas) {
+                    if (replica.record() == null || replica.record().offset() > record.offset()) {
+                        if (!mayGo) {
+                            lacking.put(key, difference(partition, record.offset(), first, "the last record of a key", replica, "not"));
+                        }
+                    } else if (!same(record, replica.record())) {
+                        throw new AssertionError(difference(partition, record.offset(), first, record, replica, replica.record()));
+                    } else if (replica != first) {
+                        replica.nextRecord();
+                    }
+                }
+                first.nextRecord();
+            }
+            if (!lacking.isEmpty()) {
+                throw new AssertionError(lacking.values().iterator().next());
+            }
+            return compared;
+        });
+    }
+
+    /** The one whose next record has the lowest offset; null after the last one. */
+    private static ReplicaFiles first(List<ReplicaFiles> replicas) {
+        return replicas.stream().filter(replica -> replica.record() != null).min(Comparator.comparingLong(replica -> replica.record().offset()))
+                .orElse(null);
+    }
+
+    /** Compaction may have written the batch around it anew. */
+    private static boolean same(Record one, Record other) {
+        return one.timestamp() == other.timestamp() && Objects.equals(one.key(), other.key()) && Objects.equals(one.value(), other.value());
+    }
+}

@@ -5,7 +5,7 @@
     <configuration>
       <property name="jbossHome">${wildfly.home}</property>
       <property name="serverConfig">standalone.xml</property>
-      <property name="javaVmArguments">-Xmx768m -Djboss.http.port=${milena.test.wildfly.http} -Djboss.https.port=${milena.test.wildfly.https} -Djboss.management.http.port=${milena.test.wildfly.management}</property>
+      <property name="javaVmArguments">-Xmx768m -XX:TieredStopAtLevel=1 -Djboss.http.port=${milena.test.wildfly.http} -Djboss.https.port=${milena.test.wildfly.https} -Djboss.management.http.port=${milena.test.wildfly.management}</property>
       <property name="managementPort">${milena.test.wildfly.management}</property>
       <property name="startupTimeoutInSeconds">180</property>
     </configuration>

@@ -34,7 +34,8 @@ final class AccountsApplication implements AutoCloseable {
 
     /** Its database is on disk when a commit returns, or it would forget what it had promised (rules 21). */
     void install() throws Exception {
-        server.install("jdbc:h2:file:" + directory + "/accounts;WRITE_DELAY=0;DB_CLOSE_DELAY=-1", List.of(LocalServer.MILENA, archive()));
+        server.install("jdbc:h2:file:" + directory + "/accounts;WRITE_DELAY=0;DB_CLOSE_DELAY=-1;OPTIMIZE_REUSE_RESULTS=FALSE",
+                List.of(LocalServer.MILENA, archive()));
     }
 
     /** After the server was halted. */

@@ -60,6 +60,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 class InboundIT {
 
     private static final String BOOTSTRAP = System.getProperty("milena.test.bootstrap");
+    private static final HttpClient HTTP = HttpClient.newHttpClient();
     private static final List<String> CODECS = List.of("none", "gzip", "snappy", "lz4", "zstd");
 
     @ArquillianResource
@@ -129,7 +130,7 @@ class InboundIT {
 
     private static List<String> rows() throws IOException, InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(URI.create(System.getProperty("milena.test.url") + "/inbound/rows")).timeout(Duration.ofSeconds(30)).build();
-        HttpResponse<String> answer = HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString());
+        HttpResponse<String> answer = HTTP.send(request, HttpResponse.BodyHandlers.ofString());
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
         return answer.body().lines().toList();
     }

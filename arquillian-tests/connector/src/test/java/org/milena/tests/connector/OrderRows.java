@@ -14,9 +14,12 @@ import java.util.ArrayList;
 import java.util.List;
 import javax.sql.DataSource;
 
-/** The application's own database, an XA resource; in memory, where the server has its own H2 it outlives the application, else not. */
+/**
+ * The application's own database, an XA resource; in memory, where the server has its own H2 it outlives the application, else not. It reuses no
+ * results: the servers' H2 2.2 can go on answering a query without a row that was committed while the query ran (h2database issue 3894).
+ */
 @Stateless
-@DataSourceDefinition(name = "java:app/orders", className = "org.h2.jdbcx.JdbcDataSource", url = "jdbc:h2:mem:orders;DB_CLOSE_DELAY=120;INIT=CREATE TABLE IF NOT EXISTS orders (bean VARCHAR(10), id VARCHAR(40), deliveries INT)",
+@DataSourceDefinition(name = "java:app/orders", className = "org.h2.jdbcx.JdbcDataSource", url = "jdbc:h2:mem:orders;DB_CLOSE_DELAY=120;OPTIMIZE_REUSE_RESULTS=FALSE;INIT=CREATE TABLE IF NOT EXISTS orders (bean VARCHAR(10), id VARCHAR(40), deliveries INT)",
         user = "sa", password = "sa", minPoolSize = 0, maxPoolSize = 20, properties = "description=orders")
 public class OrderRows {
 

@@ -59,7 +59,17 @@ final class Byteman {
      */
     static void haltAt(Point point, int visit, LocalServer server, Path directory, Runnable load) throws Exception {
         Path mark = directory.resolve(point + "." + System.nanoTime());
-        Submit byteman = submit(point.name(), point.rule(visit, mark));
+        halt(point, point.rule(visit, mark), mark, server, load);
+    }
+
+    /** Has the JVM halted when so many threads stand at the point together. */
+    static void haltAllAt(Point point, int threads, LocalServer server, Path directory, Runnable load) throws Exception {
+        Path mark = directory.resolve(point + "." + System.nanoTime());
+        halt(point, point.rule(threads, mark) + point.barrier(), mark, server, load);
+    }
+
+    private static void halt(Point point, String rules, Path mark, LocalServer server, Runnable load) throws Exception {
+        Submit byteman = submit(point.name(), rules);
         CompletableFuture<ProcessHandle> end = server.process().onExit();
         load.run();
         try {

@@ -25,13 +25,13 @@ class OrderServiceOnH2IT extends OrderService {
 
     /**
      * Broker and database have voted, nothing is decided, and the transaction manager recovers as often as it does for users. On WildFly it must see a branch
-     * twice: the passes that it needs are asked for. Payara makes one pass, in which H2 ends one branch.
+     * twice: the passes that it needs are asked for. H2 ends one branch in a pass, so there all three partitions are in doubt; Payara makes one pass.
      */
     @Test
     @Order(6)
     void aPartitionInDoubtGoesOnWithoutWaitingForAPeriodicRecovery() throws Exception {
         server.recoverAsForUsers();
-        Byteman.haltAt(Point.BEFORE_DECISION, 1, server, directory, () -> send("prompt", "book", LocalServer.WILDFLY ? 20 : 1));
+        Byteman.haltAllAt(Point.BEFORE_DECISION, LocalServer.WILDFLY ? 3 : 1, server, directory, () -> send("prompt", "book", LocalServer.WILDFLY ? 20 : 1));
         server.launch();
         Path passes = directory.resolve("passes");
         if (LocalServer.WILDFLY) {

@@ -84,6 +84,15 @@ enum Point {
      * @param mark  a file that is there afterwards
      */
     String rule(int visit, Path mark) {
+        return rule(name(), "incrementCounter(\"" + this + "\") == " + visit, "openTrace(\"mark\", \"" + mark + "\"), killJVM()");
+    }
+
+    /** Byteman's rule by which nobody gets past this point. */
+    String barrier() {
+        return rule("barrier at " + this, "TRUE", "waitFor(\"the halt\")");
+    }
+
+    private String rule(String name, String when, String action) {
         int parameters = method.indexOf('(') < 0 ? method.length() : method.indexOf('(');
         int dot = method.lastIndexOf('.', parameters);
         return """
@@ -91,9 +100,9 @@ enum Point {
             CLASS %s
             METHOD %s
             %s
-            IF %s && incrementCounter("%1$s") == %d
-            DO openTrace("mark", "%s"), killJVM()
+            IF %s && %s
+            DO %s
             ENDRULE
-            """.formatted(this, method.substring(0, dot), method.substring(dot + 1), where, condition, visit, mark);
+            """.formatted(name, method.substring(0, dot), method.substring(dot + 1), where, condition, when, action);
     }
 }

@@ -72,12 +72,13 @@ final class PromptRecovery implements AutoCloseable {
 
     private void recover(ResourceManager manager, Cluster cluster) {
         try {
-            int left = inDoubt(manager, cluster);
-            if (left == 0) {
+            int found = inDoubt(manager, cluster);
+            if (found == 0) {
                 return;
             }
             LOG.log(Level.INFO, "A former run of this server has left XA branches of {0} in doubt: {1}. The transaction manager is asked to recover"
-                    + " now, and their partitions wait for it", manager.name(), left);
+                    + " now, and their partitions wait for it", manager.name(), found);
+            int left = found;
             for (int pass = 1; left > 0 && pass <= MOST_PASSES; pass++) {
                 if (pass > 1) {
                     pause(pass <= PROMPT_PASSES ? passes.pauseMs() : PAUSE_MS << pass - PROMPT_PASSES - 1);
@@ -93,6 +94,7 @@ final class PromptRecovery implements AutoCloseable {
             }
             if (left == 0) {
                 LOG.log(Level.INFO, "Nothing of {0} is in doubt any more", manager.name());
+                recoverOtherResources(found);
             } else {
                 LOG.log(Level.WARNING, "XA branches of {0} that are still in doubt after {1} passes of recovery: {2}. Their partitions go on waiting."
                         + " The transaction manager tries again by itself, and its log may say what stands in the way; milena-transactions.jar lists"
@@ -102,6 +104,20 @@ final class PromptRecovery implements AutoCloseable {
             if (!isClosed()) { // else the server may be stopping, and its transaction manager before this
                 LOG.log(Level.WARNING, "The transaction manager can't be asked to recover now. It does so by itself, some minutes after a crash", e);
             }
+        }
+    }
+
+    /**
+     * Asks for one more pass for each transaction but the first, because H2 ends only one branch in a pass. The records of the others are being
+     * delivered again by now: they would wait for their own rows until the next periodic pass, and use up their attempts meanwhile.
+     */
+    private void recoverOtherResources(int transactions) throws ReflectiveOperationException, ExecutionException {
+        for (int pass = 1; pass < Math.min(transactions, MOST_PASSES); pass++) {
+            pause(passes.pauseMs());
+            if (isClosed()) {
+                return;
+            }
+            waitFor(passes.begin());
         }
     }
 

@@ -92,13 +92,15 @@ class PromptRecoveryTest {
         return clients.acquire(new ClientSettings(broker.bootstrap(), ClientConfig.DEFAULT));
     }
 
-    /** A branch that is prepared when its process dies. */
-    private void leaveInDoubt(String server, Xid xid) throws Exception {
+    /** Branches that are prepared when their process dies. */
+    private void leaveInDoubt(String server, Xid... xids) throws Exception {
         try (Clients clients = new Clients(threads, null, new AutomaticRecovery(null, threads))) {
             Cluster cluster = client(clients).cluster();
             ResourceManager manager = new ResourceManager(new ServerProcess(server, "first"), "i");
-            manager.begin(cluster, xid, 60_000).send(List.of(OutboundRecord.to("left").value("by " + server)));
-            assertThat(manager.prepare(cluster, xid)).isEqualTo(XAResource.XA_OK);
+            for (Xid xid : xids) {
+                manager.begin(cluster, xid, 60_000).send(List.of(OutboundRecord.to("left").value("by " + server)));
+                assertThat(manager.prepare(cluster, xid)).isEqualTo(XAResource.XA_OK);
+            }
         }
     }
 
@@ -160,11 +162,23 @@ class PromptRecoveryTest {
         }
     }
 
+    /** H2 ends one branch in a pass: two passes end ours and its first, and two more its others. */
+    @Test
+    void eachFurtherTransactionGetsAPassForItsDatabase() throws Exception {
+        leaveInDoubt("several", new FakeEndpoints.FakeXid(3), new FakeEndpoints.FakeXid(4), new FakeEndpoints.FakeXid(5));
+        assertThat(passesAfterTheStartOf("several")).isEqualTo(4);
+    }
+
     @Test
     void nobodyIsAskedWhereNothingIsInDoubt() throws Exception {
+        assertThat(passesAfterTheStartOf("clean")).isZero();
+        assertThat(log).isEmpty();
+    }
+
+    private int passesAfterTheStartOf(String server) throws Exception {
         try (Clients clients = new Clients(threads, null, new AutomaticRecovery(null, threads))) {
             Cluster cluster = client(clients).cluster();
-            ResourceManager manager = new ResourceManager(new ServerProcess("clean", "second"), "i");
+            ResourceManager manager = new ResourceManager(new ServerProcess(server, "second"), "i");
             Manager transactions = new Manager(manager, cluster);
             CountDownLatch ended = new CountDownLatch(1);
             try (PromptRecovery recovery = new PromptRecovery(transactions, task -> threads.execute(() -> {
@@ -174,8 +188,7 @@ class PromptRecoveryTest {
                 recovery.watch(manager, cluster);
                 ended.await();
             }
-            assertThat(transactions.passes).hasValue(0);
-            assertThat(log).isEmpty();
+            return transactions.passes.get();
         }
     }
 

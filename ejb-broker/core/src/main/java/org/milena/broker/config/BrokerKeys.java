@@ -304,7 +304,7 @@ public final class BrokerKeys {
         KEYS.key("transaction.state.log.replication.factor", Type.SHORT, "1", Scope.BROKER).atLeast((short) 1).in(COUNT).high()
                 .add("Replication factor of __transaction_state when it is created. " + WHERE_UNSET);
         integer("transaction.state.log.min.isr", "1").atLeast(1).in(COUNT).high()
-                .add("min.insync.replicas of __transaction_state when it is created or gets more replicas. Unset, it is 2 from three replicas on.");
+                .add("min.insync.replicas of __transaction_state when it is created; a cluster raises it to this. Unset, it is 2 from three replicas on.");
         integer("transaction.state.log.segment.bytes", "104857600").atLeast(1024 * 1024).in(BYTES).high()
                 .add("segment.bytes of __transaction_state when it is created.");
         integer("transaction.max.timeout.ms", "900000").atLeast(1).in(MILLISECONDS).high()

@@ -79,12 +79,12 @@ final class Upkeep {
 
     private void copy(TopicImage topic) {
         int wanted = Math.min(REPLICAS, context.image().brokers().size());
+        if (topic.name().equals(Topic.TRANSACTION_STATE_TOPIC_NAME) && wanted > 1) { // Also where an operator has made the copies.
+            raiseMinInSync(topic, InternalTopics.transactionMinInSync(context.config().get(), wanted));
+        }
         Map<Integer, List<Integer>> more = new MoreReplicas(context.image()).of(topic, wanted);
         if (!more.isEmpty()) {
             LOG.log(Level.INFO, "Topic {0} gets {1} replicas, as there are enough brokers now", topic.name(), String.valueOf(wanted));
-            if (topic.name().equals(Topic.TRANSACTION_STATE_TOPIC_NAME)) { // First, because the next controller would find nothing left to copy.
-                raiseMinInSync(topic, InternalTopics.transactionMinInSync(context.config().get(), wanted));
-            }
             reassignments.reassign(context.image().topic(topic.id()), more);
         }
     }

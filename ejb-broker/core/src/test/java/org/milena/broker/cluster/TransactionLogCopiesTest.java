@@ -2,8 +2,12 @@ package org.milena.broker.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignablePartition;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignableTopic;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.transaction.TransactionTopic;
 
@@ -41,6 +45,23 @@ class TransactionLogCopiesTest {
         join(cluster, 3);
         assertThat(minInSync(cluster)).isEqualTo(2);
         assertThat(cluster.isInSync()).isTrue();
+    }
+
+    @Test
+    void copiesThatAnOperatorHasMadeCountToo() {
+        SimCluster cluster = cluster(Map.of(), 2);
+        cluster.node(2).start();
+        cluster.node(3).start();
+        cluster.world.advance(5_000);
+        SimNode controller = new SimTopics(cluster).controller();
+        List<ReassignablePartition> all = controller.image().topic(TransactionTopic.NAME).partitions().stream()
+                .map(partition -> new ReassignablePartition().setPartitionIndex(partition.index()).setReplicas(List.of(1, 2, 3))).toList();
+        controller.topics.alterPartitionReassignments(new AlterPartitionReassignmentsRequestData().setAllowReplicationFactorChange(true)
+                .setTopics(List.of(new ReassignableTopic().setName(TransactionTopic.NAME).setPartitions(all))));
+        cluster.world.advance(5_000);
+        assertThat(new SimTopics(cluster).state(TransactionTopic.NAME).isr()).hasSize(3);
+        cluster.world.advance(30_000);
+        assertThat(minInSync(cluster)).isEqualTo(2);
     }
 
     @Test

@@ -137,7 +137,9 @@ final class WriteQueue {
             write.scopes.forEach(scope -> lastOfScope.put(scope, write));
         }
         attach(writes.get(writes.size() - 1), committed, future, value);
-        flush();
+        if (inFlight.isEmpty()) {
+            executor.execute(this::flush); // Operations that wait for the executor already get into the same batch.
+        }
     }
 
     /**

@@ -7,8 +7,8 @@ import java.util.Map;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * The transitions that are replayed but not committed: one excludes every other of its transactional id (rules 12). Only
- * that a transaction grows may be pending more than once: the records keep their order, and if one is lost all behind it are.
+ * The transitions that are replayed but not committed: one excludes every other of its transactional id (rules 12). Only growth may follow
+ * what is pending, be that growth or the completion of the transaction before: the records keep their order, and if one is lost all behind it are.
  */
 final class PendingTransitions {
 
@@ -43,6 +43,7 @@ final class PendingTransitions {
         return of == null || of.growth;
     }
 
+    /** @param growth whether growth may follow this record before it is committed */
     void replayed(String transactionalId, boolean growth) {
         Pending of = pending.computeIfAbsent(transactionalId, id -> new Pending());
         of.records++;

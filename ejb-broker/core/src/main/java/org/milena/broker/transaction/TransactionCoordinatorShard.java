@@ -262,8 +262,13 @@ final class TransactionCoordinatorShard implements CoordinatorShard {
         return change(request.transactionalId(), step.to(), step.answer());
     }
 
+    /** A producer that waits with its next transaction begins it at once, so that one append, and one round to the followers, carries both records. */
     private Result<Void> complete(String transactionalId) {
-        return change(transactionalId, transactions.get(transactionalId).completed(now()), null);
+        TransactionMetadata to = transactions.get(transactionalId).completed(now());
+        return change(transactionalId, to, (Void) null).whenReplayed(() -> {
+            pending.replayed(transactionalId, true);
+            pending.release(transactionalId);
+        });
     }
 
     // ---- time

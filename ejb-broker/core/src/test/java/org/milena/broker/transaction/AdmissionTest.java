@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
+import org.milena.broker.group.SimLog;
 import org.milena.broker.transaction.TransactionFixture.Producer;
 
 /** What the partitions ask before the first records of a transaction (KIP-890). */
@@ -89,6 +90,38 @@ class AdmissionTest {
         assertThat(f.world.get(next)).isEqualTo(Map.of(A, Errors.NONE));
         assertThat(f.world.get(same)).isEqualTo(Map.of(B, Errors.NONE));
         assertThat(f.state().partitions()).isEqualTo(Set.of(A, B));
+    }
+
+    @Test
+    void andBeginsWithTheSameAppendThatCompletesIt() {
+        var next = waitBehindACommit();
+        int appends = f.log.appends();
+        f.markers.resume();
+        assertThat(f.world.get(next)).isEqualTo(Map.of(A, Errors.NONE));
+        assertThat(f.log.appends()).isEqualTo(appends + 1);
+    }
+
+    /** No record of the next transaction may be in a partition while the markers of the last can be written again. */
+    @Test
+    void andIsNotAdmittedWhereThatAppendIsLost() {
+        var next = waitBehindACommit();
+        f.log.stall();
+        f.markers.resume();
+        f.world.run();
+        assertThat(next).isNotDone();
+        f.log.setFate(SimLog.Fate.FAIL);
+        f.log.resume();
+        assertThat(f.world.get(next)).isEqualTo(Map.of(A, Errors.NOT_COORDINATOR));
+        f.log.setFate(SimLog.Fate.COMMIT);
+        f.world.advance(1_000);
+        assertThat(f.state().state()).isEqualTo(TransactionState.COMPLETE_COMMIT);
+    }
+
+    private CompletableFuture<Map<TopicPartition, Errors>> waitBehindACommit() {
+        f.admit(p, true, A);
+        f.markers.stalled = true;
+        f.end(p, true, V2);
+        return admitLater(p.plus(1), A);
     }
 
     @Test

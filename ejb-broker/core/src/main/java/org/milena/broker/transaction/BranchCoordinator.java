@@ -140,10 +140,11 @@ public final class BranchCoordinator {
      * The branches of a resource manager that are in doubt, or heuristically completed and not forgotten. Fails unless every
      * coordinator could say: a missed branch would be taken for a completed one (rules 16).
      *
-     * @param resourceManager null: all, for operators
+     * @param resourceManager null: all, for operators. Nothing is concluded from their list, so it makes no {@code __transaction_state}
      */
     public CompletableFuture<List<RecoveredBranch>> recover(String resourceManager) {
-        return knownStateTopic().thenCompose(known -> overAll(partitions -> queries.branches(resourceManager, partitions)));
+        CompletableFuture<?> known = resourceManager == null ? CompletableFuture.completedFuture(null) : knownStateTopic();
+        return known.thenCompose(done -> overAll(partitions -> queries.branches(resourceManager, partitions)));
     }
 
     /** Whether the cluster has {@code __transaction_state} only the metadata store can say: this broker may not have heard of a new one yet. */

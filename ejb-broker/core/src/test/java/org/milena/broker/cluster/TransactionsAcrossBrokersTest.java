@@ -68,6 +68,15 @@ class TransactionsAcrossBrokersTest {
                 new StringSerializer());
     }
 
+    /** The console's overview asks this. A topic that is made by the question would not be loaded in time for the answer. */
+    @Test
+    void anOperatorIsToldThatNothingIsInDoubtBeforeTheFirstTransaction() throws Exception {
+        for (EmbeddedBroker each : brokers.all()) {
+            assertThat(each.broker().transactions().branches().recover(null).get()).isEmpty();
+            assertThat(each.broker().metadata().image().topic(TransactionTopic.NAME)).isNull();
+        }
+    }
+
     @Test
     void eachTransactionIsThereWholeOrNotAtAllWhileBrokersStop() throws Exception {
         Set<String> committed = new TreeSet<>();

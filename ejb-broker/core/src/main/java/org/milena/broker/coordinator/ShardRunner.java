@@ -122,8 +122,8 @@ final class ShardRunner<S extends CoordinatorShard> {
         retryMs = FIRST_RETRY_MS;
         shard.loaded();
         // there are fifty of them, and most of most brokers are empty
-        LOG.log(replay.records() == 0 ? Level.DEBUG : Level.INFO, "Coordinator {0} is active in leader epoch {1}: {2} records read in {3} ms", name, leaderEpoch,
-                replay.records(), nowMs() - startMs);
+        LOG.log(replay.records() == 0 ? Level.DEBUG : Level.INFO, "Coordinator {0} is active in leader epoch {1}: {2} records read in {3} ms", name,
+                String.valueOf(leaderEpoch), replay.records(), nowMs() - startMs);
     }
 
     private void retry() {

@@ -23,6 +23,9 @@ public interface Monitoring {
     /** Topics with one copy only where there are brokers for more, by name. The broker's own are not among them: they get more by themselves. */
     List<String> singleCopies();
 
+    /** Brokers that lead less than half their share of the partitions, as those that have just joined, by id. */
+    List<Integer> underusedBrokers();
+
     /** Those requests that came during the last five minutes, the slowest first. */
     List<RequestTimes> requests();
 

@@ -14,6 +14,8 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.KafkaStorageException;
 import org.apache.kafka.common.errors.NotControllerException;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.cluster.ClusterView;
@@ -133,8 +135,10 @@ public final class Controllership implements Membership.Part, PartitionReports, 
     }
 
     /** For replicas that somebody wants; to be used in {@link #decide}. */
-    Reassignments reassignments() {
-        return reassignments;
+    /** Partitions may have other preferred leaders afterwards. */
+    AlterPartitionReassignmentsResponseData reassign(AlterPartitionReassignmentsRequestData request) {
+        upkeep.again();
+        return reassignments.alter(request);
     }
 
     // ---- who decides

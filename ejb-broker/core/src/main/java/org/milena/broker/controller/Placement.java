@@ -75,7 +75,7 @@ final class Placement {
      */
     List<PartitionRow> place(int first, int count, int replicationFactor) {
         checkFactor(replicationFactor);
-        List<Integer> order = order();
+        List<Integer> order = order(image.brokers());
         if (leaders == null) {
             leaders = order.size() > 1 ? led() : new HashMap<>();
         }
@@ -112,21 +112,21 @@ final class Placement {
      */
     List<Integer> more(List<Integer> replicas, int replicationFactor, Map<Integer, Integer> leading) {
         checkFactor(replicationFactor);
-        List<Integer> order = order();
+        List<Integer> order = order(image.brokers());
         return IntStream.range(0, order.size()).mapToObj(start -> neighbours(order, start, replicationFactor))
                 .filter(group -> group.containsAll(replicas)).min(Comparator.comparingInt(group -> leading.getOrDefault(group.get(0), 0)))
                 .orElseGet(() -> Stream.concat(replicas.stream(), neighbours(order, order.indexOf(replicas.get(0)) + 1, order.size()).stream())
                         .distinct().limit(replicationFactor).toList());
     }
 
-    private static List<Integer> neighbours(List<Integer> order, int start, int count) {
+    static List<Integer> neighbours(List<Integer> order, int start, int count) {
         return IntStream.range(start, start + count).mapToObj(at -> order.get(at % order.size())).toList();
     }
 
     /** Neighbours are in different racks as far as there are some: replicas are neighbours, so that there are few groups of them. */
-    private List<Integer> order() {
+    static List<Integer> order(List<BrokerImage> brokers) {
         Map<String, Deque<Integer>> racks = new TreeMap<>();
-        image.brokers().stream().sorted(Comparator.comparingInt(BrokerImage::id))
+        brokers.stream().sorted(Comparator.comparingInt(BrokerImage::id))
                 .forEach(broker -> racks.computeIfAbsent(String.valueOf(broker.rack()), rack -> new ArrayDeque<>()).add(broker.id()));
         List<Integer> order = new ArrayList<>();
         while (order.size() < brokers.size()) {

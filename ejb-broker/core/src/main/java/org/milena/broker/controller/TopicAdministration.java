@@ -383,7 +383,7 @@ public final class TopicAdministration {
 
     public CompletableFuture<AlterPartitionReassignmentsResponseData> alterPartitionReassignments(AlterPartitionReassignmentsRequestData request) {
         return submit(() -> controllership == null ? new Reassignments(context, null).alter(request)
-                : controllership.decide(() -> controllership.reassignments().alter(request)));
+                : controllership.decide(() -> controllership.reassign(request)));
     }
 
     public ListPartitionReassignmentsResponseData listPartitionReassignments(ListPartitionReassignmentsRequestData request) {

@@ -59,7 +59,15 @@ final class Upkeep {
             }
             context.image().topicsByName().values().stream().filter(TopicImage::internal).forEach(this::copy);
             tellOfSingleCopies();
+            if (isAnyMoving()) { // Its preferred leader may not be in sync yet.
+                again();
+            }
         }
+    }
+
+    private boolean isAnyMoving() {
+        return context.image().topicsById().values().stream().flatMap(topic -> topic.partitions().stream())
+                .anyMatch(partition -> partition.reassignment().isUnderway());
     }
 
     /** Something has changed that leaders depend on: they are looked after once it is quiet again. */

@@ -15,6 +15,7 @@ import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.metadata.SingleCopies;
+import org.milena.broker.metadata.UnderusedBrokers;
 import org.milena.broker.network.BrokerServer;
 import org.milena.broker.network.DirectMemory;
 import org.milena.broker.replication.Partition;
@@ -90,6 +91,11 @@ public final class BrokerMonitoring implements Monitoring {
     @Override
     public List<String> singleCopies() {
         return SingleCopies.in(parts.metadata.image());
+    }
+
+    @Override
+    public List<Integer> underusedBrokers() {
+        return UnderusedBrokers.in(parts.metadata.image());
     }
 
     private Totals count(MetadataImage image, List<Disk> found) {

@@ -3,6 +3,7 @@ package org.milena.broker.operation;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.DescribeClusterRequestData;
@@ -14,13 +15,15 @@ import org.milena.broker.api.operation.BrokerOperations;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.Setting;
 
-/** The cluster and its brokers, by DescribeCluster, DescribeLogDirs and the requests for settings. */
+/** The cluster and its brokers, by DescribeCluster, DescribeLogDirs and the requests for settings and reassignments. */
 final class BrokerRequests implements BrokerOperations {
 
     private final Addresses addresses;
+    private final MoveRequests moves;
 
     BrokerRequests(Addresses addresses) {
         this.addresses = addresses;
+        this.moves = new MoveRequests(addresses);
     }
 
     @Override
@@ -65,5 +68,25 @@ final class BrokerRequests implements BrokerOperations {
             return SettingRequests.alter(addresses.controller(), caller, ConfigResource.Type.BROKER,
                     broker == null ? "" : broker.toString(), changes);
         });
+    }
+
+    @Override
+    public CompletionStage<BalancePlan> planBalance(Caller caller, Set<Integer> leaving) {
+        return Failures.told("No moves can be suggested", () -> moves.plan(caller, leaving));
+    }
+
+    @Override
+    public CompletionStage<BalancePlan> balance(Caller caller, Set<Integer> leaving) {
+        return Failures.told("Partitions can't be moved", () -> moves.balance(caller, leaving));
+    }
+
+    @Override
+    public CompletionStage<List<Move>> moves(Caller caller) {
+        return Failures.told("Moving partitions can't be listed", () -> moves.underway(caller));
+    }
+
+    @Override
+    public CompletionStage<List<Move>> cancelMoves(Caller caller) {
+        return Failures.told("Moves can't be cancelled", () -> moves.cancel(caller));
     }
 }

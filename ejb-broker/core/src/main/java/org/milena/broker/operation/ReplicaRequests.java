@@ -1,22 +1,16 @@
 package org.milena.broker.operation;
 
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignablePartition;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignableTopic;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData;
-import org.apache.kafka.common.message.DescribeLogDirsRequestData;
-import org.apache.kafka.common.message.DescribeLogDirsRequestData.DescribableLogDirTopic;
-import org.apache.kafka.common.message.DescribeLogDirsResponseData;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.TopicOperations.GrowingTopic;
 import org.milena.broker.api.operation.TopicOperations.ReplicaPlan;
@@ -78,23 +72,10 @@ final class ReplicaRequests {
 
     private CompletableFuture<ReplicaPlan> plan(Caller caller, Choice choice) {
         MetadataImage image = addresses.image();
-        Map<Integer, List<TopicPartition>> byLeader = new TreeMap<>();
-        choice.replicas.forEach((name, partitions) -> partitions.keySet().forEach(index -> {
-            int leader = partition(image, name, index).leader();
-            if (leader >= 0) {
-                byLeader.computeIfAbsent(leader, id -> new ArrayList<>()).add(new TopicPartition(name, index));
-            }
-        }));
-        List<CompletableFuture<Map<TopicPartition, Long>>> sizes = byLeader.entrySet().stream()
-                .map(each -> sizes(caller, each.getKey(), each.getValue())).toList();
-        return CompletableFuture.allOf(sizes.toArray(CompletableFuture[]::new)).thenApply(done -> {
-            Map<TopicPartition, Long> all = new HashMap<>();
-            sizes.forEach(each -> all.putAll(each.join()));
-            return new ReplicaPlan(choice.replicationFactor, choice.replicas.entrySet().stream().map(topic -> new GrowingTopic(topic.getKey(),
-                    topic.getValue().size(), topic.getValue().entrySet().stream().mapToLong(partition ->
-                    copies(partition(image, topic.getKey(), partition.getKey()), partition.getValue())
-                            * all.getOrDefault(new TopicPartition(topic.getKey(), partition.getKey()), 0L)).sum())).toList());
-        });
+        return ReplicaSizes.ask(addresses, caller).thenApply(sizes -> new ReplicaPlan(choice.replicationFactor, choice.replicas.entrySet().stream()
+                .map(topic -> new GrowingTopic(topic.getKey(), topic.getValue().size(), topic.getValue().entrySet().stream().mapToLong(partition ->
+                        copies(partition(image, topic.getKey(), partition.getKey()), partition.getValue())
+                                * sizes.of(new TopicPartition(topic.getKey(), partition.getKey()))).sum())).toList()));
     }
 
     private static PartitionImage partition(MetadataImage image, String topic, int index) {
@@ -105,19 +86,5 @@ final class ReplicaRequests {
 
     private static long copies(PartitionImage partition, List<Integer> replicas) {
         return replicas.stream().filter(replica -> !partition.replicas().contains(replica)).count();
-    }
-
-    private CompletableFuture<Map<TopicPartition, Long>> sizes(Caller caller, int leader, List<TopicPartition> partitions) {
-        DescribeLogDirsRequestData request = new DescribeLogDirsRequestData();
-        partitions.stream().collect(Collectors.groupingBy(TopicPartition::topic, TreeMap::new, Collectors.mapping(TopicPartition::partition,
-                Collectors.toList()))).forEach((topic, indexes) -> request.topics().add(new DescribableLogDirTopic().setTopic(topic)
-                .setPartitions(indexes)));
-        return addresses.broker(leader).ask(caller, request, DescribeLogDirsResponseData.class).thenApply(response -> {
-            Failures.check(response.errorCode(), null);
-            Map<TopicPartition, Long> sizes = new HashMap<>();
-            response.results().forEach(directory -> directory.topics().forEach(topic -> topic.partitions().forEach(partition ->
-                    sizes.put(new TopicPartition(topic.name(), partition.partitionIndex()), partition.partitionSize()))));
-            return sizes;
-        });
     }
 }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -118,6 +119,10 @@ class RolesTest {
         all.add(new Operation(BrokerOperations.class, "settings", Role.VIEWER, caller -> brokers.settings(caller, 1)));
         all.add(new Operation(BrokerOperations.class, "alterSettings", Role.ADMINISTRATOR,
                 caller -> brokers.alterSettings(caller, null, Map.of("max.connections", "5000"))));
+        all.add(new Operation(BrokerOperations.class, "planBalance", Role.VIEWER, caller -> brokers.planBalance(caller, Set.of())));
+        all.add(new Operation(BrokerOperations.class, "balance", Role.OPERATOR, caller -> brokers.balance(caller, Set.of())));
+        all.add(new Operation(BrokerOperations.class, "moves", Role.VIEWER, brokers::moves));
+        all.add(new Operation(BrokerOperations.class, "cancelMoves", Role.OPERATOR, brokers::cancelMoves));
         return all;
     }
 
@@ -261,6 +266,7 @@ class RolesTest {
                 .singleElement().satisfies(topic -> assertThat(topic.readers()).extracting(TopicOperations.Reader::group).containsExactly(GROUP));
         assertThat(get(all.groups().list(limited, ALL)).entries()).extracting(GroupOperations.Group::name).containsExactly(GROUP);
         assertThat(get(all.brokers().logDirectories(limited, 1)).get(0).partitions()).isEqualTo(1);
+        assertThat(get(all.brokers().planBalance(limited, Set.of())).brokers().get(0).before().replicas()).isEqualTo(1);
         Map<String, CompletionStage<?>> foreign = Map.of("limited may use topics that begin with orders., not bills", all.topics().describe(limited,
                 "bills"),
                 "limited may use groups that begin with orders., not bills.app", all.groups().progress(limited, "bills.app"),

@@ -11,6 +11,7 @@ import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.milena.broker.Broker;
 import org.milena.broker.api.operation.BrokerOperations;
@@ -53,5 +54,25 @@ public class BrokerOperationsBean implements BrokerOperations {
     @Override
     public CompletionStage<Void> alterSettings(Caller caller, Integer broker, Map<String, String> changes) {
         return operations.alterSettings(caller, broker, changes);
+    }
+
+    @Override
+    public CompletionStage<BalancePlan> planBalance(Caller caller, Set<Integer> leaving) {
+        return operations.planBalance(caller, leaving);
+    }
+
+    @Override
+    public CompletionStage<BalancePlan> balance(Caller caller, Set<Integer> leaving) {
+        return operations.balance(caller, leaving);
+    }
+
+    @Override
+    public CompletionStage<List<Move>> moves(Caller caller) {
+        return operations.moves(caller);
+    }
+
+    @Override
+    public CompletionStage<List<Move>> cancelMoves(Caller caller) {
+        return operations.cancelMoves(caller);
     }
 }

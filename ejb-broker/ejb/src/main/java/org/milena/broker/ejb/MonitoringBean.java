@@ -52,6 +52,11 @@ public class MonitoringBean implements Monitoring {
     }
 
     @Override
+    public List<Integer> underusedBrokers() {
+        return monitoring.underusedBrokers();
+    }
+
+    @Override
     public List<RequestTimes> requests() {
         return monitoring.requests();
     }

@@ -2,6 +2,7 @@ package org.milena.broker.api.operation;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /** The cluster and its brokers. */
@@ -22,6 +23,63 @@ public interface BrokerOperations {
      * @param changes by name; null as a value returns a setting to its default
      */
     CompletionStage<Void> alterSettings(Caller caller, Integer broker, Map<String, String> changes);
+
+    /**
+     * Which partitions would move so that all brokers have equally many, and what that copies. Like the three operations that follow, it is about the
+     * topics that the caller may see. Fails while a broker is away that holds replicas and is not leaving.
+     *
+     * @param leaving brokers that are to hold nothing afterwards
+     */
+    CompletionStage<BalancePlan> planBalance(Caller caller, Set<Integer> leaving);
+
+    /** Begins what {@link #planBalance} would tell now, and returns that. The copying goes on by itself while the topics are in use. */
+    CompletionStage<BalancePlan> balance(Caller caller, Set<Integer> leaving);
+
+    /** The partitions that are on their way to other brokers, whoever has sent them, by topic and number. */
+    CompletionStage<List<Move>> moves(Caller caller);
+
+    /** Gives up all {@link #moves}, and returns them. Partitions that have arrived stay where they are. */
+    CompletionStage<List<Move>> cancelMoves(Caller caller);
+
+    /**
+     * A partition's way from one list of replicas to another; the first of each is the preferred leader.
+     *
+     * @param bytes       to be copied for all new replicas together; 0 where only the preferred leader changes
+     * @param copiedBytes what the new replicas have of it
+     */
+    record Move(String topic, int partition, List<Integer> from, List<Integer> to, long bytes, long copiedBytes) {
+
+        public Move {
+            from = List.copyOf(from);
+            to = List.copyOf(to);
+        }
+    }
+
+    /**
+     * What a broker holds.
+     *
+     * @param leaders partitions whose preferred leader it is
+     */
+    record Load(int leaders, int replicas, long bytes) {
+    }
+
+    /** @param before once the moves that are under way have ended */
+    record BrokerLoad(int broker, Load before, Load after) {
+    }
+
+    /** @param brokers all that live or hold replicas, by id */
+    record BalancePlan(List<BrokerLoad> brokers, List<Move> moves) {
+
+        public BalancePlan {
+            brokers = List.copyOf(brokers);
+            moves = List.copyOf(moves);
+        }
+
+        /** What all moves copy. */
+        public long bytes() {
+            return moves.stream().mapToLong(Move::bytes).sum();
+        }
+    }
 
     /** @param controller the broker that decides for the cluster; -1 when there is none */
     record Cluster(String id, int controller, List<BrokerAddress> brokers) {

@@ -1,0 +1,129 @@
+package org.milena.broker.operation;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignablePartition;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignableTopic;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData;
+import org.apache.kafka.common.protocol.Errors;
+import org.milena.broker.api.operation.BrokerOperations.BalancePlan;
+import org.milena.broker.api.operation.BrokerOperations.BrokerLoad;
+import org.milena.broker.api.operation.BrokerOperations.Load;
+import org.milena.broker.api.operation.BrokerOperations.Move;
+import org.milena.broker.api.operation.Caller;
+import org.milena.broker.controller.PartitionBalance;
+import org.milena.broker.metadata.MetadataImage;
+import org.milena.broker.metadata.MetadataImage.PartitionImage;
+import org.milena.broker.metadata.MetadataImage.TopicImage;
+import org.milena.broker.metadata.Reassignment;
+
+/** Partitions that move between brokers: what {@link PartitionBalance} suggests, and what is under way, by AlterPartitionReassignments. */
+final class MoveRequests {
+
+    private static final Load NOTHING = new Load(0, 0, 0);
+
+    private final Addresses addresses;
+
+    MoveRequests(Addresses addresses) {
+        this.addresses = addresses;
+    }
+
+    CompletableFuture<BalancePlan> plan(Caller caller, Set<Integer> leaving) {
+        return ReplicaSizes.ask(addresses, caller).thenApply(sizes -> plan(caller, leaving, sizes));
+    }
+
+    CompletableFuture<BalancePlan> balance(Caller caller, Set<Integer> leaving) {
+        return plan(caller, leaving).thenCompose(plan -> reassign(caller, plan.moves(), Move::to).thenApply(done -> plan));
+    }
+
+    CompletableFuture<List<Move>> underway(Caller caller) {
+        return ReplicaSizes.ask(addresses, caller).thenApply(sizes -> {
+            List<Move> moves = new ArrayList<>();
+            for (TopicImage topic : topics(addresses.image(), caller)) {
+                topic.partitions().stream().filter(partition -> partition.reassignment().isUnderway())
+                        .forEach(partition -> moves.add(underway(topic.name(), partition, sizes)));
+            }
+            return moves;
+        });
+    }
+
+    CompletableFuture<List<Move>> cancel(Caller caller) {
+        return underway(caller).thenCompose(moves -> reassign(caller, moves, move -> null).thenApply(done -> moves));
+    }
+
+    private List<TopicImage> topics(MetadataImage image, Caller caller) {
+        return image.topicsByName().keySet().stream().filter(addresses.limits(caller).topics()).sorted().map(image::topic).toList();
+    }
+
+    private static Move underway(String topic, PartitionImage partition, ReplicaSizes sizes) {
+        TopicPartition name = new TopicPartition(topic, partition.index());
+        Reassignment way = partition.reassignment();
+        return new Move(topic, partition.index(), way.before(partition.replicas()), way.after(partition.replicas()),
+                way.adding().size() * sizes.of(name), way.adding().stream().mapToLong(broker -> sizes.of(name, broker)).sum());
+    }
+
+    private BalancePlan plan(Caller caller, Set<Integer> leaving, ReplicaSizes sizes) {
+        MetadataImage image = addresses.image();
+        List<TopicImage> topics = topics(image, caller);
+        Map<TopicPartition, List<Integer>> chosen = PartitionBalance.of(image, topics, leaving);
+        SortedMap<Integer, Load> before = new TreeMap<>();
+        Map<Integer, Load> after = new HashMap<>();
+        image.brokers().forEach(broker -> before.put(broker.id(), NOTHING));
+        List<Move> moves = new ArrayList<>();
+        topics.forEach(topic -> topic.partitions().forEach(partition -> {
+            TopicPartition name = new TopicPartition(topic.name(), partition.index());
+            List<Integer> from = partition.reassignment().after(partition.replicas());
+            List<Integer> to = chosen.getOrDefault(name, from);
+            long size = sizes.of(name);
+            add(before, from, size);
+            add(after, to, size);
+            if (chosen.containsKey(name)) {
+                moves.add(new Move(topic.name(), partition.index(), from, to, size * to.stream().filter(each -> !from.contains(each)).count(), 0));
+            }
+        }));
+        checkKnown(leaving, before.keySet());
+        return new BalancePlan(before.entrySet().stream()
+                .map(each -> new BrokerLoad(each.getKey(), each.getValue(), after.getOrDefault(each.getKey(), NOTHING))).toList(), moves);
+    }
+
+    /** A mistyped id must not be answered as if its broker were empty. */
+    private static void checkKnown(Set<Integer> leaving, Set<Integer> known) {
+        for (int broker : new TreeSet<>(leaving)) {
+            if (!known.contains(broker)) {
+                throw Errors.INVALID_REQUEST.exception("No broker " + broker + " lives or holds replicas; the cluster has " + known);
+            }
+        }
+    }
+
+    private static void add(Map<Integer, Load> loads, List<Integer> replicas, long bytes) {
+        for (int broker : replicas) {
+            Load load = loads.getOrDefault(broker, NOTHING);
+            loads.put(broker, new Load(load.leaders() + (broker == replicas.get(0) ? 1 : 0), load.replicas() + 1, load.bytes() + bytes));
+        }
+    }
+
+    /** @param target gives null to cancel a move, which may have ended meanwhile */
+    private CompletableFuture<Void> reassign(Caller caller, List<Move> moves, Function<Move, List<Integer>> target) {
+        Map<String, ReassignableTopic> topics = new TreeMap<>();
+        moves.forEach(move -> topics.computeIfAbsent(move.topic(), name -> new ReassignableTopic().setName(name)).partitions()
+                .add(new ReassignablePartition().setPartitionIndex(move.partition()).setReplicas(target.apply(move))));
+        AlterPartitionReassignmentsRequestData request = new AlterPartitionReassignmentsRequestData().setTimeoutMs(TopicRequests.TIMEOUT_MS)
+                .setTopics(List.copyOf(topics.values()));
+        return addresses.controller().ask(caller, request, AlterPartitionReassignmentsResponseData.class).thenAccept(response -> {
+            Failures.check(response.errorCode(), response.errorMessage());
+            response.responses().stream().flatMap(topic -> topic.partitions().stream())
+                    .filter(partition -> partition.errorCode() != Errors.NO_REASSIGNMENT_IN_PROGRESS.code())
+                    .forEach(partition -> Failures.check(partition.errorCode(), partition.errorMessage()));
+        });
+    }
+}

@@ -1,0 +1,175 @@
+package org.milena.broker.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignablePartition;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignableTopic;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.utils.Utils;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.milena.broker.api.operation.BrokerOperations;
+import org.milena.broker.api.operation.BrokerOperations.BalancePlan;
+import org.milena.broker.api.operation.BrokerOperations.BrokerLoad;
+import org.milena.broker.api.operation.BrokerOperations.Load;
+import org.milena.broker.api.operation.BrokerOperations.Move;
+import org.milena.broker.api.operation.Caller;
+import org.milena.broker.api.operation.TopicOperations.NewTopic;
+import org.milena.broker.log.AppendOrigin;
+import org.milena.broker.metadata.MetadataImage.PartitionImage;
+import org.milena.broker.metadata.UnderusedBrokers;
+import org.milena.broker.replication.Partition;
+
+/** Two brokers join three, and get their share of the partitions by one operation; another operation empties a broker. */
+class GrowingClusterTest {
+
+    private static final Caller ANNA = new Caller("anna", Caller.Origin.CONSOLE, "192.0.2.7");
+    private static final int PARTITIONS = 10;
+
+    /** A fetch brings one of a partition's two batches. A new follower's first is not throttled, as it does not know yet that it is behind. */
+    private final SimCluster cluster = new SimCluster(new Random(1), 5, Map.of("replica.fetch.max.bytes", "1"));
+    private BrokerOperations brokers;
+    /** Of each partition. */
+    private long bytes;
+
+    @BeforeEach
+    void grow() {
+        cluster.node(4).kill();
+        cluster.node(5).kill();
+        cluster.world.advance(5_000);
+        get(cluster.node(1).operations().topics().create(ANNA, new NewTopic("orders", PARTITIONS, 3, Map.of("min.insync.replicas", "2"))));
+        for (String kind : List.of("order ", "offer ")) {
+            IntStream.range(0, PARTITIONS).forEach(index -> leader(index).append(MemoryRecords.withRecords(Compression.NONE,
+                    new SimpleRecord(Utils.utf8(kind + index))).buffer(), AppendOrigin.CLIENT, -1, error -> { }));
+        }
+        bytes = leader(0).log().size();
+        cluster.node(4).start();
+        cluster.node(5).start();
+        cluster.world.advance(40_000);
+        brokers = cluster.node(4).operations().brokers();
+    }
+
+    private <T> T get(CompletionStage<T> operation) {
+        cluster.world.advance(2_000);
+        return operation.toCompletableFuture().getNow(null);
+    }
+
+    private List<PartitionImage> partitions() {
+        return cluster.node(1).image().topic("orders").partitions();
+    }
+
+    private Partition leader(int index) {
+        return cluster.node(partitions().get(index).leader()).replicas.partition("orders", index);
+    }
+
+    private void assertAllIsThereAndLedByThePreferred() {
+        cluster.world.advance(40_000);
+        assertThat(get(brokers.moves(ANNA))).isEmpty();
+        assertThat(partitions()).allSatisfy(each -> {
+            assertThat(each.isr()).hasSize(3).containsExactlyInAnyOrderElementsOf(each.replicas());
+            assertThat(each.leader()).isEqualTo(each.replicas().get(0));
+            assertThat(LogEntry.values(leader(each.index()).log(), leader(each.index()).highWatermark()).values())
+                    .containsExactly("order " + each.index(), "offer " + each.index());
+        });
+    }
+
+    @Test
+    void whatIsSuggestedIsWhatHappens() {
+        assertThat(UnderusedBrokers.in(cluster.node(1).image())).containsExactly(4, 5);
+        BalancePlan plan = get(brokers.planBalance(ANNA, Set.of()));
+        assertThat(plan.brokers()).extracting(each -> each.before().replicas()).containsExactly(10, 10, 10, 0, 0);
+        assertThat(plan.brokers()).extracting(BrokerLoad::after).containsOnly(new Load(2, 6, 6 * bytes));
+        assertThat(plan.bytes()).isEqualTo(12 * bytes);
+        assertThat(get(brokers.moves(ANNA))).as("nothing has begun").isEmpty();
+
+        assertThat(get(brokers.balance(ANNA, Set.of()))).isEqualTo(plan);
+        assertAllIsThereAndLedByThePreferred();
+        assertThat(plan.moves()).allSatisfy(move -> assertThat(partitions().get(move.partition()).replicas()).isEqualTo(move.to()));
+        assertThat(cluster.nodes).allSatisfy(node -> assertThat(node.replicas.held()).hasSize(6));
+        assertThat(get(brokers.planBalance(ANNA, Set.of())).moves()).isEmpty();
+        assertThat(UnderusedBrokers.in(cluster.node(1).image())).isEmpty();
+    }
+
+    private void letBrokerFiveCopy(int bytesPerSecond) {
+        get(brokers.alterSettings(ANNA, 5, Map.of("follower.replication.throttled.rate", String.valueOf(bytesPerSecond))));
+        get(cluster.node(1).operations().topics().alterSettings(ANNA, "orders", Map.of("follower.replication.throttled.replicas", "*")));
+    }
+
+    @Test
+    void leadersFollowAlsoWhenCopyingTakesLong() {
+        letBrokerFiveCopy(0);
+        get(brokers.balance(ANNA, Set.of()));
+        cluster.world.advance(100_000);
+        assertThat(get(brokers.moves(ANNA))).isNotEmpty();
+        letBrokerFiveCopy(1_000_000);
+        assertAllIsThereAndLedByThePreferred();
+    }
+
+    @Test
+    void movesShowHowFarTheyAreAndCanBeGivenUp() {
+        letBrokerFiveCopy(0);
+        List<List<Integer>> before = partitions().stream().map(PartitionImage::replicas).toList();
+        get(brokers.balance(ANNA, Set.of()));
+
+        List<Move> waiting = get(brokers.moves(ANNA));
+        assertThat(waiting).hasSize(6).allSatisfy(move -> {
+            assertThat(move.to()).contains(5);
+            assertThat(move.bytes() - move.copiedBytes()).as("broker 4 has all, broker 5 half").isEqualTo(bytes / 2);
+        });
+        assertThat(get(brokers.planBalance(ANNA, Set.of())).moves()).as("they count as done").isEmpty();
+        assertThat(get(brokers.cancelMoves(ANNA))).isEqualTo(waiting);
+        assertAllIsThereAndLedByThePreferred();
+        assertThat(waiting).allSatisfy(move -> assertThat(partitions().get(move.partition()).replicas())
+                .containsExactlyInAnyOrderElementsOf(before.get(move.partition())));
+        assertThat(cluster.node(5).replicas.held()).isEmpty();
+    }
+
+    @Test
+    void aBrokerIsEmptiedWhileItRuns() {
+        get(brokers.balance(ANNA, Set.of(2)));
+        assertAllIsThereAndLedByThePreferred();
+        assertThat(cluster.node(2).replicas.held()).isEmpty();
+    }
+
+    @Test
+    void oneThatIsGoneForGoodIsReplacedByTheOthers() {
+        cluster.node(2).kill();
+        cluster.world.advance(10_000);
+        assertThatThrownBy(() -> get(brokers.balance(ANNA, Set.of())))
+                .hasRootCauseMessage("Partitions can't be moved: Broker 2 holds replicas and is away. Start it, or have it emptied");
+        get(brokers.balance(ANNA, Set.of(2)));
+        assertAllIsThereAndLedByThePreferred();
+        assertThat(partitions()).noneMatch(each -> each.replicas().contains(2));
+    }
+
+    /** Nothing is copied for that, so nothing but the change itself can tell the controller. */
+    @Test
+    void leadersFollowAnotherOrderOfTheSameReplicas() {
+        cluster.node(4).kill();
+        cluster.node(5).kill();
+        cluster.world.advance(5_000);
+        cluster.node(1).topics.alterPartitionReassignments(new AlterPartitionReassignmentsRequestData().setTopics(List.of(new ReassignableTopic()
+                .setName("orders").setPartitions(IntStream.range(0, PARTITIONS)
+                        .mapToObj(index -> new ReassignablePartition().setPartitionIndex(index).setReplicas(List.of(1, 2, 3))).toList()))));
+        cluster.world.advance(40_000);
+        brokers = cluster.node(1).operations().brokers();
+        assertThat(get(brokers.balance(ANNA, Set.of())).moves()).hasSize(6).allMatch(move -> move.bytes() == 0);
+        assertAllIsThereAndLedByThePreferred();
+    }
+
+    @Test
+    void aMistypedBrokerIsRefused() {
+        assertThatThrownBy(() -> get(brokers.balance(ANNA, Set.of(9))))
+                .hasRootCauseMessage("Partitions can't be moved: No broker 9 lives or holds replicas; the cluster has [1, 2, 3, 4, 5]");
+    }
+}

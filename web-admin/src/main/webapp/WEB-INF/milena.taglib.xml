@@ -32,6 +32,7 @@
     <description>How much of something is in use: used, of (a bar is shown when it is above 0), label, words.</description>
     <tag-name>usage</tag-name><source>tags/usage.xhtml</source>
   </tag>
+  <tag><description>Partitions and their way to other brokers: moves, and underway where they have begun.</description><tag-name>moves</tag-name><source>tags/moves.xhtml</source></tag>
   <tag><description>Which topics and groups a user may use: user.</description><tag-name>limits</tag-name><source>tags/limits.xhtml</source></tag>
   <tag>
     <description>Fields of userForm for role and limits: form (its id), company (the role is not set here).</description>

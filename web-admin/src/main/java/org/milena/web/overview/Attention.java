@@ -90,6 +90,8 @@ public class Attention {
         attempt(found, () -> addTransactions(found));
         attempt(found, () -> addGroups(found));
         addSingleCopies(found);
+        monitoring.underusedBrokers().stream().limit(MOST).forEach(broker ->
+                found.add(new Point(Texts.of("Overview", "underused", String.valueOf(broker)), CurrentUrl.under("balance"), false)));
         return found;
     }
 

@@ -42,7 +42,7 @@ public class Menu {
             new Item("messages", Role.READER, Set.of("new-message")),
             new Item("groups", Role.VIEWER, Set.of("group", "new-group", "group-offsets", "group-cleanup")),
             new Item("transactions", Role.VIEWER, Set.of("transaction", "dead-letters", "dead-letter-topic")),
-            new Item("brokers", Role.VIEWER, Set.of("broker-settings")),
+            new Item("brokers", Role.VIEWER, Set.of("broker-settings", "balance")),
             new Item("status", Role.VIEWER, Set.of()),
             new Item("users", Role.ADMINISTRATOR, Set.of("user", "new-user")),
             new Item("audit", Role.ADMINISTRATOR, Set.of()),

@@ -90,6 +90,28 @@ final class BrokerPages {
         in.readFully(new byte[in.readInt()]);
     }
 
+    static void aLoneBrokerHasNothingToMove(Console console) throws Exception {
+        String topic = "balance-" + Uuid.randomUuid();
+        RestClient rest = RestClient.byPassword(console, "admin", console.password());
+        rest.call("POST", "/topics", "{\"name\": \"" + topic + "\"}", 201);
+        Assertions.assertThat(rest.call("POST", "/moves", "{}", 200).getAsJsonArray("moves")).isEmpty();
+        Assertions.assertThat(rest.call("DELETE", "/moves", null, 200).getAsJsonArray("items")).isEmpty();
+
+        Page page = console.admin();
+        page.navigate(console.url() + "/balance");
+        assertThat(page.locator("#plan")).containsText("Nothing has to move.");
+        assertThat(page.locator("#moves")).containsText("No partition is moving.");
+        console.looksRight(page);
+        page.fill("#empty", page.locator("#loads tbody th").innerText());
+        page.press("#empty", "Enter");
+        assertThat(page.locator("#plan")).containsText("only 0 broker(s) would stay");
+        page.fill("#empty", "<b>two</b>");
+        page.press("#empty", "Enter");
+        assertThat(page.locator("#plan")).containsText("\"<b>two</b>\" is no broker id");
+        page.context().close();
+        rest.call("DELETE", "/topics/" + topic, null, 204);
+    }
+
     static void healthShowsWhatTheBrokerDoes(Console console) {
         Page page = console.admin();
         page.navigate(console.url() + "/status");

@@ -39,6 +39,7 @@ public final class PageTests {
         tests.put("a user comes and goes, and the audit has it", UserPages::aUserComesAndGoes);
         tests.put("a broker's setting is changed, and taken back", BrokerPages::aSettingIsChangedAndTakenBack);
         tests.put("an old client is seen at once", BrokerPages::anOldClientIsSeenAtOnce);
+        tests.put("a lone broker has nothing to move, and can't be emptied", BrokerPages::aLoneBrokerHasNothingToMove);
         tests.put("health shows what the broker does", BrokerPages::healthShowsWhatTheBrokerDoes);
         tests.put("REST: bad input is told with what is right", RestApi::badInputIsToldWithWhatIsRight);
         tests.put("REST: each role may do what it says", RestApi::eachRoleMayDoWhatItSays);

@@ -106,7 +106,7 @@ public class BalancePage {
     }
 
     private static String listed(List<Integer> ids) {
-        return ids.stream().map(String::valueOf).collect(Collectors.joining(", "));
+        return ids.stream().map(String::valueOf).collect(Collectors.joining(","));
     }
 
     public String change(String before, String after) {

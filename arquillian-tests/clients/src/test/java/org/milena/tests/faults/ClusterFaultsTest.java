@@ -58,13 +58,13 @@ class ClusterFaultsTest {
                 Faults strikes = new Faults(nodes, NODES, admin, random, loads);
                 List<Fault> order = new ArrayList<>(faults);
                 long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(minutes);
-                do { // each once before any comes again
-                    Collections.shuffle(order, random);
-                    for (Fault fault : order) {
-                        loads.awaitProgress();
-                        strikes.strike(fault);
+                for (int turn = 0; turn < order.size() || System.nanoTime() < end; turn++) {
+                    if (turn % order.size() == 0) { // each once before any comes again
+                        Collections.shuffle(order, random);
                     }
-                } while (System.nanoTime() < end);
+                    loads.awaitProgress();
+                    strikes.strike(order.get(turn % order.size()));
+                }
                 loads.awaitProgress();
                 loads.finish();
                 loads.verify();

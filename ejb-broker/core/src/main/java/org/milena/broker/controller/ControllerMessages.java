@@ -50,6 +50,7 @@ public final class ControllerMessages {
 
     private static final Field SEEN = new Field("seen", Type.INT64, "The number of the last change of the metadata that the broker has read");
     private static final Field INTACT = new Field("intact", Type.BOOLEAN, "No acknowledged record was lost with the last stop");
+    private static final Field ALL_ONLINE = new Field("all_online", Type.BOOLEAN, "No log directory has failed");
     private static final Field LOG_END = new Field("log_end", Type.INT64, "Offset after the last record");
     private static final Field LED_EPOCH = new Field("led_epoch", Type.INT32, "In which the broker leads now, or -1");
     private static final Field WRITABLE = new Field("writable", Type.BOOLEAN, "Its disk has space");
@@ -69,7 +70,7 @@ public final class ControllerMessages {
 
     private static final Field ERRORS = new Field("error_codes", new ArrayOf(Type.INT16), "One for each change, or one for all");
 
-    public static final Schema HELD_REQUEST = new Schema(BROKER, INCARNATION, CONTROLLER_EPOCH, NUMBER, SEEN, INTACT, LOGS);
+    public static final Schema HELD_REQUEST = new Schema(BROKER, INCARNATION, CONTROLLER_EPOCH, NUMBER, SEEN, INTACT, ALL_ONLINE, LOGS);
     public static final Schema REPORTS_REQUEST = new Schema(OPENED, REMOVED);
     public static final Schema IN_SYNC_REQUEST = new Schema(BROKER, INCARNATION, CONTROLLER_EPOCH, NUMBER, CHANGES);
     public static final Schema NEWS_REQUEST = new Schema(BROKER);
@@ -80,7 +81,7 @@ public final class ControllerMessages {
     }
 
     /** See {@link #HELD}. */
-    public record Held(int broker, long incarnation, long seen, boolean intact, List<HeldReplica> logs) {
+    public record Held(int broker, long incarnation, long seen, boolean intact, boolean allOnline, List<HeldReplica> logs) {
     }
 
     /** What was deleted of a topic; see {@code PartitionReports}. */
@@ -110,7 +111,7 @@ public final class ControllerMessages {
     }
 
     static Struct write(Stamp stamp, Held held) {
-        Struct request = stamped(HELD_REQUEST, stamp).set(SEEN.name, held.seen).set(INTACT.name, held.intact);
+        Struct request = stamped(HELD_REQUEST, stamp).set(SEEN.name, held.seen).set(INTACT.name, held.intact).set(ALL_ONLINE.name, held.allOnline);
         return request.set(LOGS.name, held.logs.stream().map(log -> request.instance(LOGS.name).set(TOPIC.name, log.topicId())
                 .set(PARTITION.name, log.partition()).set(LATEST_EPOCH.name, log.latestEpoch()).set(LOG_END.name, log.logEnd())
                 .set(LED_EPOCH.name, log.ledEpoch()).set(WRITABLE.name, log.writable()).set(COPIES.name, log.copies())).toArray());
@@ -118,7 +119,7 @@ public final class ControllerMessages {
 
     public static Held held(Struct request) {
         return new Held(request.getInt(BROKER.name), request.getLong(INCARNATION.name), request.getLong(SEEN.name),
-                (Boolean) request.get(INTACT.name),
+                (Boolean) request.get(INTACT.name), (Boolean) request.get(ALL_ONLINE.name),
                 array(request, LOGS).map(log -> new HeldReplica((Uuid) log.get(TOPIC.name), log.getInt(PARTITION.name), log.getInt(LATEST_EPOCH.name),
                         log.getLong(LOG_END.name), log.getInt(LED_EPOCH.name), (Boolean) log.get(WRITABLE.name), (Boolean) log.get(COPIES.name)))
                         .toList());

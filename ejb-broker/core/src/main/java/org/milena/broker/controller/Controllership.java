@@ -390,7 +390,9 @@ public final class Controllership implements Membership.Part, PartitionReports, 
     // ---- what this broker tells
 
     private void report() {
-        Held held = new Held(start.broker, start.incarnation, seen(), start.lastStop.isIntact(), start.held.get());
+        long seen = seen();
+        List<HeldReplica> logs = start.held.get(); // Before the directories are asked: one that fails in between explains what is missing.
+        Held held = new Held(start.broker, start.incarnation, seen, start.lastStop.isIntact(), context.allOnline(), logs);
         if (decides) {
             if (take(held) == Errors.NONE) {
                 known();

@@ -44,7 +44,7 @@ final class Failover {
         private final Set<Replica> lacking = new HashSet<>();
         /** Its disk has no space for what clients write. */
         private final Set<Replica> full = new HashSet<>();
-        /** Its disk has no space at all. */
+        /** It can copy nothing: its disk has no space at all, or has failed. */
         private final Set<Replica> stuck = new HashSet<>();
         /** It does not lead in this epoch, nor in any before: an earlier start of it may have. */
         private final Map<Replica, Integer> notLeading = new HashMap<>();
@@ -115,6 +115,9 @@ final class Failover {
             HeldReplica log = held.get(replica);
             if (log == null) {
                 now.lacking.add(replica);
+                if (!report.allOnline()) { // It makes no such log anew, though the leader may have last heard that it has everything.
+                    now.stuck.add(replica);
+                }
                 return;
             }
             if (!log.writable()) {

@@ -139,6 +139,20 @@ class ReplicationTest {
         assertThat(partition().leader()).as("its broker lives, and can't lead").isNotEqualTo(former.id);
     }
 
+    /** Its leader last heard that it has everything. Among the in-sync replicas it would fail each flush, and so each recovery of XA branches. */
+    @Test
+    void aFollowerWhoseDiskHasFailedStaysOutOfAnIdlePartition() {
+        create();
+        SimNode follower = cluster.node(partition().replicas().get(1));
+        follower.breakDisk();
+        assertThatThrownBy(() -> follower.log(new TopicPartition("orders", 0)).append(MemoryRecords.withRecords(Compression.NONE,
+                new SimpleRecord(new byte[1])).buffer(), AppendOrigin.CLIENT, partition().leaderEpoch(), null))
+                .isInstanceOf(KafkaStorageException.class);
+        follower.noticeBrokenDisk();
+        cluster.world.advance(5_000);
+        assertThat(partition().isr()).hasSize(2).doesNotContain(follower.id);
+    }
+
     @Test
     void leadersGoWhereThereIsSpaceAndComeBackWhenThereIsSomeAgain() {
         create();

@@ -134,8 +134,7 @@ public final class Controllership implements Membership.Part, PartitionReports, 
         return choices;
     }
 
-    /** For replicas that somebody wants; to be used in {@link #decide}. */
-    /** Partitions may have other preferred leaders afterwards. */
+    /** To be called in {@link #decide}. Leaders are looked after again, as partitions may have other preferred ones afterwards. */
     AlterPartitionReassignmentsResponseData reassign(AlterPartitionReassignmentsRequestData request) {
         upkeep.again();
         return reassignments.alter(request);

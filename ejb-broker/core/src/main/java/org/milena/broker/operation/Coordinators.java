@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import org.apache.kafka.common.errors.CoordinatorLoadInProgressException;
 import org.apache.kafka.common.errors.NotCoordinatorException;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
@@ -35,13 +36,18 @@ final class Coordinators {
 
     /** @param key the group or transactional id */
     <R> CompletableFuture<R> ask(Caller caller, String key, Function<Node, CompletableFuture<R>> question) {
-        return ask(caller, key, question, 1);
+        return patiently(() -> find(caller, key).thenCompose(question), 1);
     }
 
-    private <R> CompletableFuture<R> ask(Caller caller, String key, Function<Node, CompletableFuture<R>> question, int attempt) {
-        CompletableFuture<R> answer = find(caller, key).thenCompose(question);
+    /** Asks every broker for what it coordinates. The question must fail with the error of a broker that is still loading. */
+    <R> CompletableFuture<List<R>> askAll(Function<Node, CompletableFuture<R>> question) {
+        return Answers.ofAll(addresses.brokers(), broker -> patiently(() -> question.apply(broker), 1));
+    }
+
+    private <R> CompletableFuture<R> patiently(Supplier<CompletableFuture<R>> question, int attempt) {
+        CompletableFuture<R> answer = question.get();
         return attempt == ATTEMPTS ? answer : answer.handle((result, error) -> !isBeingElected(error) ? answer
-                : pauses.apply(FIRST_PAUSE_MS << attempt - 1).thenCompose(done -> ask(caller, key, question, attempt + 1)))
+                : pauses.apply(FIRST_PAUSE_MS << attempt - 1).thenCompose(done -> patiently(question, attempt + 1)))
                 .thenCompose(chosen -> chosen);
     }
 

@@ -64,12 +64,15 @@ final class GroupRequests implements GroupOperations {
 
     @Override
     public CompletionStage<Page<Group>> list(Caller caller, ListQuery query) {
-        return Failures.told("Groups can't be listed", () -> Answers.ofAll(addresses.brokers(), broker ->
-                broker.ask(caller, new ListGroupsRequestData(), ListGroupsResponseData.class)).thenApply(responses -> {
-                    responses.forEach(response -> Failures.check(response.errorCode(), null));
-                    return Lists.page(responses.stream().flatMap(response -> response.groups().stream())
-                            .map(group -> new Group(group.groupId(), group.groupType(), group.groupState())), Group::name, query);
-                }));
+        return Failures.told("Groups can't be listed", () -> coordinators.askAll(broker -> listed(broker, caller))
+                .thenApply(lists -> Lists.page(lists.stream().flatMap(List::stream), Group::name, query)));
+    }
+
+    private static CompletableFuture<List<Group>> listed(Node broker, Caller caller) {
+        return broker.ask(caller, new ListGroupsRequestData(), ListGroupsResponseData.class).thenApply(response -> {
+            Failures.check(response.errorCode(), null);
+            return response.groups().stream().map(group -> new Group(group.groupId(), group.groupType(), group.groupState())).toList();
+        });
     }
 
     /** A coordinator doesn't say of which kind a group is that it doesn't find under the first. */

@@ -45,23 +45,26 @@ final class TransactionRequests implements TransactionOperations {
     TransactionRequests(Addresses addresses, Coordinators coordinators) {
         this.addresses = addresses;
         this.coordinators = coordinators;
-        this.unfinished = new UnfinishedTransactions(addresses);
+        this.unfinished = new UnfinishedTransactions(addresses, coordinators);
     }
 
     @Override
     public CompletionStage<Page<Transaction>> list(Caller caller, ListQuery query) {
-        return Failures.told("Transactions can't be listed", () -> Answers.ofAll(addresses.brokers(), broker ->
-                broker.ask(caller, new ListTransactionsRequestData(), ListTransactionsResponseData.class)).thenApply(responses -> {
-                    responses.forEach(response -> Failures.check(response.errorCode(), null));
-                    return Lists.page(responses.stream().flatMap(response -> response.transactionStates().stream()).map(transaction ->
-                            new Transaction(transaction.transactionalId(), transaction.producerId(), transaction.transactionState())),
-                            Transaction::transactionalId, query);
-                }));
+        return Failures.told("Transactions can't be listed", () -> coordinators.askAll(broker -> listed(broker, caller))
+                .thenApply(lists -> Lists.page(lists.stream().flatMap(List::stream), Transaction::transactionalId, query)));
+    }
+
+    private static CompletableFuture<List<Transaction>> listed(Node broker, Caller caller) {
+        return broker.ask(caller, new ListTransactionsRequestData(), ListTransactionsResponseData.class).thenApply(response -> {
+            Failures.check(response.errorCode(), null);
+            return response.transactionStates().stream().map(transaction ->
+                    new Transaction(transaction.transactionalId(), transaction.producerId(), transaction.transactionState())).toList();
+        });
     }
 
     @Override
     public CompletionStage<Page<UnfinishedTransaction>> unfinished(Caller caller, ListQuery query) {
-        return Failures.told("Transactions can't be listed", () -> unfinished.page(caller, query, branches(caller)));
+        return Failures.told("Transactions can't be listed", () -> unfinished.page(caller, query, () -> branches(caller)));
     }
 
     @Override

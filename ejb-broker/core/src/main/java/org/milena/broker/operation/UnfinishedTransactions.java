@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
@@ -44,10 +45,12 @@ final class UnfinishedTransactions {
     private static final List<String> UNFINISHED = List.of(ONGOING, "PrepareCommit", "PrepareAbort");
 
     private final Addresses addresses;
+    private final Coordinators coordinators;
     private final Backlogs backlogs;
 
-    UnfinishedTransactions(Addresses addresses) {
+    UnfinishedTransactions(Addresses addresses, Coordinators coordinators) {
         this.addresses = addresses;
+        this.coordinators = coordinators;
         this.backlogs = new Backlogs(addresses);
     }
 
@@ -55,10 +58,10 @@ final class UnfinishedTransactions {
     private record Found(UnfinishedTransaction transaction, List<TopicPartition> partitions) {
     }
 
-    /** @param branches all that wait */
-    CompletableFuture<Page<UnfinishedTransaction>> page(Caller caller, ListQuery query, CompletableFuture<List<WaitingBranch>> branches) {
-        return Answers.ofAll(addresses.brokers(), coordinator -> states(caller, coordinator)).thenCombine(branches, (states, waiting) ->
-                all(states.stream().flatMap(List::stream).toList(), waiting)).thenCompose(all -> {
+    /** @param branches gives all that wait; asked when the coordinators have answered, and so are loaded */
+    CompletableFuture<Page<UnfinishedTransaction>> page(Caller caller, ListQuery query, Supplier<CompletableFuture<List<WaitingBranch>>> branches) {
+        return coordinators.askAll(coordinator -> states(caller, coordinator)).thenCompose(states -> branches.get().thenApply(waiting ->
+                all(states.stream().flatMap(List::stream).toList(), waiting))).thenCompose(all -> {
                     String search = query.search().toLowerCase(Locale.ROOT);
                     List<Found> matching = all.stream().filter(each -> matches(each.transaction(), search))
                             .sorted(Comparator.comparing((Found each) -> each.transaction().since())

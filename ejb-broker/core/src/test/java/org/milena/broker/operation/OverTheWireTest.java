@@ -38,15 +38,16 @@ import org.milena.broker.handler.PrivateApi;
 import org.milena.broker.handler.StructMessage;
 import org.milena.broker.handler.group.OffsetResetMessages;
 import org.milena.broker.handler.offsets.BacklogMessages;
+import org.milena.broker.handler.transaction.OperatorMessages;
 
 /** Another node could answer: every request of an operation can be written as bytes, and its response be read from some. */
 class OverTheWireTest extends OperationsFixture {
 
     /** Speaks to the broker as clients do. */
-    private static final class RemoteNode implements Node {
+    static final class RemoteNode implements Node {
 
         private static final Map<Short, Schema> PRIVATE_RESPONSES = Map.of(OffsetResetMessages.KEY, OffsetResetMessages.RESPONSE,
-                BacklogMessages.KEY, BacklogMessages.RESPONSE);
+                BacklogMessages.KEY, BacklogMessages.RESPONSE, OperatorMessages.KEY, OperatorMessages.RESPONSE);
 
         private final Function<ByteBuffer, CompletionStage<ByteBuffer>> connection;
         private final AtomicInteger numbers = new AtomicInteger();

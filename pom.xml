@@ -36,6 +36,7 @@
     <version.aircompressor>2.0.3</version.aircompressor>
     <version.kafka>4.4.0</version.kafka>
     <version.netty>4.2.20.Final</version.netty>
+    <version.infinispan>16.0.15</version.infinispan>
     <version.prometheus>1.4.1</version.prometheus>
     <version.hibernate>6.6.56.Final</version.hibernate>
     <version.h2>2.4.240</version.h2>

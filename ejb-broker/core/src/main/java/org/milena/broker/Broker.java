@@ -19,6 +19,7 @@ import org.apache.kafka.common.errors.CoordinatorLoadInProgressException;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.milena.broker.access.AccessControl;
 import org.milena.broker.access.AccessStore;
+import org.milena.broker.cache.SegmentCache;
 import org.milena.broker.cluster.MemberStore;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.CoordinatorConfig;
@@ -112,6 +113,7 @@ public final class Broker implements AutoCloseable {
     /** Null where this broker is alone. */
     private ClusterParts cluster;
     private EventLoops loops;
+    private CacheParts cache;
     private FileLogManager logs;
     private DiskSpaceGuard diskSpace;
     private ReplicaManager replicas;
@@ -152,13 +154,16 @@ public final class Broker implements AutoCloseable {
         int readers = now.logDirs().size() == 1 ? 0 : 1;
         int perDirectory = Math.max(1 + readers, now.intValue("num.io.threads") / now.logDirs().size());
         lastStop = BootMark.read(environment.disk(), now.logDirs());
+        cache = new CacheParts(config, environment::threads);
+        started.push(cache);
+        metrics.observe(cache.cache());
         ExecutorService recovery = Executors.newFixedThreadPool(now.intValue("num.recovery.threads.per.data.dir") * now.logDirs().size(),
                 environment.threads("recovery"));
         try {
             logs = FileLogManager.open(new LogManagerOptions(now.logDirs(), now.nodeId(),
                     new MeasuredDisk(environment.disk(), environment.clock(), metrics), environment.clock(),
                     directory -> loops.newDirectoryLoops(perDirectory, readers), recovery, descriptors.logFiles(),
-                    now.intValue("producer.id.expiration.ms"), LogConfigs.of(now, Map.of(), false)));
+                    now.intValue("producer.id.expiration.ms"), LogConfigs.of(now, Map.of(), false), cache.cache()));
         } finally {
             recovery.shutdown();
         }
@@ -206,6 +211,7 @@ public final class Broker implements AutoCloseable {
             topics.start(clusterId, advertised(List.of()));
         } else {
             started.push(cluster);
+            cache.replicate(cluster.cacheLink(), metadata::image, logs);
             cluster.join(clusterId, topics, replicas, lastStop);
         }
         // Not behind the changes of topics, which wait for disks: no new producer begins without its id.
@@ -276,6 +282,7 @@ public final class Broker implements AutoCloseable {
         started.push(housekeeping);
         housekeeping.start();
         housekeeping.everySecond("hanging transactions", hanging::check);
+        housekeeping.everySecond("segment cache", cache.cache()::tick);
         if (cluster != null) {
             housekeeping.everySecond("followers", () -> replicas.partitions().forEach(ClusterParts::review));
         }
@@ -328,6 +335,7 @@ public final class Broker implements AutoCloseable {
             topics.advertise(self).join();
         } else {
             cluster.activate(self.get(0));
+            cache.share();
             producerIds.next((id, error) -> { }); // Fetches a block, so that new producers can begin while the database is away.
             if (environment.server() != null) {
                 observe(new ServerNameCheck(now.nodeId(), environment.server(), otherNames()));
@@ -373,6 +381,7 @@ public final class Broker implements AutoCloseable {
     @Override
     public void close() {
         if (cluster != null) {
+            cache.leave();
             cluster.leave();
         }
         Closing.all(started);
@@ -404,6 +413,15 @@ public final class Broker implements AutoCloseable {
 
     public FileLogManager logs() {
         return logs;
+    }
+
+    public SegmentCache segmentCache() {
+        return cache.cache();
+    }
+
+    /** The replicated caches that this broker uses, each by its brokers, with the number of those that hold it now. */
+    public Map<List<Integer>, Integer> cacheMembers() {
+        return cache.members();
     }
 
     public DiskSpaceGuard diskSpace() {

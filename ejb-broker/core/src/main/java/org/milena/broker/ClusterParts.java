@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.common.errors.StaleBrokerEpochException;
+import org.milena.broker.cache.store.CacheLink;
 import org.milena.broker.cluster.Member;
 import org.milena.broker.cluster.MemberStore;
 import org.milena.broker.cluster.Membership;
@@ -67,6 +68,7 @@ final class ClusterParts implements PeerListener, AutoCloseable {
     private final ExecutorService lookups;
     private final byte[] secret;
     private final PeerClient peers;
+    private final CacheLink cacheLink;
     private final Semaphore look = new Semaphore(0);
     private final LeaderLease lease;
     private TopicAdministration topics;
@@ -88,6 +90,7 @@ final class ClusterParts implements PeerListener, AutoCloseable {
         this.peers = new PeerClient(new PeerClient.Settings(config.nodeId(), config.listeners().get(0).name(),
                 config.intValue("socket.request.max.bytes")),
                 loops, lookups, metadata::image, secret, this);
+        this.cacheLink = new CacheLink(config.nodeId(), peers, metadata::image);
         this.lease = new LeaderLease(clock);
         this.beating = threads.apply("membership").newThread(this::beat);
     }
@@ -132,9 +135,14 @@ final class ClusterParts implements PeerListener, AutoCloseable {
         Members members = new Members(config.nodeId(), () -> metadata.image().clusterId(), secret, clock);
         operations.register(registry, members);
         registry.register(members.api());
+        registry.register(cacheLink.api(members));
         ControllerApis.register(registry, members, controllership::answer);
         TransactionPartitionApis.register(registry, members, broker.replicas(), durability, broker.transactions(), broker.names(),
                 broker.environment().server());
+    }
+
+    CacheLink cacheLink() {
+        return cacheLink;
     }
 
     Peers peers() {

@@ -18,6 +18,12 @@ public interface Peers {
     short FIRST_OF_NO_OTHER = 30_100;
 
     /**
+     * The private request of the segment cache. It has one connection to each broker for itself, so it stays in order and holds up nothing else. It
+     * fails at once with UnsupportedVersionException where the other broker's release doesn't know it.
+     */
+    short CACHE = 30_018;
+
+    /**
      * Sends one of Kafka's requests, in a version that the other side serves.
      *
      * @param broker a member's id; its addresses are those of the metadata image

@@ -91,6 +91,8 @@ public final class BrokerKeys {
         number("milena.log.dir.min.free", "1073741824").atLeast(0).in(BYTES).high()
                 .add("Free space that must remain on the file system of a log directory. Below it, produce to that directory is refused "
                         + "and readiness says why; reads, deletes and retention go on. It recovers by itself.");
+        number("milena.segment.cache.bytes", "-1").atLeast(-1).in(BYTES).clusterWide()
+                .add("Memory outside the heap for the newest records of all logs. -1: a quarter of the JVM's largest heap, at most 1 GiB. 0: no cache.");
     }
 
     private static void database() {

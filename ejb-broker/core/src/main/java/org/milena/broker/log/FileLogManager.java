@@ -96,7 +96,7 @@ public final class FileLogManager implements LogManager {
     private void openAll(int share, List<CompletableFuture<Void>> opening) {
         for (Path path : options.logDirs()) {
             SpaceReserve reserve = new SpaceReserve(path, disk);
-            FileLogDirectory directory = new FileLogDirectory(path, new FilePool(disk, share, reserve, this::closeIdleFiles), reserve,
+            FileLogDirectory directory = new FileLogDirectory(path, new FilePool(disk, share, reserve, this::closeIdleFiles, options.cache()), reserve,
                     options.executors().apply(path), options.producerExpirationMs(), deletedSequences);
             directories.add(directory);
             try {

@@ -27,6 +27,7 @@ final class FilePool {
     private final Disk sparing;
     private final int budget;
     private final IntSupplier allPools;
+    private final LogCache cache;
     private final ArrayDeque<LogFile> open = new ArrayDeque<>();
     private volatile boolean scarce;
     private final ScratchBuffers scratch = new ScratchBuffers();
@@ -34,8 +35,10 @@ final class FilePool {
     /**
      * @param reserve  space on the disk for all but the files of this pool
      * @param allPools closes the idle files of all pools, and tells how many
+     * @param cache    has the newest bytes of segment files
      */
-    FilePool(Disk disk, int budget, SpaceReserve reserve, IntSupplier allPools) {
+    FilePool(Disk disk, int budget, SpaceReserve reserve, IntSupplier allPools, LogCache cache) {
+        this.cache = cache;
         this.disk = disk;
         this.sparing = new SparingDisk(disk, this, reserve);
         this.budget = Math.max(1, budget);
@@ -58,6 +61,10 @@ final class FilePool {
             disk.put(file, bytes, durable);
             return null;
         });
+    }
+
+    LogCache cache() {
+        return cache;
     }
 
     ScratchBuffers scratch() {

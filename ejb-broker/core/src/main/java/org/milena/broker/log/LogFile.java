@@ -32,6 +32,10 @@ final class LogFile {
         return pool.disk();
     }
 
+    LogCache cache() {
+        return pool.cache();
+    }
+
     ScratchBuffers scratch() {
         return pool.scratch();
     }

@@ -16,7 +16,14 @@ import org.milena.broker.time.BrokerClock;
  * @param maxOpenFiles         budget of segment and index files kept open, over all directories
  * @param producerExpirationMs {@code producer.id.expiration.ms}
  * @param defaults             configuration of logs found at start until metadata gives them theirs; they are held until then
+ * @param cache                of the newest bytes of all logs
  */
 public record LogManagerOptions(List<Path> logDirs, int nodeId, Disk disk, BrokerClock clock, Function<Path, DirectoryExecutor> executors,
-                                Executor recovery, int maxOpenFiles, long producerExpirationMs, LogConfig defaults) {
+                                Executor recovery, int maxOpenFiles, long producerExpirationMs, LogConfig defaults, LogCache cache) {
+
+    /** Without a cache. */
+    public LogManagerOptions(List<Path> logDirs, int nodeId, Disk disk, BrokerClock clock, Function<Path, DirectoryExecutor> executors,
+                             Executor recovery, int maxOpenFiles, long producerExpirationMs, LogConfig defaults) {
+        this(logDirs, nodeId, disk, clock, executors, recovery, maxOpenFiles, producerExpirationMs, defaults, LogCache.NONE);
+    }
 }

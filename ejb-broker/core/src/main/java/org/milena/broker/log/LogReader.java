@@ -2,9 +2,11 @@ package org.milena.broker.log;
 
 import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -75,6 +77,24 @@ final class LogReader {
             return new CorruptRecordException(Damage.describe(Path.of(e.getMessage()), 0, "the file is gone"));
         }
         return log.directory().fail("a read of " + log.topicPartition() + " at offset " + offset, e);
+    }
+
+    Optional<BatchPlace> locate(ByteBuffer header) {
+        long offset = BatchHeader.baseOffset(header, 0);
+        Map.Entry<Long, LogSegment> entry = segments.floorEntry(offset);
+        if (entry == null || !log.isOpen()) {
+            return Optional.empty();
+        }
+        LogSegment segment = entry.getValue();
+        CachedSegment cached = segment.content().open(log.topicId(), log.topicPartition());
+        long truncations = cached.truncations();
+        try {
+            BatchPosition batch = segment.walkTo(segment.floorPosition(offset), offset, segment.size());
+            boolean same = batch != null && TimestampLookup.header(segment, batch).clear().equals(header);
+            return same ? Optional.of(new BatchPlace(cached, truncations, batch.position())) : Optional.empty();
+        } catch (IOException | CorruptRecordException e) {
+            return Optional.empty(); // whoever needs these records finds the cause, and tells it
+        }
     }
 
     List<FetchResponseData.AbortedTransaction> abortedTransactions(long fromOffset, long toOffset) {

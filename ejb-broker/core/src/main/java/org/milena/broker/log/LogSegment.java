@@ -20,6 +20,7 @@ final class LogSegment {
 
     private final long baseOffset;
     private final LogFile log;
+    private final SegmentBytes content;
     private final IndexTable offsets;
     private final IndexTable times;
     private final AbortedTransactions aborted;
@@ -47,6 +48,7 @@ final class LogSegment {
     LogSegment(long baseOffset, LogFile log, IndexTable offsets, IndexTable times, AbortedTransactions aborted, long nowMs) {
         this.baseOffset = baseOffset;
         this.log = log;
+        this.content = new SegmentBytes(log.cache());
         this.offsets = offsets;
         this.times = times;
         this.aborted = aborted;
@@ -84,6 +86,10 @@ final class LogSegment {
 
     LogFile log() {
         return log;
+    }
+
+    SegmentBytes content() {
+        return content;
     }
 
     IndexTable offsets() {
@@ -289,7 +295,7 @@ final class LogSegment {
             if (position - chunkStart + BatchHeader.WALK_BYTES > chunk.limit()) {
                 chunk.clear().limit(Math.min(chunk.capacity(), limit - position));
                 chunkStart = position;
-                handle.read(chunk, position);
+                content.read(handle, chunk, position, LogCache.Use.LOOKUP);
                 chunk.flip();
             }
             int at = position - chunkStart;
@@ -328,6 +334,7 @@ final class LogSegment {
                     index(position, bytes, BatchHeader.lastOffset(b, at), BatchHeader.largestRecordTimestamp(b, at), indexInterval));
             size = end;
         } finally {
+            content.truncated(end);
             log.release();
         }
     }
@@ -347,6 +354,7 @@ final class LogSegment {
 
     void retire() {
         retired = true;
+        content.close();
         log.retire();
         offsets.file().retire();
         times.file().retire();

@@ -104,6 +104,15 @@ public interface PartitionLog {
      */
     LogRead read(long offset, int maxBytes, long upperBound, boolean minOneBatch);
 
+    /**
+     * Finds the batch that begins with these bytes: its whole header, which holds offset, leader epoch and checksum. May block on the disk.
+     *
+     * @return empty when the log has none or another at that offset, or can't be read
+     */
+    default Optional<BatchPlace> locate(ByteBuffer header) {
+        return Optional.empty();
+    }
+
     long logStartOffset();
 
     long logEndOffset();

@@ -10,6 +10,7 @@ import org.apache.kafka.common.record.internal.RecordsSend;
 final class SegmentRead implements LogRead {
 
     private final LogFile file;
+    private final SegmentBytes content;
     private final Disk.Handle handle;
     private final int from;
     private final int length;
@@ -28,6 +29,7 @@ final class SegmentRead implements LogRead {
      */
     SegmentRead(long offset, boolean more) {
         this.file = null;
+        this.content = null;
         this.handle = null;
         this.from = 0;
         this.length = 0;
@@ -43,8 +45,9 @@ final class SegmentRead implements LogRead {
      * @param availableTo offset of that: the bound, or the next segment's first
      * @param more        see {@link #more}
      */
-    SegmentRead(LogFile file, int from, int length, long startOffset, int available, long availableTo, boolean more) throws IOException {
-        this.file = file;
+    SegmentRead(LogSegment segment, int from, int length, long startOffset, int available, long availableTo, boolean more) throws IOException {
+        this.file = segment.log();
+        this.content = segment.content();
         this.handle = file.acquire();
         this.from = from;
         this.length = length;
@@ -66,7 +69,7 @@ final class SegmentRead implements LogRead {
         }
         ensureHeld();
         ByteBuffer next = ByteBuffer.allocate(BatchHeader.SIZE);
-        handle.read(next, (long) from + length);
+        content.read(handle, next, from + length, LogCache.Use.LOOKUP);
         // The base offset of a batch of magic 2; of an older one, which has no transactions, its last.
         return Math.min(bound, BatchHeader.baseOffset(next, 0));
     }
@@ -91,7 +94,7 @@ final class SegmentRead implements LogRead {
         int limit = into.limit();
         into.limit(into.position() + wanted);
         try {
-            return handle.read(into, from + position);
+            return content.read(handle, into, from + (int) position, LogCache.Use.COPY);
         } finally {
             into.limit(limit);
         }
@@ -104,7 +107,7 @@ final class SegmentRead implements LogRead {
             return 0;
         }
         ensureHeld();
-        long sent = handle.transferTo(from + position, wanted, target);
+        long sent = content.transferTo(handle, from + (int) position, wanted, target);
         if (sent == 0 && handle.size() < from + (long) length) {
             // Else whoever sends would take it for a target that is full, and try for ever.
             throw new IOException("Segment " + file + " ends before position " + (from + (long) length) + ", though a batch was there");

@@ -66,7 +66,7 @@ final class SegmentSearch {
             end = Math.max(start.position() + start.size(), boundary(segment, start.position(), start.position() + maxBytes, limit));
         }
         long availableTo = whole ? next.getKey() : upperBound;
-        return new SegmentRead(segment.log(), start.position(), end - start.position(), start.baseOffset(), limit, availableTo,
+        return new SegmentRead(segment, start.position(), end - start.position(), start.baseOffset(), limit, availableTo,
                 end < limit || availableTo < upperBound);
     }
 

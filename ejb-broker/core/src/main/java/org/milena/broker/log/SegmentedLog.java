@@ -195,6 +195,7 @@ final class SegmentedLog implements PartitionLog {
             int position = segment.size();
             bytes.position(start);
             account(segment, bytes, position, now.indexIntervalBytes());
+            segment.content().appended(topicId, partition, bytes, position);
             segment.publish(position + size, nowMs);
         } catch (Disk.FullException e) {
             throw refused(directory.failed("an append to " + partition, e));
@@ -277,6 +278,11 @@ final class SegmentedLog implements PartitionLog {
     @Override
     public LogRead read(long offset, int maxBytes, long upperBound, boolean minOneBatch) {
         return reader.read(offset, maxBytes, upperBound, minOneBatch);
+    }
+
+    @Override
+    public Optional<BatchPlace> locate(ByteBuffer header) {
+        return reader.locate(header);
     }
 
     @Override

@@ -101,11 +101,11 @@ final class TimestampLookup {
         return found == null ? OptionalLong.empty() : OptionalLong.of(found.timestamp());
     }
 
-    private static ByteBuffer header(LogSegment segment, BatchPosition batch) throws IOException {
+    static ByteBuffer header(LogSegment segment, BatchPosition batch) throws IOException {
         ByteBuffer header = ByteBuffer.allocate(Math.min(BatchHeader.SIZE, batch.size()));
         Disk.Handle handle = segment.log().acquire();
         try {
-            handle.read(header, batch.position());
+            segment.content().read(handle, header, batch.position(), LogCache.Use.LOOKUP);
         } finally {
             segment.log().release();
         }
@@ -202,12 +202,12 @@ final class TimestampLookup {
         ByteBuffer bytes;
         Disk.Handle handle = segment.log().acquire();
         try {
-            handle.read(header, batch.position());
+            segment.content().read(handle, header, batch.position(), LogCache.Use.LOOKUP);
             if (BatchHeader.largestRecordTimestamp(header, 0) < timestamp) {
                 return null;
             }
             bytes = ByteBuffer.allocate(batch.size());
-            handle.read(bytes, batch.position());
+            segment.content().read(handle, bytes, batch.position(), LogCache.Use.LOOKUP);
         } finally {
             segment.log().release();
         }

@@ -44,9 +44,13 @@ final class ReplicationSimulation {
 
     /** @param forgets whether the metadata store may go back in time */
     ReplicationSimulation(long seed, boolean forgets) {
+        this(seed, forgets, SimCaches.Mode.values()[Math.floorMod(seed, SimCaches.Mode.values().length)]);
+    }
+
+    ReplicationSimulation(long seed, boolean forgets, SimCaches.Mode cacheMode) {
         random = new Random(seed * 0x9E3779B97F4A7C15L); // the first numbers of neighbouring seeds are alike
         minInSync = 1 + random.nextInt(2);
-        cluster = new SimCluster(random, random.nextInt(8) == 0 ? 5 : 3, settings());
+        cluster = new SimCluster(random, random.nextInt(8) == 0 ? 5 : 3, settings(), new SimCaches(cacheMode, seed));
         history = new ClusterHistory(cluster, ALL);
         replaced = new ReplacedLeaders(cluster);
         workload = new SimWorkload(cluster, history, replaced);
@@ -93,7 +97,8 @@ final class ReplicationSimulation {
     Map<String, Long> counts() {
         return Map.of("records", PARTITIONS.stream().mapToLong(partition -> history.of(partition).committed().size()).sum(),
                 "elections", ALL.stream().mapToLong(partition -> history.of(partition).elections()).sum(),
-                "transactions", history.transactions.commits(), "offset commits", (long) workload.commits());
+                "transactions", history.transactions.commits(), "offset commits", (long) workload.commits(),
+                "bytes adopted by caches", cluster.caches.adoptedBytes());
     }
 
     void run() {
@@ -117,6 +122,7 @@ final class ReplicationSimulation {
 
     private void pass(long ms) {
         cluster.world.advance(ms);
+        cluster.nodes.stream().filter(SimNode::answers).forEach(SimNode::stepCache);
         history.check();
         replaced.observe();
     }

@@ -3,7 +3,9 @@ package org.milena.broker.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.cluster.SimFaults.Fault;
@@ -34,6 +36,7 @@ class ReplicationSimulationTest {
         System.out.println("ReplicationSimulationTest: " + count + " seeds from " + first + ", " + counts + ", faults " + struck);
         if (count >= QUICK) {
             assertThat(struck).as("each kind of fault struck").hasSize(Fault.values().length - (FORGETS ? 0 : 1));
+            assertThat(counts).allSatisfy((what, times) -> assertThat(times).as(what).isPositive());
         }
     }
 
@@ -41,6 +44,19 @@ class ReplicationSimulationTest {
     void aSeedTellsTheWholeHistory() {
         for (long seed = 0; seed < 5; seed++) {
             assertThat(run(seed).cluster.random.nextLong()).as("the next random number").isEqualTo(run(seed).cluster.random.nextLong());
+        }
+    }
+
+    @Test
+    void aHistoryIsTheSameWithTheSegmentCacheOffOnOrWiped() {
+        for (long seed = 0; seed < 3; seed++) {
+            Set<Long> nextNumbers = new HashSet<>();
+            for (SimCaches.Mode mode : SimCaches.Mode.values()) {
+                ReplicationSimulation history = new ReplicationSimulation(seed, FORGETS, mode);
+                history.run();
+                nextNumbers.add(history.cluster.random.nextLong());
+            }
+            assertThat(nextNumbers).as("the next random number of seed %d", seed).hasSize(1);
         }
     }
 

@@ -34,6 +34,7 @@ final class SimCluster {
     final Random random;
     final Map<String, String> settings;
     final List<SimNode> nodes;
+    final SimCaches caches;
     /** Sees each of Kafka's requests between brokers. */
     Consumer<ApiMessage> observer = request -> { };
     /** Sees each of those, and says whether the network carries it. */
@@ -49,6 +50,11 @@ final class SimCluster {
 
     /** @param settings of each broker, beside those that it has anyway */
     SimCluster(Random random, int size, Map<String, String> settings) {
+        this(random, size, settings, new SimCaches(SimCaches.Mode.ON, 0));
+    }
+
+    SimCluster(Random random, int size, Map<String, String> settings, SimCaches caches) {
+        this.caches = caches;
         this.random = random;
         this.settings = settings;
         nodes = IntStream.rangeClosed(1, size).mapToObj(id -> new SimNode(id, this, store.forAnother())).toList();

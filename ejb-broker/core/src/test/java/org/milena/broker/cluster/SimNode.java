@@ -149,7 +149,7 @@ final class SimNode {
                 + after.topicsByName().values().stream().map(topic -> topic.name() + topic.partitions()).toList()));
         LastStop lastStop = lastStop();
         logs = FileLogManager.open(new LogManagerOptions(LOG_DIRS, id, disk, mine, path -> mine, Runnable::run, 100,
-                86_400_000, LogConfigs.of(config.get(), Map.of(), false)));
+                86_400_000, LogConfigs.of(config.get(), Map.of(), false), cluster.caches.start(id)));
         String clusterId = store.clusterId(null);
         logs.joinCluster(clusterId);
         peers = new SimPeers(this, cluster);
@@ -194,6 +194,10 @@ final class SimNode {
         } catch (RuntimeException unreachable) {
             // goes on without the store
         }
+    }
+
+    void stepCache() {
+        cluster.caches.step(id, logs);
     }
 
     private void review(SimThreads mine) {

@@ -28,6 +28,7 @@ final class LogFixture implements AutoCloseable {
     final Disk disk;
     final List<Path> dirs;
     LogConfig config = config(1 << 20);
+    LogCache cache = LogCache.NONE;
     FileLogManager manager;
 
     LogFixture(Disk disk, Path... dirs) {
@@ -36,7 +37,8 @@ final class LogFixture implements AutoCloseable {
     }
 
     FileLogManager open() {
-        manager = FileLogManager.open(new LogManagerOptions(dirs, 1, disk, clock(), path -> sameThread(), Runnable::run, 20, 86_400_000, config));
+        manager = FileLogManager.open(new LogManagerOptions(dirs, 1, disk, clock(), path -> sameThread(), Runnable::run, 20, 86_400_000, config,
+                cache));
         return manager;
     }
 

@@ -10,6 +10,7 @@ import java.util.function.DoubleSupplier;
 import java.util.function.IntSupplier;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.milena.broker.api.MetricsService;
+import org.milena.broker.cache.SegmentCache;
 import org.milena.broker.handler.transaction.BranchListener;
 import org.milena.broker.log.LogAppendInfo;
 import org.milena.broker.log.LogManager;
@@ -64,6 +65,10 @@ public final class BrokerMetrics implements RequestListener, TopicMetrics, Flush
     public void observe(int brokerId, ReplicaManager replicas, LogManager logs, MetadataCache metadata) {
         traffic.observe(replicas::traffic);
         registry.register(new PartitionMetrics(brokerId, replicas, logs, metadata, maxPartitionSeries));
+    }
+
+    public void observe(SegmentCache cache) {
+        registry.register(new CacheMetrics(cache));
     }
 
     public void observe(GroupSource groups) {

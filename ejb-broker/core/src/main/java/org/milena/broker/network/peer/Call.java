@@ -39,6 +39,8 @@ record Call<T>(String name, int number, ByteBuffer frame, Lane lane, long due, s
         FETCH,
         /** Is answered without a request to a third; see {@link Peers#FIRST_OF_NO_OTHER}. */
         DIRECT,
+        /** See {@link Peers#CACHE}. */
+        CACHE,
         /** All others: may wait for those before. */
         ANY
     }
@@ -58,7 +60,7 @@ record Call<T>(String name, int number, ByteBuffer frame, Lane lane, long due, s
         int number = NUMBERS.getAndIncrement();
         return new Call<>("private request " + privateApi, number,
                 frame(number, privateApi, PrivateApi.VERSION, PrivateApi.REQUEST_HEADER_VERSION, new StructMessage(privateApi, request)),
-                privateApi >= Peers.FIRST_OF_NO_OTHER ? Lane.DIRECT : Lane.ANY, due,
+                privateApi == Peers.CACHE ? Lane.CACHE : privateApi >= Peers.FIRST_OF_NO_OTHER ? Lane.DIRECT : Lane.ANY, due,
                 PrivateApi.RESPONSE_HEADER_VERSION, answer::read, new CompletableFuture<>());
     }
 

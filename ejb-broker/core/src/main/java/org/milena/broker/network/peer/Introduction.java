@@ -24,8 +24,8 @@ record Introduction(int called, int self, String clusterId, byte[] secret, long 
 
     private static final short API_VERSIONS_VERSION = 3;
 
-    /** Fails with the reason, as a part of a sentence, when somebody else is there. */
-    CompletableFuture<Void> run(Consumer<Call<?>> connection) {
+    /** Gives what the other broker serves. Fails with the reason, as a part of a sentence, when somebody else is there. */
+    CompletableFuture<ApiVersionsResponseData> run(Consumer<Call<?>> connection) {
         String version = Introduction.class.getPackage().getImplementationVersion();
         ApiVersionsRequestData name = new ApiVersionsRequestData().setClientSoftwareName(MemberMessages.SOFTWARE)
                 .setClientSoftwareVersion(version == null ? "unknown" : version);
@@ -37,11 +37,12 @@ record Introduction(int called, int self, String clusterId, byte[] secret, long 
                 throw new ClusterAuthorizationException("what listens at its address is not a broker of a Milena cluster");
             }
             return ask(connection, MemberMessages.challenge(self, challenge));
-        }).thenCompose(answer -> ask(connection, MemberMessages.proof(self, proof(challenge, answer)))).thenAccept(answer -> {
+        }).thenCompose(answer -> ask(connection, MemberMessages.proof(self, proof(challenge, answer)))).thenApply(answer -> {
             if (answer.error() != Errors.NONE) {
                 throw new ClusterAuthorizationException("it did not believe that this is broker " + self + " of its cluster ("
                         + answer.error() + ")");
             }
+            return (ApiVersionsResponseData) hello.answer().join();
         });
     }
 

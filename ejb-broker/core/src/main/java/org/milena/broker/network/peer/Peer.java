@@ -76,7 +76,8 @@ final class Peer {
     private PeerConnection connectionFor(Lane lane) {
         List<PeerConnection> kind = connections.stream().filter(each -> each.lane() == lane).toList();
         PeerConnection free = kind.stream().min(Comparator.comparingInt(PeerConnection::load)).orElse(null);
-        return free != null && (free.load() == 0 || lane != Lane.FETCH && kind.size() >= SHARED_CONNECTIONS) ? free : open(lane);
+        boolean enough = lane == Lane.CACHE || lane != Lane.FETCH && kind.size() >= SHARED_CONNECTIONS;
+        return free != null && (free.load() == 0 || enough) ? free : open(lane);
     }
 
     private PeerConnection open(Lane lane) {

@@ -25,6 +25,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.errors.NetworkException;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
+import org.milena.broker.cluster.Peers;
 import org.milena.broker.metadata.MetadataImage.Address;
 import org.milena.broker.network.peer.Call.Lane;
 
@@ -68,6 +70,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private State state = State.OPENING;
     private Channel channel;
+    private boolean servesCache;
     /** Once it has ended. */
     private RuntimeException failure;
     private long usedNanos = System.nanoTime();
@@ -99,6 +102,10 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     }
 
     private void write(Call<?> call) {
+        if (call.lane() == Lane.CACHE && !servesCache) { // it would close the connection, and warn of a request that it doesn't know
+            call.fail(new UnsupportedVersionException("Broker " + peer.id() + " has no segment cache"));
+            return;
+        }
         underWay.add(call);
         channel.writeAndFlush(Unpooled.wrappedBuffer(call.frame()), channel.voidPromise());
     }
@@ -186,7 +193,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         state = State.PROVING;
         Introduction introduction = new Introduction(peer.id(), peer.client().settings().self(), peer.client().clusterId(),
                 peer.client().secret(), System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Math.min(CONNECT_MS, peer.client().settings().answerMs())));
-        introduction.run(this::write).whenComplete((done, error) -> {
+        introduction.run(this::write).whenComplete((served, error) -> {
             if (state != State.PROVING) {
                 return;
             }
@@ -195,6 +202,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
                 return;
             }
             state = State.READY;
+            servesCache = served.apiKeys().find(Peers.CACHE) != null;
             decoder.accept(peer.client().settings().maxAnswerBytes());
             peer.proved();
             waiting.forEach(this::write);

@@ -1,0 +1,69 @@
+package org.milena.broker.cache;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.record.internal.DefaultRecordBatch;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.RecordBatch;
+import org.milena.broker.log.PartitionLog;
+
+/**
+ * A chunk that another replica has made, as far as it takes to find it in this replica's log.
+ *
+ * @param valueBytes  what it takes in the store
+ * @param firstHeader of its first batch
+ * @param lastHeader  of its last batch
+ * @param lastAt      where that begins in the chunk
+ * @param nextOffset  behind its last record
+ * @param timestamp   the largest of its last batch
+ */
+record ForeignChunk(ChunkKey key, int valueBytes, ByteBuffer firstHeader, ByteBuffer lastHeader, int lastAt, long nextOffset, long timestamp) {
+
+    /**
+     * Empty unless every batch is sound, and is by its offsets and leader epoch one that {@code log} has (rule 6). Batches that compaction has touched are
+     * not taken: each replica compacts in its own time.
+     */
+    static Optional<ForeignChunk> of(ChunkKey key, byte[] value, PartitionLog log) {
+        if (value == null || key.length() <= 0 || value.length < key.length()) {
+            return Optional.empty();
+        }
+        ByteBuffer bytes = ByteBuffer.wrap(value, 0, key.length());
+        long next = key.firstOffset();
+        long fingerprint = 0;
+        int end = 0;
+        RecordBatch last = null;
+        try {
+            for (RecordBatch batch : MemoryRecords.readableRecords(bytes).batches()) {
+                if (batch.magic() != RecordBatch.MAGIC_VALUE_V2 || batch.baseOffset() != next || !isAsWritten(batch) || !agrees(batch, log)) {
+                    return Optional.empty();
+                }
+                fingerprint = Chunk.fingerprint(fingerprint, bytes, end);
+                end += batch.sizeInBytes();
+                next = batch.nextOffset();
+                last = batch;
+            }
+        } catch (KafkaException e) {
+            return Optional.empty();
+        }
+        if (end != key.length() || fingerprint != key.fingerprint()) {
+            return Optional.empty();
+        }
+        int lastAt = end - last.sizeInBytes();
+        return Optional.of(new ForeignChunk(key, value.length, header(value, 0), header(value, lastAt), lastAt, next, last.maxTimestamp()));
+    }
+
+    private static boolean isAsWritten(RecordBatch batch) {
+        return batch.isValid() && batch.countOrNull() == batch.nextOffset() - batch.baseOffset() && batch.deleteHorizonMs().isEmpty();
+    }
+
+    private static boolean agrees(RecordBatch batch, PartitionLog log) {
+        return batch.baseOffset() >= log.logStartOffset() && log.epochForOffset(batch.lastOffset()).equals(OptionalInt.of(batch.partitionLeaderEpoch()));
+    }
+
+    private static ByteBuffer header(byte[] value, int at) {
+        return ByteBuffer.wrap(Arrays.copyOfRange(value, at, at + DefaultRecordBatch.RECORD_BATCH_OVERHEAD));
+    }
+}

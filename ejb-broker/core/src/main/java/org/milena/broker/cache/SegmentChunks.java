@@ -1,0 +1,150 @@
+package org.milena.broker.cache;
+
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.record.internal.Records;
+import org.milena.broker.log.CachedSegment;
+import org.milena.broker.log.LogCache.Use;
+
+/**
+ * The chunks of one segment file, by their positions; they never overlap. Gathers what is appended into the last of them.
+ *
+ * <p>Threading: the monitor is held to change the index and to copy an append, never while a store is used. Readers take no lock.
+ */
+final class SegmentChunks implements CachedSegment {
+
+    /** Large enough that a store's cost per entry is small beside the copying, small enough to fetch it for one header. */
+    static final int CHUNK_BYTES = 64 << 10;
+    /** A larger batch is left out. */
+    static final int LARGEST_BATCH = 2 << 20;
+    private static final int SMALLEST_CAPACITY = 512;
+
+    private final SegmentCache cache;
+    private final Uuid topicId;
+    private final int partition;
+    private final ConcurrentSkipListMap<Integer, Chunk> chunks = new ConcurrentSkipListMap<>();
+    /** The one that grows; or null. */
+    private Chunk open;
+    /** Of the chunk before, by which the next is sized. */
+    private int lastLength;
+    private volatile long truncations;
+    private boolean closed;
+
+    SegmentChunks(SegmentCache cache, Uuid topicId, int partition) {
+        this.cache = cache;
+        this.topicId = topicId;
+        this.partition = partition;
+    }
+
+    @Override
+    public synchronized void appended(ByteBuffer batches, int position) {
+        for (int at = batches.position(); at < batches.limit() && !closed;) {
+            int size = Records.LOG_OVERHEAD + batches.getInt(at + Records.SIZE_OFFSET);
+            if (makeRoom(position + at - batches.position(), batches.getLong(at), size)) {
+                open.add(batches, at, size);
+            } else {
+                cache.counters().leftOut(size);
+            }
+            at += size;
+        }
+    }
+
+    /** Sees to it that {@link #open} ends at {@code position} and has room for a batch, if the cache can afford that. */
+    private boolean makeRoom(int position, long offset, int size) {
+        if (open != null && (open.end() != position || (long) open.length() + size > CHUNK_BYTES)) {
+            seal(open);
+        }
+        if (open == null) {
+            int capacity = Math.max(size, Math.min(CHUNK_BYTES, Math.max(SMALLEST_CAPACITY, 2 * lastLength)));
+            if (size > LARGEST_BATCH || !cache.reserveHeap(capacity)) {
+                return false;
+            }
+            open = new Chunk(this, position, offset, capacity);
+            chunks.put(position, open);
+            cache.opened(open);
+        } else if (open.length() + size > open.heap().length) {
+            int capacity = Math.min(CHUNK_BYTES, 2 * (open.length() + size));
+            if (!cache.reserveHeap(capacity - open.heap().length)) {
+                return false;
+            }
+            open.grow(capacity);
+        }
+        return true;
+    }
+
+    /** Ends the chunk and hands it to the cache's worker, unless that has been done. */
+    synchronized void seal(Chunk chunk) {
+        if (chunk == open) {
+            open = null;
+            lastLength = chunk.length();
+            chunk.seal(topicId, partition);
+            cache.sealed(chunk);
+        }
+    }
+
+    @Override
+    public ByteBuffer bytesAt(int position) {
+        Map.Entry<Integer, Chunk> floor = chunks.floorEntry(position);
+        if (floor == null) {
+            return null;
+        }
+        int from = position - floor.getKey();
+        int length = floor.getValue().length();
+        byte[] bytes = from < length ? cache.bytes(floor.getValue()) : null;
+        return bytes == null ? null : ByteBuffer.wrap(bytes, from, length - from);
+    }
+
+    @Override
+    public void served(Use use, int bytes) {
+        cache.counters().hit(use, bytes);
+    }
+
+    @Override
+    public synchronized void truncated(int end) {
+        truncations++;
+        if (open != null) {
+            seal(open);
+        }
+        for (Map.Entry<Integer, Chunk> last = chunks.lastEntry(); last != null && last.getValue().end() > end; last = chunks.lastEntry()) {
+            forget(last.getValue());
+            cache.dropped(last.getValue());
+        }
+    }
+
+    @Override
+    public long truncations() {
+        return truncations;
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        truncated(0);
+    }
+
+    /**
+     * Takes a chunk that another replica has made into the index.
+     *
+     * @param seen {@link #truncations} before the file was found to have these bytes at this position
+     * @return null when the file may have changed since, or a part of the range is cached already
+     */
+    synchronized Chunk adopt(ChunkKey key, int position, long seen) {
+        Map.Entry<Integer, Chunk> before = chunks.lowerEntry(position + key.length());
+        if (closed || seen != truncations || before != null && before.getValue().end() > position) {
+            return null;
+        }
+        Chunk chunk = new Chunk(this, position, key);
+        chunks.put(position, chunk);
+        return chunk;
+    }
+
+    boolean holds(Chunk chunk) {
+        return chunks.get(chunk.position()) == chunk;
+    }
+
+    void forget(Chunk chunk) {
+        chunks.remove(chunk.position(), chunk);
+    }
+}

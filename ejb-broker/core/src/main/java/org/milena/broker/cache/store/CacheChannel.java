@@ -1,0 +1,106 @@
+package org.milena.broker.cache.store;
+
+import java.net.InetAddress;
+import java.util.List;
+import java.util.concurrent.ThreadFactory;
+import javax.sql.DataSource;
+import org.infinispan.remoting.transport.jgroups.JGroupsChannelConfigurator;
+import org.jgroups.Address;
+import org.jgroups.JChannel;
+import org.jgroups.PhysicalAddress;
+import org.jgroups.conf.ClassConfigurator;
+import org.jgroups.conf.ProtocolConfiguration;
+import org.jgroups.protocols.FD_ALL3;
+import org.jgroups.protocols.FRAG4;
+import org.jgroups.protocols.MERGE3;
+import org.jgroups.protocols.MFC;
+import org.jgroups.protocols.TCPPING;
+import org.jgroups.protocols.UFC;
+import org.jgroups.protocols.UNICAST3;
+import org.jgroups.protocols.VERIFY_SUSPECT2;
+import org.jgroups.protocols.pbcast.GMS;
+import org.jgroups.protocols.pbcast.NAKACK2;
+import org.jgroups.protocols.pbcast.STABLE;
+import org.jgroups.util.DefaultThreadFactory;
+import org.jgroups.util.Responses;
+import org.jgroups.util.SocketFactory;
+
+/** Makes the JGroups channel of the segment cache. Its view decides only who shares a cache, so it is patient: leaders don't wait for it. */
+final class CacheChannel implements JGroupsChannelConfigurator {
+
+    private static final long SILENCE_MS = 10_000;
+    private static final long HEARTBEAT_MS = 2_000;
+    private static final long JOIN_MS = 2_000;
+    private static final int JOIN_ATTEMPTS = 4;
+    private static final long RESEND_MS = 500;
+    private static final long CREDIT_BYTES = 4 << 20;
+    private static final int MOST_THREADS = 32;
+
+    private final CacheLink link;
+    private final ThreadFactory threads;
+
+    CacheChannel(CacheLink link, ThreadFactory threads) {
+        this.link = link;
+        this.threads = threads;
+    }
+
+    /** Asks the brokers that the metadata names now. */
+    private final class Brokers extends TCPPING {
+
+        Brokers() {
+            setId(ClassConfigurator.getProtocolId(TCPPING.class));
+            setInitialHosts2(List.of(PeerTransport.address(link.self())));
+        }
+
+        @Override
+        public void findMembers(List<Address> members, boolean initial, Responses responses) {
+            setInitialHosts2(link.brokers().stream().<PhysicalAddress>map(PeerTransport::address).toList());
+            super.findMembers(members, initial, responses);
+        }
+    }
+
+    @Override
+    public JChannel createChannel(String name) throws Exception {
+        PeerTransport transport = new PeerTransport(link);
+        transport.setBindAddress(InetAddress.getLoopbackAddress()); // nothing is bound; without these JGroups searches the interfaces, and warns
+        transport.setBindPort(1);
+        transport.useVirtualThreads(false);
+        transport.getThreadPool().setMaxThreads(MOST_THREADS);
+        transport.setThreadFactory(new DefaultThreadFactory("jgroups", true) {
+            @Override
+            protected Thread newThread(Runnable task, String wanted, String address, String cluster) {
+                return threads.newThread(task);
+            }
+        });
+        return new JChannel(transport, new Brokers(), new MERGE3().setMinInterval(HEARTBEAT_MS).setMaxInterval(2 * HEARTBEAT_MS),
+                new FD_ALL3().setTimeout(SILENCE_MS).setInterval(HEARTBEAT_MS), new VERIFY_SUSPECT2(),
+                new NAKACK2().useMcastXmit(false).setXmitInterval(RESEND_MS).logDiscardMessages(false), new UNICAST3().setXmitInterval(RESEND_MS),
+                new STABLE(), new GMS().printLocalAddress(false).setJoinTimeout(JOIN_MS).setMaxJoinAttempts(JOIN_ATTEMPTS),
+                new UFC().setMaxCredits(CREDIT_BYTES), new MFC().setMaxCredits(CREDIT_BYTES), new FRAG4());
+    }
+
+    @Override
+    public String getName() {
+        return "milena";
+    }
+
+    @Override
+    public String getProtocolStackString() {
+        return getName();
+    }
+
+    @Override
+    public List<ProtocolConfiguration> getProtocolStack() {
+        return List.of();
+    }
+
+    @Override
+    public void setSocketFactory(SocketFactory factory) {
+        // there are no sockets
+    }
+
+    @Override
+    public void setDataSource(DataSource source) {
+        // members are known from the metadata image
+    }
+}

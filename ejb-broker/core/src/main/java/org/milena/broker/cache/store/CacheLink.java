@@ -1,0 +1,82 @@
+package org.milena.broker.cache.store;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.ObjIntConsumer;
+import java.util.function.Supplier;
+import org.apache.kafka.common.protocol.types.Field;
+import org.apache.kafka.common.protocol.types.Schema;
+import org.apache.kafka.common.protocol.types.Struct;
+import org.apache.kafka.common.protocol.types.Type;
+import org.apache.kafka.common.utils.Utils;
+import org.milena.broker.cluster.Peers;
+import org.milena.broker.handler.PrivateApi;
+import org.milena.broker.handler.StructMessage;
+import org.milena.broker.handler.member.MemberMessages;
+import org.milena.broker.handler.member.Members;
+import org.milena.broker.metadata.MetadataImage;
+import org.milena.broker.metadata.MetadataImage.BrokerImage;
+
+/**
+ * Carries the packets of JGroups between brokers, as private request {@value Peers#CACHE} on a connection that has proved the cluster's secret
+ * (decision 21). A packet may be lost: JGroups sends it again.
+ */
+public final class CacheLink {
+
+    /** To one broker that doesn't answer; more is dropped. Above the credits of JGroups' flow control. */
+    private static final long MOST_BYTES_UNDER_WAY = 8 << 20;
+    private static final Field PACKET = new Field("packet", Type.BYTES, "As JGroups has made it");
+    private static final Schema REQUEST = new Schema(PACKET);
+    private static final Schema RESPONSE = new Schema();
+
+    private final int self;
+    private final Peers peers;
+    private final Supplier<MetadataImage> metadata;
+    private final Map<Integer, AtomicLong> underWay = new ConcurrentHashMap<>();
+    /** Null while JGroups doesn't run here. */
+    private volatile ObjIntConsumer<byte[]> receiver;
+
+    public CacheLink(int self, Peers peers, Supplier<MetadataImage> metadata) {
+        this.self = self;
+        this.peers = peers;
+        this.metadata = metadata;
+    }
+
+    /** The request by which packets come; only brokers of this cluster may send it. */
+    public PrivateApi api(Members members) {
+        return new PrivateApi(Peers.CACHE, "SegmentCachePacket", MemberMessages.SOFTWARE, REQUEST, members.only((context, request) -> {
+            ObjIntConsumer<byte[]> now = receiver;
+            if (now != null) {
+                now.accept(Utils.toArray(request.struct().getBytes(PACKET.name)), context.member());
+            }
+            context.reply(new StructMessage(Peers.CACHE, new Struct(RESPONSE)));
+        }));
+    }
+
+    int self() {
+        return self;
+    }
+
+    /** The brokers that live, by the metadata. */
+    List<Integer> brokers() {
+        return metadata.get().brokers().stream().map(BrokerImage::id).toList();
+    }
+
+    /** @param packets is given each packet and its sender, on an event loop; null: nobody is */
+    void deliverTo(ObjIntConsumer<byte[]> packets) {
+        receiver = packets;
+    }
+
+    /** Never blocks. The bytes are copied before it returns. */
+    void send(int broker, byte[] data, int offset, int length) {
+        AtomicLong bytes = underWay.computeIfAbsent(broker, id -> new AtomicLong());
+        if (bytes.get() < MOST_BYTES_UNDER_WAY && brokers().contains(broker)) {
+            bytes.addAndGet(length);
+            peers.send(broker, Peers.CACHE, new Struct(REQUEST).set(PACKET.name, ByteBuffer.wrap(data, offset, length).slice()), RESPONSE)
+                    .whenComplete((answer, error) -> bytes.addAndGet(-length));
+        }
+    }
+}

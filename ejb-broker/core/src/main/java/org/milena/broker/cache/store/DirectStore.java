@@ -1,0 +1,58 @@
+package org.milena.broker.cache.store;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.milena.broker.cache.ChunkKey;
+import org.milena.broker.cache.ChunkStore;
+
+/** Chunks in direct buffers of this JVM, each freed when it is removed. For a broker that is alone, and for partitions that have no replicated cache. */
+public final class DirectStore implements ChunkStore {
+
+    private final Map<ChunkKey, ByteBuf> buffers = new ConcurrentHashMap<>();
+    private final long capacity;
+    private long bytes;
+
+    /** @param capacity in bytes; the JVM's direct memory is limited, and the network needs it too */
+    public DirectStore(long capacity) {
+        this.capacity = capacity;
+    }
+
+    @Override
+    public boolean put(ChunkKey key, byte[] value) {
+        remove(key);
+        if (bytes + value.length > capacity) {
+            return false;
+        }
+        buffers.put(key, Unpooled.directBuffer(value.length, value.length).writeBytes(value));
+        bytes += value.length;
+        return true;
+    }
+
+    @Override
+    public byte[] get(ChunkKey key) {
+        byte[][] copy = new byte[1][];
+        buffers.computeIfPresent(key, (same, buffer) -> { // keeps remove from freeing it meanwhile
+            copy[0] = new byte[buffer.capacity()];
+            buffer.getBytes(0, copy[0]);
+            return buffer;
+        });
+        return copy[0];
+    }
+
+    @Override
+    public void remove(ChunkKey key) {
+        ByteBuf buffer = buffers.remove(key);
+        if (buffer != null) {
+            bytes -= buffer.capacity();
+            buffer.release();
+        }
+    }
+
+    @Override
+    public List<ChunkKey> keys() {
+        return List.copyOf(buffers.keySet());
+    }
+}

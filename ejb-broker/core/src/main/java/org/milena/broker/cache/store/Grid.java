@@ -1,0 +1,148 @@
+package org.milena.broker.cache.store;
+
+import io.reactivex.rxjava3.schedulers.Schedulers;
+import java.util.List;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.infinispan.commons.dataconversion.MediaType;
+import org.infinispan.commons.executors.NonBlockingResource;
+import org.infinispan.configuration.cache.CacheMode;
+import org.infinispan.configuration.cache.ConfigurationBuilder;
+import org.infinispan.configuration.cache.StorageType;
+import org.infinispan.configuration.global.GlobalConfigurationBuilder;
+import org.infinispan.configuration.global.ShutdownHookBehavior;
+import org.infinispan.conflict.MergePolicy;
+import org.infinispan.factories.GlobalComponentRegistry;
+import org.infinispan.manager.DefaultCacheManager;
+import org.infinispan.partitionhandling.PartitionHandling;
+import org.infinispan.remoting.transport.jgroups.JGroupsTransport;
+import org.infinispan.util.logging.events.EventLogManager;
+import org.jgroups.Event;
+import org.jgroups.JChannel;
+import org.jgroups.Version;
+import org.jgroups.View;
+import org.jgroups.stack.IpAddress;
+
+/** This broker's Infinispan. Starting and stopping it, and a cache of it, waits for other brokers: one thread does that, and nothing else. */
+final class Grid implements AutoCloseable {
+
+    /** Of keys and values. Brokers of another format, or of another Infinispan or JGroups, share nothing: they have caches of their own. */
+    private static final int FORMAT = 1;
+    private static final long ANSWER_SECONDS = 5;
+    private static final long TRANSFER_SECONDS = 60;
+    /** Chunks in one message of a state transfer. */
+    private static final int CHUNKS_AT_ONCE = 8;
+
+    /** Grids in this class loader: more than one only where several brokers share it. */
+    private static int running;
+
+    private final CacheLink link;
+    private final DefaultCacheManager manager;
+
+    /** Infinispan wants to be told that a factory's threads are not for blocking work. */
+    private record NonBlocking(ThreadFactory threads) implements ThreadFactory, NonBlockingResource {
+
+        @Override
+        public Thread newThread(Runnable task) {
+            return threads.newThread(task);
+        }
+    }
+
+    Grid(CacheLink link, String clusterId, ThreadFactory threads) {
+        GlobalConfigurationBuilder global = new GlobalConfigurationBuilder().classLoader(Grid.class.getClassLoader()).cacheManagerName("milena");
+        global.transport().defaultTransport().nodeName("broker-" + link.self())
+                .clusterName("milena-" + clusterId + "-" + FORMAT + "-infinispan-" + org.infinispan.commons.util.Version.getMajorMinor()
+                        + "-jgroups-" + Version.major + "." + Version.minor)
+                .distributedSyncTimeout(ANSWER_SECONDS, TimeUnit.SECONDS)
+                .addProperty(JGroupsTransport.CHANNEL_CONFIGURATOR, new CacheChannel(link, threads));
+        global.jmx().disable();
+        global.metrics().gauges(false).histograms(false);
+        global.shutdown().hookBehavior(ShutdownHookBehavior.DONT_REGISTER);
+        global.nonBlockingThreadPool().threadFactory(new NonBlocking(threads));
+        global.blockingThreadPool().threadFactory(threads);
+        global.expirationThreadPool().threadFactory(threads);
+        global.listenerThreadPool().threadFactory(threads);
+        this.link = link;
+        manager = new DefaultCacheManager(global.build(), false);
+        useSchedulers(1);
+        try {
+            GlobalComponentRegistry.componentOf(manager, EventLogManager.class).replaceEventLogger(new QuietEvents());
+            manager.start();
+            ensureNoSockets();
+        } catch (RuntimeException e) {
+            close();
+            throw e;
+        }
+    }
+
+    /** Infinispan's RxJava has a static thread, which would keep the application's class loader after an undeploy. */
+    private static synchronized void useSchedulers(int change) {
+        running += change;
+        if (running == 0) {
+            Schedulers.shutdown();
+        } else {
+            Schedulers.start();
+        }
+    }
+
+    private JChannel channel() {
+        return ((JGroupsTransport) manager.getCacheManagerConfiguration().transport().transport()).getChannel();
+    }
+
+    /** Where Infinispan doesn't take a channel that it is given, it speaks UDP multicast on the machine's network, and says nothing. */
+    private void ensureNoSockets() {
+        if (!(channel().getProtocolStack().getTransport() instanceof PeerTransport)) {
+            throw new IllegalStateException("Infinispan has made a channel of its own");
+        }
+    }
+
+    /**
+     * Starts this broker's part of the cache of a replica group. Infinispan then brings it what the group's other members hold.
+     *
+     * @param mostBytes bounds what comes that way; the segment cache keeps all its stores together within its limit by itself
+     */
+    GroupStore start(List<Integer> brokers, long mostBytes) {
+        String name = brokers.stream().map(String::valueOf).collect(Collectors.joining("-", "replicas-", ""));
+        ConfigurationBuilder cache = new ConfigurationBuilder();
+        // One segment: a joiner gets everything from one member, whose chunks follow each other.
+        cache.clustering().cacheMode(CacheMode.REPL_SYNC).remoteTimeout(ANSWER_SECONDS, TimeUnit.SECONDS).hash().numSegments(1);
+        cache.clustering().stateTransfer().awaitInitialTransfer(false).chunkSize(CHUNKS_AT_ONCE).timeout(TRANSFER_SECONDS, TimeUnit.SECONDS);
+        cache.clustering().partitionHandling().whenSplit(PartitionHandling.ALLOW_READ_WRITES).mergePolicy(MergePolicy.NONE);
+        cache.encoding().mediaType(MediaType.APPLICATION_OCTET_STREAM_TYPE);
+        cache.memory().storage(StorageType.OFF_HEAP).maxSize(String.valueOf(mostBytes));
+        cache.expiration().disableReaper();
+        manager.defineConfiguration(name, cache.build());
+        try {
+            return new GroupStore(manager.<byte[], byte[]>getCache(name).getAdvancedCache());
+        } catch (RuntimeException e) {
+            manager.stopCache(name);
+            throw e;
+        }
+    }
+
+    void stop(GroupStore store) {
+        store.shut();
+        manager.stopCache(store.name());
+        manager.undefineConfiguration(store.name());
+    }
+
+    @Override
+    public void close() {
+        try {
+            if (isCoordinatorGone()) { // else each cache would wait for its answer
+                channel().disconnect();
+            }
+            manager.stop();
+        } finally {
+            useSchedulers(-1);
+        }
+    }
+
+    private boolean isCoordinatorGone() {
+        JChannel channel = channel();
+        View view = channel == null ? null : channel.getView();
+        return view != null && channel.down(new Event(Event.GET_PHYSICAL_ADDRESS, view.getCoord())) instanceof IpAddress address
+                && PeerTransport.broker(address) != link.self() && !link.brokers().contains(PeerTransport.broker(address));
+    }
+}

@@ -1,0 +1,66 @@
+package org.milena.broker.cache.store;
+
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.ByteBuffer;
+import org.jgroups.PhysicalAddress;
+import org.jgroups.protocols.TP;
+import org.jgroups.stack.IpAddress;
+
+/** The bottom of the JGroups stack. It opens no socket: packets go by the {@link CacheLink}. */
+final class PeerTransport extends TP {
+
+    private static final int LOOPBACK_NET = 127 << 24;
+    private static final int HOST_BITS = 24;
+    private static final int HOST_MASK = (1 << HOST_BITS) - 1;
+
+    private final CacheLink link;
+
+    PeerTransport(CacheLink link) {
+        this.link = link;
+    }
+
+    /** JGroups knows members by IP addresses only, so a broker's id is spelled as one. Nothing ever connects to it. */
+    static IpAddress address(int broker) {
+        try {
+            byte[] host = ByteBuffer.allocate(Integer.BYTES).putInt(LOOPBACK_NET | broker & HOST_MASK).array();
+            return new IpAddress(InetAddress.getByAddress(host), 1 + (broker >>> HOST_BITS));
+        } catch (UnknownHostException e) {
+            throw new IllegalStateException("Four bytes are an address", e);
+        }
+    }
+
+    static int broker(IpAddress address) {
+        return address.getPort() - 1 << HOST_BITS | ByteBuffer.wrap(address.getIpAddress().getAddress()).getInt() & HOST_MASK;
+    }
+
+    @Override
+    public void start() throws Exception {
+        super.start();
+        link.deliverTo((packet, sender) -> receive(address(sender), packet, 0, packet.length));
+    }
+
+    @Override
+    public void stop() {
+        link.deliverTo(null);
+        super.stop();
+    }
+
+    @Override
+    public boolean supportsMulticasting() {
+        return false;
+    }
+
+    @Override
+    protected PhysicalAddress getPhysicalAddress() {
+        return address(link.self());
+    }
+
+    @Override
+    public void sendUnicast(PhysicalAddress destination, byte[] data, int offset, int length) {
+        int broker = broker((IpAddress) destination);
+        if (broker != link.self()) { // else it is meant for an earlier start of this broker
+            link.send(broker, data, offset, length);
+        }
+    }
+}

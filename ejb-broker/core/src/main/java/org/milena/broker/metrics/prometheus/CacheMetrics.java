@@ -1,0 +1,32 @@
+package org.milena.broker.metrics.prometheus;
+
+import io.prometheus.metrics.model.registry.MultiCollector;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import java.util.Locale;
+import org.milena.broker.cache.CacheCounters;
+import org.milena.broker.cache.SegmentCache;
+import org.milena.broker.log.LogCache.Use;
+
+/** What the segment cache holds, and whom it has served. */
+record CacheMetrics(SegmentCache cache) implements MultiCollector {
+
+    @Override
+    public MetricSnapshots collect() {
+        CacheCounters counters = cache.counters();
+        Snapshots out = new Snapshots()
+                .gauge("milena_segment_cache_bytes", "Bytes that the segment cache holds outside the heap", cache.storedBytes())
+                .gauge("milena_segment_cache_limit_bytes", "The most that it may hold; 0 while it is off", cache.limit())
+                .gauge("milena_page_cache_cold", "1 while readers of logs have waited for a disk in the last five minutes",
+                        cache.isPageCacheCold() ? 1 : 0)
+                .counter("milena_segment_cache_left_out_bytes", "Appended and not cached: the cache was behind, or a batch too large",
+                        counters.leftOutBytes())
+                .counter("milena_segment_cache_adopted_bytes", "Taken from the memory of other replicas", counters.adoptedBytes());
+        for (Use use : Use.values()) {
+            String label = use.name().toLowerCase(Locale.ROOT);
+            out.counter("milena_segment_cache_hit_bytes", "Served from the segment cache", counters.hitBytes(use), "use", label);
+            out.counter("milena_segment_cache_miss_bytes", "Looked for in the segment cache, and read from a file", counters.missedBytes(use),
+                    "use", label);
+        }
+        return out.build();
+    }
+}

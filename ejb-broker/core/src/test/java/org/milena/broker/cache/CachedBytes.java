@@ -1,0 +1,50 @@
+package org.milena.broker.cache;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.WritableByteChannel;
+import org.milena.broker.log.LogRead;
+import org.milena.broker.log.PartitionLog;
+
+/** Reads a whole log both ways: into memory, which asks the cache, and to a socket, which asks the file while the page cache is warm. */
+public final class CachedBytes {
+
+    private CachedBytes() {
+    }
+
+    /** Returns how many bytes there are. */
+    public static long assertEqualToFiles(PartitionLog log) {
+        long bytes = 0;
+        long end = log.logEndOffset();
+        for (long next = log.logStartOffset(); next < end;) {
+            LogRead read = log.read(next, Integer.MAX_VALUE, end, true);
+            try {
+                ByteBuffer copied = ByteBuffer.allocate(read.sizeInBytes());
+                read.read(copied, 0);
+                assertThat(copied.flip().mismatch(ByteBuffer.wrap(sent(read))))
+                        .as("the first byte in which cache and file of %s differ, from offset %d", log.topicPartition(), next).isEqualTo(-1);
+                bytes += read.sizeInBytes();
+                next = read.sizeInBytes() == 0 ? end : read.endOffset(end);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            } finally {
+                read.release();
+            }
+        }
+        return bytes;
+    }
+
+    private static byte[] sent(LogRead read) throws IOException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        WritableByteChannel socket = Channels.newChannel(out);
+        while (out.size() < read.sizeInBytes()) {
+            read.transferTo(out.size(), read.sizeInBytes() - out.size(), socket);
+        }
+        return out.toByteArray();
+    }
+}

@@ -1,0 +1,112 @@
+package org.milena.broker.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.milena.broker.Broker;
+import org.milena.broker.cache.CachedBytes;
+import org.milena.broker.cache.SegmentCache;
+import org.milena.broker.config.Proves;
+import org.milena.broker.log.LogCache.Use;
+import org.milena.broker.log.PartitionLog;
+
+/** Three whole brokers with Infinispan between them. */
+class ReplicatedCacheTest {
+
+    private static final String LIMIT = "milena.segment.cache.bytes";
+    private static final List<Integer> ALL = List.of(1, 2, 3);
+
+    private Brokers brokers;
+
+    @Test
+    @Proves(LIMIT)
+    void everyReplicaHoldsTheHotEndAndOneThatLostItGetsItFromTheOthers(@TempDir Path dir) throws Exception {
+        Set<Thread> before = Thread.getAllStackTraces().keySet();
+        try (Brokers three = new Brokers(dir)) {
+            brokers = three;
+            brokers.create("orders");
+            brokers.awaitInSync();
+            awaitOneCacheOfThree();
+            produce();
+            for (int id : ALL) {
+                awaitAllInMemory(id);
+                assertThat(cache(id).counters().adoptedBytes()).as("the bytes have crossed the network once").isZero();
+            }
+
+            limit(2, "0");
+            Brokers.await("the cache of broker 2 is empty", () -> cache(2).storedBytes() == 0 && broker(2).cacheMembers().isEmpty());
+            limit(2, "-1");
+            awaitAllInMemory(2);
+            assertThat(cache(2).counters().adoptedBytes()).isEqualTo(logBytes(2));
+
+            brokers.stop(1);
+            brokers.start(1);
+            awaitAllInMemory(1);
+            assertThat(cache(1).counters().adoptedBytes()).isEqualTo(logBytes(1));
+            awaitOneCacheOfThree();
+
+            limit(3, String.valueOf(1 << 20));
+            Brokers.await("broker 3 keeps within its limit", () -> cache(3).storedBytes() <= 1 << 20);
+            broker(3).logs().logs().forEach(CachedBytes::assertEqualToFiles);
+        }
+        Brokers.await("the cache's threads have ended", () -> cacheThreads(before).isEmpty());
+    }
+
+    private static Set<String> cacheThreads(Set<Thread> before) {
+        return Thread.getAllStackTraces().keySet().stream().filter(thread -> !before.contains(thread)).map(Thread::getName)
+                .filter(name -> name.matches("(?i).*(cache|infinispan|jgroups|broker-\\d|rx).*")).collect(Collectors.toSet());
+    }
+
+    private Broker broker(int id) {
+        return brokers.broker(id).broker();
+    }
+
+    private SegmentCache cache(int id) {
+        return broker(id).segmentCache();
+    }
+
+    private long logBytes(int id) {
+        return broker(id).logs().logs().stream().mapToLong(PartitionLog::size).sum();
+    }
+
+    private void awaitOneCacheOfThree() throws InterruptedException {
+        Brokers.await("all share one cache", () -> ALL.stream().allMatch(id -> broker(id).cacheMembers().equals(Map.of(ALL, 3))));
+    }
+
+    private void produce() throws Exception {
+        try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(brokers.properties(), new ByteArraySerializer(), new ByteArraySerializer())) {
+            for (int i = 0; i < 6_000; i++) {
+                producer.send(new ProducerRecord<>("orders", i % 3, null, new byte[1_000]));
+            }
+        }
+        Brokers.await("all have all", () -> ALL.stream().flatMap(id -> broker(id).logs().logs().stream()).allMatch(log -> log.logEndOffset() == 2_000));
+    }
+
+    private void awaitAllInMemory(int id) throws InterruptedException {
+        Brokers.await("broker " + id + " holds all its records", () -> cache(id).storedBytes() >= logBytes(id));
+        long missed = cache(id).counters().missedBytes(Use.COPY);
+        assertThat(broker(id).logs().logs().stream().mapToLong(CachedBytes::assertEqualToFiles).sum()).isGreaterThan(6_000_000);
+        assertThat(cache(id).counters().missedBytes(Use.COPY)).isEqualTo(missed);
+    }
+
+    private void limit(int id, String bytes) throws Exception {
+        try (Admin admin = Admin.create(brokers.properties())) {
+            admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.BROKER, String.valueOf(id)),
+                    List.of(new AlterConfigOp(new ConfigEntry(LIMIT, bytes), AlterConfigOp.OpType.SET)))).all().get(Brokers.PATIENCE_S, TimeUnit.SECONDS);
+        }
+    }
+}

@@ -1,0 +1,239 @@
+package org.milena.broker.log;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Random;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.errors.OffsetOutOfRangeException;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.Test;
+import org.milena.broker.cache.CachedBytes;
+import org.milena.broker.cache.MapStore;
+import org.milena.broker.log.LogCache.Use;
+
+/** The segment cache under a real log: whom it spares the file, and rules 5 and 6. */
+class SegmentCacheTest {
+
+    private static final int LARGE_SEGMENTS = 64 << 20;
+
+    private final CachedReplica replica = new CachedReplica(LARGE_SEGMENTS);
+
+    private static long readAll(CachedReplica replica) {
+        return replica.fileReads(() -> assertThat(LogFixture.contents(replica.log())).isNotEmpty());
+    }
+
+    @Test
+    void whatWasAppendedIsReadAndFoundByTimeWithoutTheFile() {
+        replica.append(500, "order", 0);
+        assertThat(readAll(replica)).as("at once").isZero();
+        replica.settle();
+        assertThat(readAll(replica)).as("from the store").isZero();
+        assertThat(replica.fileReads(() -> assertThat(replica.log().offsetForTimestamp(LogFixture.START_MS + 100, 500).orElseThrow().offset())
+                .isEqualTo(99))).isZero();
+        assertThat(replica.cache.storedBytes()).isBetween(replica.log().size(), replica.log().size() * 9 / 8);
+        assertThat(replica.cache.counters().missedBytes(Use.COPY)).isZero();
+        assertThat(replica.cache.counters().hitBytes(Use.COPY)).isEqualTo(2 * replica.log().size());
+        CachedBytes.assertEqualToFiles(replica.log());
+    }
+
+    @Test
+    void theOldestGoFirstHoweverOftenTheyAreRead() {
+        replica.limit = 512 << 10;
+        for (int round = 0; round < 20; round++) {
+            replica.settle();
+            replica.append(100, "order", 0);
+            LogFixture.fetch(replica.log(), 0, 100_000, 100);
+        }
+        replica.settle();
+        assertThat(replica.cache.storedBytes()).isBetween(400L << 10, 512L << 10);
+        assertThat(replica.fileReads(() -> LogFixture.contents(replica.log(), 1_700))).isZero();
+        assertThat(replica.fileReads(() -> LogFixture.fetch(replica.log(), 0, 100_000, 100))).isPositive();
+        CachedBytes.assertEqualToFiles(replica.log());
+    }
+
+    /** Rule 5. */
+    @Test
+    void appendsGoOnWhileTheWorkerHangsAndAreLeftOut() {
+        replica.limit = 256 << 10;
+        replica.settle();
+        replica.append(1_000, "order", 0);
+        assertThat(replica.cache.counters().leftOutBytes()).isBetween(replica.log().size() - replica.limit, replica.log().size());
+        CachedBytes.assertEqualToFiles(replica.log());
+        replica.settle();
+        replica.append(10, "offer", 0);
+        assertThat(replica.fileReads(() -> LogFixture.fetch(replica.log(), 1_000, 100_000, 1_010))).isZero();
+    }
+
+    /** Rule 6. */
+    @Test
+    void whatWasTruncatedIsNeverServed() {
+        replica.append(200, "order", 0);
+        replica.settle();
+        replica.log().truncateTo(90);
+        replica.append(110, "offer", 1);
+        assertThat(LogFixture.contents(replica.log(), 89).subList(0, 2)).extracting(each -> each.substring(0, 8))
+                .containsExactly("89=order", "90=offer");
+        CachedBytes.assertEqualToFiles(replica.log());
+        replica.settle();
+        assertThat(replica.cache.storedBytes()).isLessThanOrEqualTo(replica.log().size());
+    }
+
+    /** Rule 6. */
+    @Test
+    void nothingIsServedBeyondTheBoundsOfTheLog() {
+        replica.append(10, "order", 0);
+        replica.log().advanceLogStart(4);
+        assertThatThrownBy(() -> replica.log().read(3, 100_000, 10, true)).isInstanceOf(OffsetOutOfRangeException.class);
+        assertThat(LogFixture.fetch(replica.log(), 4, 100_000, 6).records()).extracting(each -> each.offset()).containsExactly(4L, 5L);
+    }
+
+    /** Rule 6. */
+    @Test
+    void aTopicThatIsMadeAgainMeetsNoOldChunks() {
+        replica.append(100, "order", 0);
+        replica.settle();
+        replica.fixture.manager.delete(LogFixture.TP, LogFixture.TOPIC_ID);
+        replica.settle();
+        assertThat(replica.store.chunks()).isEmpty();
+        replica.append(100, "offer", 0);
+        assertThat(LogFixture.contents(replica.log())).allMatch(each -> each.contains("offer"));
+    }
+
+    @Test
+    void aReplicaThatHasLostItsCacheTakesAnothersWithFewReadsOfItsDisk() {
+        replica.append(3_000, "order", 0);
+        CachedReplica follower = new CachedReplica(1 << 20); // its files end elsewhere
+        follower.limit = 0;
+        follower.settle();
+        follower.follow(replica, 3_000);
+        follower.limit = replica.limit;
+
+        assertThat(follower.fileReads(() -> follower.receiveFrom(replica))).as("headers").isLessThan(150);
+        assertThat(follower.cache.counters().adoptedBytes()).as("all but a chunk for each end of a file")
+                .isBetween(follower.log().size() - 3 * (64 << 10), follower.log().size());
+        assertThat(follower.fileReads(() -> LogFixture.contents(follower.log(), 1_100).size())).isLessThan(readAllUncached(follower) / 10);
+        CachedBytes.assertEqualToFiles(follower.log());
+    }
+
+    private static long readAllUncached(CachedReplica replica) {
+        replica.limit = 0;
+        replica.settle();
+        assertThat(replica.store.chunks()).isEmpty();
+        return readAll(replica);
+    }
+
+    /** Rule 6. The two logs have batches of the same sizes at the same offsets. */
+    @Test
+    void recordsOfAnotherLeaderEpochAreNotAdopted() {
+        replica.append(100, "order", 0);
+        CachedReplica other = new CachedReplica(LARGE_SEGMENTS);
+        other.follow(replica, 100);
+        replica.append(200, "order", 0);
+        other.append(200, "offer", 1);
+        other.settle();
+        other.store.chunks().clear();
+        other.reconcile();
+        other.receiveFrom(replica);
+        assertThat(other.cache.counters().adoptedBytes()).isPositive().isLessThan(other.log().size() / 3);
+        assertThat(other.store.chunks()).hasSize(1);
+        CachedBytes.assertEqualToFiles(other.log());
+    }
+
+    @Test
+    void aDamagedChunkIsNotAdopted() {
+        replica.append(30, "order", 0);
+        CachedReplica other = new CachedReplica(LARGE_SEGMENTS);
+        other.follow(replica, 30);
+        other.settle();
+        other.store.chunks().clear();
+        other.reconcile();
+        replica.settle();
+        replica.store.chunks().values().forEach(value -> value[5_000]++);
+        other.receiveFrom(replica);
+        assertThat(other.store.chunks()).isEmpty();
+        CachedBytes.assertEqualToFiles(other.log());
+    }
+
+    @Test
+    void chunksFollowTheirPartitionIntoAnotherStore() {
+        replica.append(200, "order", 0);
+        replica.settle();
+        MapStore next = new MapStore();
+        replica.cache.replicate((topicId, partition) -> next);
+        replica.cache.rearrange();
+        replica.work();
+        assertThat(replica.store.chunks()).isEmpty();
+        assertThat(readAll(replica)).isZero();
+    }
+
+    @Test
+    void aBrokerThatIsAloneCachesNothingUntilItsReadersWaitForTheDisk() {
+        CachedReplica alone = new CachedReplica(LARGE_SEGMENTS, false);
+        alone.append(500, "order", 0);
+        readAll(alone);
+        alone.settle();
+        alone.deviceBytes += 1 << 20; // as classes are loaded
+        alone.settle();
+        alone.append(1, "order", 0);
+        alone.settle();
+        assertThat(alone.cache.storedBytes()).isZero();
+
+        readAll(alone);
+        alone.deviceBytes += 1 << 20;
+        alone.settle();
+        alone.append(500, "offer", 0);
+        alone.log().advanceLogStart(600);
+        assertThat(alone.fileReads(() -> CachedBytes.assertEqualToFiles(alone.log()))).as("sockets are served from memory too").isZero();
+        assertThat(alone.cache.counters().hitBytes(Use.SEND)).isPositive();
+    }
+
+    @Test
+    void cacheAndFilesAgreeWhateverHappens() {
+        long first = Long.getLong("seed", Boolean.getBoolean("milena.long") ? System.nanoTime() : 0);
+        for (long seed = first; seed < first + (Boolean.getBoolean("milena.long") ? 500 : 20); seed++) {
+            try {
+                history(new Random(seed));
+            } catch (RuntimeException | AssertionError e) {
+                throw new AssertionError("-Dseed=" + seed + ": " + e.getMessage(), e);
+            }
+        }
+    }
+
+    private static void history(Random random) {
+        List<CachedReplica> both = List.of(new CachedReplica(300_000), new CachedReplica(200_000 + random.nextInt(400_000)));
+        CachedReplica leader = both.get(0);
+        CachedReplica follower = both.get(1);
+        int epoch = 0;
+        for (int step = 0; step < 100; step++) {
+            CachedReplica any = both.get(random.nextInt(2));
+            switch (random.nextInt(12)) {
+                case 0 -> any.settle();
+                case 1 -> any.limit = random.nextInt(4) == 0 ? 0 : random.nextInt(1 << 20);
+                case 2 -> any.store.chunks().clear();
+                case 3 -> any.receiveFrom(any == leader ? follower : leader);
+                case 4 -> { // the follower is elected; the old leader's chunks may reach it before that one has truncated
+                    CachedReplica former = leader;
+                    leader = follower;
+                    follower = former;
+                    long common = leader.log().logEndOffset();
+                    leader.log().append(batch(random), AppendOrigin.CLIENT, ++epoch);
+                    leader.receiveFrom(former);
+                    former.log().truncateTo(common);
+                }
+                case 5, 6 -> follower.follow(leader, leader.log().logEndOffset());
+                default -> leader.log().append(batch(random), AppendOrigin.CLIENT, epoch);
+            }
+            CachedBytes.assertEqualToFiles(any.log());
+        }
+    }
+
+    private static ByteBuffer batch(Random random) {
+        byte[] value = new byte[random.nextInt(random.nextBoolean() ? 100 : 100_000)];
+        random.nextBytes(value);
+        return MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(LogFixture.START_MS, value)).buffer();
+    }
+}

@@ -11,8 +11,8 @@ import org.milena.broker.log.BatchPlace;
 import org.milena.broker.log.PartitionLog;
 
 /**
- * Finds the places in this replica's files of chunks that came from the memory of others. Replicas have the same batches, but cut them into segments and
- * chunks differently. Of chunks that follow each other only the first and the last batch are looked up, so little is read from the disk.
+ * Finds the places in this replica's files of chunks that came from the memory of others. Replicas have the same batches, but cut them into segments
+ * and chunks differently. Of chunks that follow each other only the first and the last batch are looked up, so little is read from the disk.
  */
 final class Adoption {
 
@@ -34,7 +34,8 @@ final class Adoption {
         keys.stream().sorted(Comparator.comparingLong(ChunkKey::firstOffset)).forEach(key ->
                 byPartition.computeIfAbsent(new Partition(key.topicId(), key.partition()), any -> new ArrayList<>()).add(key));
         Adoption adoption = new Adoption();
-        byPartition.forEach((partition, ofIt) -> logs.find(partition.topicId(), partition.index()).ifPresent(log -> adoption.adopt(ofIt, store, log)));
+        byPartition.forEach((partition, ofIt) -> logs.find(partition.topicId(), partition.index())
+                .ifPresent(log -> adoption.adopt(ofIt, store, log)));
         adoption.adopted.sort(Comparator.comparingLong((Adopted each) -> each.source().timestamp())
                 .thenComparingLong(each -> each.source().nextOffset()).reversed());
         return adoption.adopted;

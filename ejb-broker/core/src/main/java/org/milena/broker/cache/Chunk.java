@@ -27,6 +27,7 @@ final class Chunk {
     /** Null while it grows. */
     private volatile ChunkKey key;
     private volatile ChunkStore store;
+    private volatile boolean isForgotten;
     /** By which the oldest is evicted first; the worker's. */
     private long age;
     /** Of the value in the store; the worker's. */
@@ -75,6 +76,15 @@ final class Chunk {
 
     void leaveHeap() {
         heap = null;
+    }
+
+    /** Its segment's index doesn't lead to it any more. */
+    void forgotten() {
+        isForgotten = true;
+    }
+
+    boolean isForgotten() {
+        return isForgotten;
     }
 
     SegmentChunks segment() {

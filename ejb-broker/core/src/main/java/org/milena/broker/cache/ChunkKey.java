@@ -4,7 +4,8 @@ import java.nio.ByteBuffer;
 import org.apache.kafka.common.Uuid;
 
 /**
- * The name of a chunk in a store. It follows from the chunk's content, so that a replica which puts other bytes for the same offsets uses another name.
+ * The name of a chunk in a store. It follows from the chunk's content, so that a replica which puts other bytes for the same offsets uses another
+ * name.
  *
  * @param length      bytes of its batches; the value in a store may be padded
  * @param fingerprint of the leader epochs and checksums of its batches

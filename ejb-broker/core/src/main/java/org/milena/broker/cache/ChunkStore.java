@@ -3,8 +3,8 @@ package org.milena.broker.cache;
 import java.util.List;
 
 /**
- * Memory for chunks. It may lose any of them at any time, and one that is shared with other brokers may come to hold theirs. One thread changes it, any
- * thread reads; no method waits for a network or a disk.
+ * Memory for chunks. It may lose any of them at any time, and one that is shared with other brokers may come to hold theirs. One thread changes it,
+ * any thread reads; no method waits for a network or a disk.
  */
 public interface ChunkStore {
 

@@ -23,8 +23,8 @@ import org.milena.broker.log.PartitionLog;
 record ForeignChunk(ChunkKey key, int valueBytes, ByteBuffer firstHeader, ByteBuffer lastHeader, int lastAt, long nextOffset, long timestamp) {
 
     /**
-     * Empty unless every batch is sound, and is by its offsets and leader epoch one that {@code log} has (rule 6). Batches that compaction has touched are
-     * not taken: each replica compacts in its own time.
+     * Empty unless every batch is sound, and is by its offsets and leader epoch one that {@code log} has (rule 6). Batches that compaction has
+     * touched are not taken: each replica compacts in its own time.
      */
     static Optional<ForeignChunk> of(ChunkKey key, byte[] value, PartitionLog log) {
         if (value == null || key.length() <= 0 || value.length < key.length()) {
@@ -60,7 +60,8 @@ record ForeignChunk(ChunkKey key, int valueBytes, ByteBuffer firstHeader, ByteBu
     }
 
     private static boolean agrees(RecordBatch batch, PartitionLog log) {
-        return batch.baseOffset() >= log.logStartOffset() && log.epochForOffset(batch.lastOffset()).equals(OptionalInt.of(batch.partitionLeaderEpoch()));
+        return batch.baseOffset() >= log.logStartOffset()
+                && log.epochForOffset(batch.lastOffset()).equals(OptionalInt.of(batch.partitionLeaderEpoch()));
     }
 
     private static ByteBuffer header(byte[] value, int at) {

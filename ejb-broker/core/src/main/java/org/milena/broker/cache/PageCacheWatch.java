@@ -4,15 +4,15 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 
 /**
- * Tells whether the operating system's page cache is cold: readers of logs make this process wait for a device. It is judged by what the system counts,
- * not by how long reads take, which on a busy processor says little.
+ * Tells whether the operating system's page cache is cold: readers of logs make this process wait for a device. It is judged by what the system
+ * counts, not by how long reads take, which on a busy processor says little.
  */
 final class PageCacheWatch {
 
-    /** In one second, both from segment files and from a device. Less is the noise of classes being loaded and of single look-ups. */
-    private static final long COLD_BYTES = 256 << 10;
+    /** Read from segment files in one second, and at least half as much from a device. Less may be classes that are loaded, or a single look-up. */
+    private static final long COLD_BYTES = 1 << 20;
     /** For so many seconds it is taken for cold: once the cache serves the readers, the device is quiet. */
-    static final int COLD_SECONDS = 300;
+    private static final int COLD_SECONDS = 300;
 
     private final LongSupplier deviceBytes;
     private final LongAdder fileBytes = new LongAdder();
@@ -33,7 +33,8 @@ final class PageCacheWatch {
     /** Once a second, by one thread. */
     void tick() {
         long device = deviceBytes.getAsLong();
-        boolean waited = fileBytes.sumThenReset() >= COLD_BYTES && device - lastDeviceBytes >= COLD_BYTES;
+        long files = fileBytes.sumThenReset();
+        boolean waited = files >= COLD_BYTES && device - lastDeviceBytes >= files / 2;
         lastDeviceBytes = device;
         secondsLeft = waited ? COLD_SECONDS : Math.max(0, secondsLeft - 1);
         cold = secondsLeft > 0;

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.LongSupplier;
@@ -23,8 +24,8 @@ import org.milena.broker.log.LogCache;
 import org.milena.broker.log.PartitionLog;
 
 /**
- * The hot end of all logs of a broker. An append is copied into a {@link Chunk} on the heap, where readers find it at once. One worker moves full chunks
- * into stores and evicts the oldest. An append never waits for the worker: when that is behind, batches are left out (rule 5).
+ * The hot end of all logs of a broker. An append is copied into a {@link Chunk} on the heap, where readers find it at once. One worker moves full
+ * chunks into stores and evicts the oldest. An append never waits for the worker: when that is behind, batches are left out (rule 5).
  *
  * <p>A broker that is alone fills the cache only while the page cache is cold, because until then the file is as cheap to read.
  */
@@ -34,6 +35,8 @@ public final class SegmentCache implements LogCache {
 
     /** Of chunks that are not in a store yet; never more than the cache's limit. */
     private static final long MOST_HEAP_BYTES = 32 << 20;
+    /** Large enough that a store's cost for an entry is small beside the copying, small enough to fetch it for one header. */
+    private static final int LARGEST_CHUNK = 256 << 10;
     /** The worker is woken for so many bytes, not for each chunk. */
     private static final long WAKE_BYTES = 1 << 20;
     /** A chunk's array is cut to size if it is emptier than this fraction. */
@@ -58,6 +61,7 @@ public final class SegmentCache implements LogCache {
     private final PageCacheWatch pageCache;
     private final CacheCounters counters = new CacheCounters();
     private final AtomicLong heapBytes = new AtomicLong();
+    private final AtomicInteger openChunks = new AtomicInteger();
     private final AtomicLong bytesSinceWake = new AtomicLong();
     private final Queue<Chunk> opened = new ConcurrentLinkedQueue<>();
     private final Queue<Chunk> sealed = new ConcurrentLinkedQueue<>();
@@ -127,13 +131,21 @@ public final class SegmentCache implements LogCache {
         return false;
     }
 
+    /** How large a chunk may grow now: the more partitions are written to, the smaller, so that all of them together leave half of the heap free. */
+    int chunkBytes() {
+        return (int) Math.min(LARGEST_CHUNK, Math.min(MOST_HEAP_BYTES, limit) / 2 / (1 + openChunks.get()));
+    }
+
     void opened(Chunk chunk) {
+        openChunks.incrementAndGet();
         opened.add(chunk);
     }
 
     void sealed(Chunk chunk) {
+        openChunks.decrementAndGet();
+        int bytes = chunk.heap().length; // before the worker can take it away
         sealed.add(chunk);
-        if (bytesSinceWake.addAndGet(chunk.heap().length) >= Math.min(WAKE_BYTES, limit / 4)) {
+        if (bytesSinceWake.addAndGet(bytes) >= Math.min(WAKE_BYTES, limit / 4)) {
             bytesSinceWake.set(0);
             submit(this::drain);
         }
@@ -194,7 +206,7 @@ public final class SegmentCache implements LogCache {
     private void store(Chunk chunk) {
         byte[] heap = chunk.heap();
         try {
-            if (chunk.segment().holds(chunk)) {
+            if (!chunk.isForgotten()) {
                 byte[] value = heap.length - chunk.length() > heap.length / MOST_PADDING ? Arrays.copyOf(heap, chunk.length()) : heap;
                 stored.evictDownTo(Math.max(0, limit - value.length));
                 if (!stored.putNew(chunk, stores.of(chunk.key().topicId(), chunk.key().partition()), value)) {

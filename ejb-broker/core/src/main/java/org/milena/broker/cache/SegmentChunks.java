@@ -15,18 +15,16 @@ import org.milena.broker.log.LogCache.Use;
  */
 final class SegmentChunks implements CachedSegment {
 
-    /** Large enough that a store's cost per entry is small beside the copying, small enough to fetch it for one header. */
-    static final int CHUNK_BYTES = 64 << 10;
     /** A larger batch is left out. */
-    static final int LARGEST_BATCH = 2 << 20;
+    private static final int LARGEST_BATCH = 2 << 20;
     private static final int SMALLEST_CAPACITY = 512;
 
     private final SegmentCache cache;
     private final Uuid topicId;
     private final int partition;
     private final ConcurrentSkipListMap<Integer, Chunk> chunks = new ConcurrentSkipListMap<>();
-    /** The one that grows; or null. */
-    private Chunk open;
+    /** The one that grows, where most readers are; or null. */
+    private volatile Chunk open;
     /** Of the chunk before, by which the next is sized. */
     private int lastLength;
     private volatile long truncations;
@@ -40,10 +38,14 @@ final class SegmentChunks implements CachedSegment {
 
     @Override
     public synchronized void appended(ByteBuffer batches, int position) {
+        int chunkBytes = cache.chunkBytes();
         for (int at = batches.position(); at < batches.limit() && !closed;) {
             int size = Records.LOG_OVERHEAD + batches.getInt(at + Records.SIZE_OFFSET);
-            if (makeRoom(position + at - batches.position(), batches.getLong(at), size)) {
+            if (makeRoom(position + at - batches.position(), batches.getLong(at), size, chunkBytes)) {
                 open.add(batches, at, size);
+                if (open.length() + size > chunkBytes) { // another like it would not fit
+                    seal(open);
+                }
             } else {
                 cache.counters().leftOut(size);
             }
@@ -52,12 +54,12 @@ final class SegmentChunks implements CachedSegment {
     }
 
     /** Sees to it that {@link #open} ends at {@code position} and has room for a batch, if the cache can afford that. */
-    private boolean makeRoom(int position, long offset, int size) {
-        if (open != null && (open.end() != position || (long) open.length() + size > CHUNK_BYTES)) {
+    private boolean makeRoom(int position, long offset, int size, int chunkBytes) {
+        if (open != null && (open.end() != position || (long) open.length() + size > chunkBytes)) {
             seal(open);
         }
         if (open == null) {
-            int capacity = Math.max(size, Math.min(CHUNK_BYTES, Math.max(SMALLEST_CAPACITY, 2 * lastLength)));
+            int capacity = Math.max(size, Math.min(chunkBytes, Math.max(SMALLEST_CAPACITY, 2 * lastLength)));
             if (size > LARGEST_BATCH || !cache.reserveHeap(capacity)) {
                 return false;
             }
@@ -65,7 +67,7 @@ final class SegmentChunks implements CachedSegment {
             chunks.put(position, open);
             cache.opened(open);
         } else if (open.length() + size > open.heap().length) {
-            int capacity = Math.min(CHUNK_BYTES, 2 * (open.length() + size));
+            int capacity = Math.min(chunkBytes, 2 * (open.length() + size));
             if (!cache.reserveHeap(capacity - open.heap().length)) {
                 return false;
             }
@@ -86,13 +88,17 @@ final class SegmentChunks implements CachedSegment {
 
     @Override
     public ByteBuffer bytesAt(int position) {
-        Map.Entry<Integer, Chunk> floor = chunks.floorEntry(position);
-        if (floor == null) {
-            return null;
+        Chunk chunk = open;
+        if (chunk == null || chunk.position() > position) {
+            Map.Entry<Integer, Chunk> floor = chunks.floorEntry(position);
+            if (floor == null) {
+                return null;
+            }
+            chunk = floor.getValue();
         }
-        int from = position - floor.getKey();
-        int length = floor.getValue().length();
-        byte[] bytes = from < length ? cache.bytes(floor.getValue()) : null;
+        int from = position - chunk.position();
+        int length = chunk.length();
+        byte[] bytes = from < length ? cache.bytes(chunk) : null;
         return bytes == null ? null : ByteBuffer.wrap(bytes, from, length - from);
     }
 
@@ -140,11 +146,8 @@ final class SegmentChunks implements CachedSegment {
         return chunk;
     }
 
-    boolean holds(Chunk chunk) {
-        return chunks.get(chunk.position()) == chunk;
-    }
-
     void forget(Chunk chunk) {
+        chunk.forgotten();
         chunks.remove(chunk.position(), chunk);
     }
 }

@@ -8,8 +8,8 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 
 /**
- * The chunks that are in stores, and the order in which they leave: the oldest first, however often it is read. So one reader of old records can't push out
- * the hot end that all others need. Belongs to the cache's worker; only {@link #bytes} may be asked by others.
+ * The chunks that are in stores, and the order in which they leave: the oldest first, however often it is read. So one reader of old records can't
+ * push out the hot end that all others need. Belongs to the cache's worker; only {@link #bytes} may be asked by others.
  */
 final class StoredChunks {
 

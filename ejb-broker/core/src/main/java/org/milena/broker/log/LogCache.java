@@ -4,8 +4,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 
 /**
- * Keeps copies of the newest bytes of segment files in memory. The log decides what a reader gets, by its own bounds and indexes; the cache only spares
- * it the file. No method blocks or fails.
+ * Keeps copies of the newest bytes of segment files in memory. The log decides what a reader gets, by its own bounds and indexes; the cache only
+ * spares it the file. No method blocks or fails.
  */
 public interface LogCache {
 

@@ -7,7 +7,9 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.milena.broker.log.LogCache.Use;
 
-/** Gives readers the bytes of a segment's records: from the cache where it has them, else from the file. Recovery and compaction read the file alone. */
+/**
+ * Gives readers the bytes of a segment's records: from the cache where it has them, else from the file. Recovery and compaction read the file alone.
+ */
 final class SegmentBytes {
 
     private final LogCache cache;

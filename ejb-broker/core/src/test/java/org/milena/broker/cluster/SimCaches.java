@@ -15,8 +15,8 @@ import org.milena.broker.log.LogManager;
 import org.milena.broker.log.PartitionLog;
 
 /**
- * The segment caches of all simulated brokers. They have chance of their own, so a seed tells the same history of the cluster in every mode: the cache
- * must change nothing that anybody can see.
+ * The segment caches of all simulated brokers. They have chance of their own, so a seed tells the same history of the cluster in every mode: the
+ * cache must change nothing that anybody can see.
  */
 final class SimCaches {
 

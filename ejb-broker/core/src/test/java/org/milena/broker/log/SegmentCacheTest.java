@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Random;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.errors.OffsetOutOfRangeException;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -49,10 +50,23 @@ class SegmentCacheTest {
             LogFixture.fetch(replica.log(), 0, 100_000, 100);
         }
         replica.settle();
-        assertThat(replica.cache.storedBytes()).isBetween(400L << 10, 512L << 10);
-        assertThat(replica.fileReads(() -> LogFixture.contents(replica.log(), 1_700))).isZero();
+        assertThat(replica.cache.storedBytes()).isBetween(300L << 10, 512L << 10);
+        assertThat(replica.fileReads(() -> LogFixture.contents(replica.log(), 1_750))).isZero();
         assertThat(replica.fileReads(() -> LogFixture.fetch(replica.log(), 0, 100_000, 100))).isPositive();
         CachedBytes.assertEqualToFiles(replica.log());
+    }
+
+    @Test
+    void manyBusyPartitionsShareTheHeap() {
+        replica.limit = 4 << 20;
+        replica.settle();
+        for (int round = 0; round < 100; round++) {
+            for (int partition = 0; partition < 100; partition++) {
+                replica.fixture.log(new TopicPartition("orders", partition)).append(replica.fixture.batch("x".repeat(1_000)), AppendOrigin.CLIENT, 0);
+            }
+            replica.work();
+        }
+        assertThat(replica.cache.counters().leftOutBytes()).isZero();
     }
 
     /** Rule 5. */
@@ -114,8 +128,8 @@ class SegmentCacheTest {
 
         assertThat(follower.fileReads(() -> follower.receiveFrom(replica))).as("headers").isLessThan(150);
         assertThat(follower.cache.counters().adoptedBytes()).as("all but a chunk for each end of a file")
-                .isBetween(follower.log().size() - 3 * (64 << 10), follower.log().size());
-        assertThat(follower.fileReads(() -> LogFixture.contents(follower.log(), 1_100).size())).isLessThan(readAllUncached(follower) / 10);
+                .isBetween(follower.log().size() - 3 * (256 << 10), follower.log().size());
+        assertThat(follower.fileReads(() -> LogFixture.contents(follower.log(), 1_100).size())).isLessThan(readAllUncached(follower) / 4);
         CachedBytes.assertEqualToFiles(follower.log());
     }
 
@@ -129,11 +143,11 @@ class SegmentCacheTest {
     /** Rule 6. The two logs have batches of the same sizes at the same offsets. */
     @Test
     void recordsOfAnotherLeaderEpochAreNotAdopted() {
-        replica.append(100, "order", 0);
+        replica.append(400, "order", 0);
         CachedReplica other = new CachedReplica(LARGE_SEGMENTS);
-        other.follow(replica, 100);
-        replica.append(200, "order", 0);
-        other.append(200, "offer", 1);
+        other.follow(replica, 400);
+        replica.append(800, "order", 0);
+        other.append(800, "offer", 1);
         other.settle();
         other.store.chunks().clear();
         other.reconcile();
@@ -173,7 +187,7 @@ class SegmentCacheTest {
     @Test
     void aBrokerThatIsAloneCachesNothingUntilItsReadersWaitForTheDisk() {
         CachedReplica alone = new CachedReplica(LARGE_SEGMENTS, false);
-        alone.append(500, "order", 0);
+        alone.append(1_500, "order", 0);
         readAll(alone);
         alone.settle();
         alone.deviceBytes += 1 << 20; // as classes are loaded
@@ -183,10 +197,10 @@ class SegmentCacheTest {
         assertThat(alone.cache.storedBytes()).isZero();
 
         readAll(alone);
-        alone.deviceBytes += 1 << 20;
+        alone.deviceBytes += 64 << 20;
         alone.settle();
         alone.append(500, "offer", 0);
-        alone.log().advanceLogStart(600);
+        alone.log().advanceLogStart(1_600);
         assertThat(alone.fileReads(() -> CachedBytes.assertEqualToFiles(alone.log()))).as("sockets are served from memory too").isZero();
         assertThat(alone.cache.counters().hitBytes(Use.SEND)).isPositive();
     }

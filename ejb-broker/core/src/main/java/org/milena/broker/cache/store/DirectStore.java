@@ -8,7 +8,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.milena.broker.cache.ChunkKey;
 import org.milena.broker.cache.ChunkStore;
 
-/** Chunks in direct buffers of this JVM, each freed when it is removed. For a broker that is alone, and for partitions that have no replicated cache. */
+/**
+ * Chunks in direct buffers of this JVM, each freed when it is removed. For a broker that is alone, and for partitions that have no replicated cache.
+ */
 public final class DirectStore implements ChunkStore {
 
     private final Map<ChunkKey, ByteBuf> buffers = new ConcurrentHashMap<>();

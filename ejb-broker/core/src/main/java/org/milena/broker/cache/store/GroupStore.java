@@ -20,8 +20,9 @@ import org.milena.broker.cache.ChunkKey;
 import org.milena.broker.cache.ChunkStore;
 
 /**
- * This broker's own part of the Infinispan cache of one replica group. Chunks go straight into its off-heap container and out of it: each replica has pulled
- * the bytes already, so nothing is sent, and no reader waits for a lock or a topology of the cluster. Infinispan copies that container to a member that joins.
+ * This broker's own part of the Infinispan cache of one replica group. Chunks go straight into its off-heap container and out of it: each replica has
+ * pulled the bytes already, so nothing is sent, and no reader waits for a lock or a topology of the cluster. Infinispan copies that container to a
+ * member that joins.
  */
 final class GroupStore implements ChunkStore {
 

@@ -13,8 +13,8 @@ import org.infinispan.util.logging.events.EventLogLevel;
 import org.infinispan.util.logging.events.EventLogger;
 
 /**
- * Logs Infinispan's events at level DEBUG. It would write a dozen lines for each cache and each member that comes or goes, under categories that the server's
- * own Infinispan uses too, and none of them asks anything of an operator.
+ * Logs Infinispan's events at level DEBUG. It would write a dozen lines for each cache and each member that comes or goes, under categories that the
+ * server's own Infinispan uses too, and none of them asks anything of an operator.
  */
 final class QuietEvents implements EventLogger {
 

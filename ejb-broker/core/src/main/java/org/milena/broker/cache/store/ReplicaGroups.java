@@ -69,8 +69,9 @@ public final class ReplicaGroups implements SegmentCache.Stores, AutoCloseable {
         return store == null ? local : store;
     }
 
+    /** One that is moving counts as arrived, so that no cache is started for the replicas that it has on the way. */
     private static List<Integer> group(PartitionImage partition) {
-        return partition.replicas().stream().sorted().toList();
+        return partition.reassignment().after(partition.replicas()).stream().sorted().toList();
     }
 
     /** Twice a second: starts and stops caches as partitions come and go, and has the segment cache take what other members have sent. */
@@ -87,7 +88,16 @@ public final class ReplicaGroups implements SegmentCache.Stores, AutoCloseable {
                     + "appends by itself, and tries again; nothing is lost", e);
             hasFailed = true;
             rest = REST_AFTER_FAILURE;
+            closeAfterFailure();
+        }
+    }
+
+    /** A review that fails would be the last one. */
+    private void closeAfterFailure() {
+        try {
             close();
+        } catch (RuntimeException | LinkageError e) {
+            LOG.log(Level.DEBUG, "Infinispan could not be stopped in order", e);
         }
     }
 
@@ -117,8 +127,8 @@ public final class ReplicaGroups implements SegmentCache.Stores, AutoCloseable {
 
     private List<List<Integer>> groups(MetadataImage image) {
         Map<List<Integer>, Long> sizes = image.topicsById().values().stream().flatMap(topic -> topic.partitions().stream())
-                .filter(partition -> partition.replicas().size() > 1 && partition.replicas().contains(link.self()))
-                .collect(Collectors.groupingBy(ReplicaGroups::group, Collectors.counting()));
+                .map(ReplicaGroups::group).filter(group -> group.size() > 1 && group.contains(link.self()))
+                .collect(Collectors.groupingBy(group -> group, Collectors.counting()));
         return sizes.keySet().stream().sorted(Comparator.comparing(sizes::get).reversed()).limit(MOST_GROUPS).toList();
     }
 

@@ -36,6 +36,11 @@ public record MemberRepository(EntityManager entities) {
         entities.remove(member);
     }
 
+    /** Whether any partition has a replica on this broker. */
+    public boolean hasReplicas(int id) {
+        return Rows.of(Partition.class, entities).anyMatch(partition -> partition.getReplicas().contains(id));
+    }
+
     /** From now on releases that would take the database for their own don't start on it. Only for PostgreSQL. */
     public void refuseEarlierReleases() {
         EarlierReleases.refuse(entities);

@@ -35,6 +35,7 @@ final class Apis {
         ApiRegistry registry = new ApiRegistry().guard(broker.access().permissions(), broker.access().audit());
         records(registry);
         AdminHandlers.register(registry, broker.metadata(), broker.config(), broker.topics());
+        registry.register(ApiKeys.UNREGISTER_BROKER, 0, 0, broker.unregistering());
         registry.register(ApiKeys.FIND_COORDINATOR, 0, 6, new FindCoordinatorHandler(Map.of(
                 FindCoordinatorHandler.GROUP, kind(OffsetsTopic.NAME, broker.groups()::partitionFor),
                 FindCoordinatorHandler.TRANSACTION, kind(TransactionTopic.NAME, broker.transactions()::partitionFor)), broker.metadata()::image));
@@ -52,7 +53,8 @@ final class Apis {
         BrokerConfig config = broker.config().get();
         registry.register(ApiKeys.PRODUCE, new ProduceHandler(broker.replicas(), broker.metrics(), broker.admission()));
         FetchHandler fetch = new FetchHandler(broker.replicas(), broker.metrics(), broker.environment().clock(),
-                config.intValue("max.incremental.fetch.session.cache.slots"), config.intValue("fetch.max.bytes"), COPY_BYTES);
+                config.intValue("max.incremental.fetch.session.cache.slots"), config.intValue("fetch.max.bytes"), COPY_BYTES,
+                config.text("replica.selector.class") != null && !config.text("replica.selector.class").isEmpty());
         registry.register(ApiKeys.FETCH, fetch);
         broker.metrics().gauge("milena_fetch_copied_bytes", "Heap of fetched records that clients have not taken yet", fetch::copiedBytes);
         registry.register(ApiKeys.LIST_OFFSETS, new ListOffsetsHandler(broker.replicas()));

@@ -20,7 +20,9 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.milena.broker.access.AccessControl;
 import org.milena.broker.access.AccessStore;
 import org.milena.broker.cache.SegmentCache;
+import org.milena.broker.cluster.Member;
 import org.milena.broker.cluster.MemberStore;
+import org.milena.broker.cluster.Membership;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.CoordinatorConfig;
 import org.milena.broker.config.CurrentBrokerConfig;
@@ -36,6 +38,7 @@ import org.milena.broker.group.RequestInfo;
 import org.milena.broker.group.consumer.ConsumerGroups;
 import org.milena.broker.group.consumer.RegexResolver;
 import org.milena.broker.handler.ApiRegistry;
+import org.milena.broker.handler.admin.UnregisterBrokerHandler;
 import org.milena.broker.handler.audit.FormerState;
 import org.milena.broker.handler.transaction.OtherNames;
 import org.milena.broker.handler.transaction.ResourceManagerNames;
@@ -118,6 +121,7 @@ public final class Broker implements AutoCloseable {
     private DiskSpaceGuard diskSpace;
     private ReplicaManager replicas;
     private TopicAdministration topics;
+    private UnregisterBrokerHandler unregistering;
     private ProducerIds producerIds;
     private GroupCoordinator groups;
     private WatchedPool coordinatorThreads;
@@ -214,6 +218,7 @@ public final class Broker implements AutoCloseable {
             cache.replicate(cluster.cacheLink(), metadata::image, logs);
             cluster.join(clusterId, topics, replicas, lastStop);
         }
+        unregistering = new UnregisterBrokerHandler(this::members, members, serial);
         // Not behind the changes of topics, which wait for disks: no new producer begins without its id.
         ExecutorService ids = Executors.newSingleThreadExecutor(environment.threads("producer-ids"));
         started.push(() -> Closing.stop(ids, "producer-ids"));
@@ -222,6 +227,11 @@ public final class Broker implements AutoCloseable {
         metrics.gauge("kafka_server_replicamanager_partitionswithlatetransactionscount",
                 "Partitions held back by a transaction that should have ended: find it with kafka-transactions find-hanging",
                 () -> replicas.partitionsWithLateTransactions(environment.clock().millis(), config.get().intValue("transaction.max.timeout.ms")));
+    }
+
+    private List<Membership.Seen> members() {
+        return cluster != null ? cluster.members() : List.of(new Membership.Seen(
+                new Member(config.get().nodeId(), 0, 0, Member.State.ACTIVE, List.of(), config.get().text("broker.rack"), Membership.LEVEL), true));
     }
 
     /** No producer id that a log or a transaction knows is given out again (rules 7). */
@@ -353,7 +363,7 @@ public final class Broker implements AutoCloseable {
         TopicRates rates = new TopicRates(replicas::traffic, environment.clock());
         housekeeping.everySecond("topic rates", rates::tick);
         operations = new Operations(registry, metadata::image, access::limits, config, loops::controlExecutor, answers, loops.timer(),
-                environment.clock(), new LocalNumbers(replicas, groups, rates), cluster == null ? null : cluster.peers());
+                environment.clock(), new LocalNumbers(replicas, groups, rates, this::members, cache::use), cluster == null ? null : cluster.peers());
         started.push(operations);
     }
 
@@ -451,6 +461,10 @@ public final class Broker implements AutoCloseable {
     /** Of the partitions that this broker leads. */
     TransactionMarkers markers() {
         return markers;
+    }
+
+    UnregisterBrokerHandler unregistering() {
+        return unregistering;
     }
 
     TransactionAdmission admission() {

@@ -10,13 +10,17 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
+import org.milena.broker.api.operation.BrokerOperations.CacheUse;
+import org.milena.broker.cache.CacheCounters;
 import org.milena.broker.cache.ChunkStore;
 import org.milena.broker.cache.SegmentCache;
 import org.milena.broker.cache.store.CacheLink;
 import org.milena.broker.cache.store.DirectStore;
 import org.milena.broker.cache.store.ReplicaGroups;
 import org.milena.broker.config.BrokerConfig;
+import org.milena.broker.log.LogCache.Use;
 import org.milena.broker.log.LogManager;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.resource.DeviceReads;
@@ -67,6 +71,12 @@ final class CacheParts implements AutoCloseable {
     void share() {
         reviewer = Executors.newSingleThreadScheduledExecutor(threads.apply("cache-groups"));
         reviewer.scheduleWithFixedDelay(groups::review, FIRST_REVIEW_MS, REVIEW_MS, TimeUnit.MILLISECONDS);
+    }
+
+    CacheUse use() {
+        CacheCounters counters = cache.counters();
+        return new CacheUse(cache.storedBytes(), cache.limit(), Stream.of(Use.values()).mapToLong(counters::hitBytes).sum(),
+                Stream.of(Use.values()).mapToLong(counters::missedBytes).sum(), counters.adoptedBytes());
     }
 
     /** See {@link ReplicaGroups#members}. */

@@ -68,6 +68,7 @@ final class ClusterParts implements PeerListener, AutoCloseable {
     private final ExecutorService lookups;
     private final byte[] secret;
     private final PeerClient peers;
+    private final ExecutorService cachePackets;
     private final CacheLink cacheLink;
     private final Semaphore look = new Semaphore(0);
     private final LeaderLease lease;
@@ -90,7 +91,8 @@ final class ClusterParts implements PeerListener, AutoCloseable {
         this.peers = new PeerClient(new PeerClient.Settings(config.nodeId(), config.listeners().get(0).name(),
                 config.intValue("socket.request.max.bytes")),
                 loops, lookups, metadata::image, secret, this);
-        this.cacheLink = new CacheLink(config.nodeId(), peers, metadata::image);
+        this.cachePackets = Executors.newSingleThreadExecutor(threads.apply("cache-packets"));
+        this.cacheLink = new CacheLink(config.nodeId(), peers, metadata::image, cachePackets);
         this.lease = new LeaderLease(clock);
         this.beating = threads.apply("membership").newThread(this::beat);
     }
@@ -139,6 +141,10 @@ final class ClusterParts implements PeerListener, AutoCloseable {
         ControllerApis.register(registry, members, controllership::answer);
         TransactionPartitionApis.register(registry, members, broker.replicas(), durability, broker.transactions(), broker.names(),
                 broker.environment().server());
+    }
+
+    List<Membership.Seen> members() {
+        return membership.members();
     }
 
     CacheLink cacheLink() {
@@ -265,6 +271,6 @@ final class ClusterParts implements PeerListener, AutoCloseable {
             beating.join(TimeUnit.SECONDS.toMillis(10));
         }
         peers.close();
-        Closing.stop(lookups, "lookups");
+        Closing.stop(List.of(lookups, cachePackets), "lookups and cache-packets");
     }
 }

@@ -13,6 +13,7 @@ import org.milena.broker.api.Monitoring.Clients;
 import org.milena.broker.api.Monitoring.Source;
 import org.milena.broker.api.Monitoring.Totals;
 import org.milena.broker.api.operation.BrokerOperations;
+import org.milena.broker.api.operation.BrokerOperations.BrokerAddress;
 import org.milena.broker.api.operation.BrokerOperations.Cluster;
 import org.milena.web.login.CurrentUser;
 import org.milena.web.page.Answers;
@@ -49,6 +50,11 @@ public class BrokerPage {
             cluster = Answers.of(brokers.cluster(me.caller()));
         }
         return cluster;
+    }
+
+    /** Null for a broker that doesn't run. */
+    public BrokerAddress address(int broker) {
+        return getCluster().brokers().stream().filter(each -> each.id() == broker).findAny().orElse(null);
     }
 
     public Totals getTotals() {

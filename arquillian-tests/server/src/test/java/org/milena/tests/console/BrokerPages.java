@@ -67,6 +67,9 @@ final class BrokerPages {
         Page page = console.admin();
         page.navigate(console.url() + "/brokers?q=from-before-2020");
         assertThat(page.locator("#clients")).not().containsText("from-before-2020");
+        assertThat(page.locator("#cluster tbody tr")).containsText("controller");
+        assertThat(page.locator("#caches")).containsText("A broker that is alone");
+        assertThat(page.locator("#caches tbody tr")).hasCount(1);
         String[] address = console.bootstrap().split(":");
         try (Socket socket = new Socket(address[0], Integer.parseInt(address[1]))) {
             greet(socket, "from-before-2020 <b>x</b>");
@@ -109,6 +112,8 @@ final class BrokerPages {
         page.press("#empty", "Enter");
         assertThat(page.locator("#plan")).containsText("\"<b>two</b>\" is no broker id");
         page.context().close();
+        int id = rest.call("GET", "/members", null, 200).getAsJsonArray("items").get(0).getAsJsonObject().get("id").getAsInt();
+        Assertions.assertThat(rest.call("DELETE", "/members/" + id, null, 400).toString()).contains("runs. Have it emptied, then stop it");
         rest.call("DELETE", "/topics/" + topic, null, 204);
     }
 

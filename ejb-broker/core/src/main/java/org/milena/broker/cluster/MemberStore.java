@@ -55,6 +55,14 @@ public interface MemberStore {
      */
     void raiseLevel(int level, Set<Long> gone);
 
+    /**
+     * Takes a broker out of the cluster for good. Its id is given to no other.
+     *
+     * @param incarnation of the start that was seen not to live; a later one stays registered
+     * @return false when that start is not registered, or a partition has a replica on the broker
+     */
+    boolean unregister(int broker, long incarnation);
+
     /** Gives back the controller's part, if the member has it, so that others need not wait until it is missed. */
     void resign(int broker, long incarnation);
 

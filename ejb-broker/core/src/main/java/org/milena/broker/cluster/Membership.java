@@ -70,6 +70,14 @@ public final class Membership {
         }
     }
 
+    /**
+     * A registered broker, as of the last beat.
+     *
+     * @param beats its process runs and reaches the metadata store
+     */
+    public record Seen(Member member, boolean beats) {
+    }
+
     private static final class Watched {
         private long incarnation = -1;
         private long beats = -1;
@@ -98,6 +106,7 @@ public final class Membership {
     private volatile Member registered;
     /** Starts that are taken for dead, by incarnation. */
     private final Set<Long> gone = new HashSet<>();
+    private volatile List<Seen> seen = List.of();
     private Set<Long> present = Set.of();
     private long presentSinceNanos;
     private long lastNanos;
@@ -215,7 +224,14 @@ public final class Membership {
                 living.put(member.id(), member);
             }
         }
+        seen = view.members().stream().map(member -> new Seen(member, member.state() != Member.State.STOPPED && !gone.contains(member.incarnation())))
+                .toList();
         return living;
+    }
+
+    /** All brokers of the cluster by id, those that are away as well. */
+    public List<Seen> members() {
+        return seen;
     }
 
     /** A member's port refuses connections: its process is gone, unless it beats again. */

@@ -1,5 +1,6 @@
 package org.milena.broker.cluster;
 
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -18,10 +19,15 @@ public interface Peers {
     short FIRST_OF_NO_OTHER = 30_100;
 
     /**
-     * The private request of the segment cache. It has one connection to each broker for itself, so it stays in order and holds up nothing else. It
-     * fails at once with UnsupportedVersionException where the other broker's release doesn't know it.
+     * The private request of the segment cache. It has one connection to each broker for itself, so it stays in order and holds up nothing else.
      */
     short CACHE = 30_018;
+
+    /** The private request for what a broker's segment cache holds and has served. */
+    short CACHE_USE = 30_019;
+
+    /** Private requests that not every release of a cluster serves. Where the other broker doesn't, they fail with UnsupportedVersionException. */
+    Set<Short> OPTIONAL = Set.of(CACHE, CACHE_USE);
 
     /**
      * Sends one of Kafka's requests, in a version that the other side serves.

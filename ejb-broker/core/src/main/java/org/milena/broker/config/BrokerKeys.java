@@ -7,6 +7,7 @@ import static org.milena.broker.config.ConfigKey.Unit.HOURS;
 import static org.milena.broker.config.ConfigKey.Unit.MILLISECONDS;
 import static org.milena.broker.config.ConfigKey.Unit.MINUTES;
 
+import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Type;
 import org.milena.broker.config.ConfigKey.Scope;
 
@@ -79,7 +80,7 @@ public final class BrokerKeys {
                 .add("The number of this node in its cluster. Kafka has no default here; one node needs none.");
         integer("broker.id", null).atLeast(0).high()
                 .add("The older name of node.id; used when node.id is not set. If both are set they must agree. -1: not set.");
-        text("broker.rack", null).add("The rack of this broker, shown to clients in metadata.");
+        text("broker.rack", null).add("The rack of this broker: replicas are spread over racks, and consumers may read in their own.");
         text("milena.data.dir", null).high()
                 .add("Where Milena keeps what is not a log: the metadata database and milena.properties. "
                         + "Default: the directory milena under the server's own data directory. A system property or an environment variable: "
@@ -187,6 +188,10 @@ public final class BrokerKeys {
                 + "in leader.replication.throttled.replicas of their topics, all together. 0 stops that.");
         throttledRate("follower").add("In a cluster: the most that replicas on this broker take while they are not in sync, of the partitions "
                 + "in follower.replication.throttled.replicas of their topics, all together. 0 stops that.");
+        number("milena.move.bytes.per.second", MAX_LONG).atLeast(0).in(BYTES_PER_SECOND).clusterWide()
+                .add("In a cluster: the most that a broker copies of partitions that are moving to it, all together. 0 stops that.");
+        text("replica.selector.class", null).check(ConfigDef.ValidString.in("", "org.apache.kafka.common.replica.RackAwareReplicaSelector"))
+                .add("In a cluster: Kafka's RackAwareReplicaSelector sends consumers with a client.rack to a replica in that broker.rack.");
         flag("auto.leader.rebalance.enable", true).high()
                 .add("In a cluster: gives partitions back to their preferred leaders once brokers have neither come nor gone for 30 seconds.");
     }

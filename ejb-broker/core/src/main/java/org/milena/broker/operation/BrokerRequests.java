@@ -20,8 +20,10 @@ final class BrokerRequests implements BrokerOperations {
 
     private final Addresses addresses;
     private final MoveRequests moves;
+    private final MemberRequests members;
 
-    BrokerRequests(Addresses addresses) {
+    BrokerRequests(Addresses addresses, MemberRequests members) {
+        this.members = members;
         this.addresses = addresses;
         this.moves = new MoveRequests(addresses);
     }
@@ -35,6 +37,16 @@ final class BrokerRequests implements BrokerOperations {
                             .map(broker -> new BrokerAddress(broker.brokerId(), broker.host(), broker.port(), broker.rack()))
                             .sorted(Comparator.comparing(BrokerAddress::id)).toList());
                 }));
+    }
+
+    @Override
+    public CompletionStage<List<Member>> members(Caller caller) {
+        return Failures.told("The brokers can't be listed", () -> members.list(caller));
+    }
+
+    @Override
+    public CompletionStage<Void> unregister(Caller caller, int broker) {
+        return Failures.told("Broker " + broker + " can't be removed", () -> members.unregister(caller, broker));
     }
 
     @Override

@@ -8,8 +8,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.protocol.types.Schema;
 import org.apache.kafka.common.protocol.types.Struct;
+import org.milena.broker.api.operation.BrokerOperations.CacheUse;
 import org.milena.broker.cluster.Peers;
 import org.milena.broker.group.GroupLag;
 import org.milena.broker.metadata.MetadataImage;
@@ -49,6 +51,12 @@ final class ClusterNumbers {
     CompletableFuture<List<GroupLag>> groups() {
         return ask(NumberMessages.GROUPS, NumberMessages.GROUPS_ANSWER)
                 .thenApply(answers -> answers.stream().flatMap(answer -> NumberMessages.groups(answer).stream()).toList());
+    }
+
+    /** By their brokers. */
+    CompletableFuture<Map<Integer, CacheUse>> caches() {
+        return ask(Peers.CACHE_USE, CacheMessages.ANSWER)
+                .thenApply(answers -> answers.stream().collect(Collectors.toMap(CacheMessages::broker, CacheMessages::use)));
     }
 
     private CompletableFuture<List<Struct>> ask(short key, Schema answer) {

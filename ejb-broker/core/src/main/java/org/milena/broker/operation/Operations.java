@@ -27,6 +27,7 @@ import org.milena.broker.time.Timer;
 /** All operations of one broker, by subject. */
 public final class Operations implements AutoCloseable {
 
+    private final int nodeId;
     private final LocalNode here;
     private final TopicOperations topics;
     private final BrokerOperations brokers;
@@ -49,16 +50,16 @@ public final class Operations implements AutoCloseable {
     public Operations(ApiRegistry registry, Supplier<MetadataImage> metadata, Function<Caller, NameLimits> limits,
                       Supplier<BrokerConfig> config,
                       Supplier<Executor> loops, Executor answers, Timer timer, BrokerClock clock, LocalNumbers numbers, Peers peers) {
-        int nodeId = config.get().nodeId();
+        this.nodeId = config.get().nodeId();
         this.here = new LocalNode(registry, loops, answers, timer);
         Addresses addresses = new Addresses(metadata, limits, nodeId, here, peers == null ? null : id -> new OtherNode(id, here, peers));
         this.numbers = numbers;
         this.answers = answers;
-        this.readers = new TopicReaders(numbers.groups(), numbers.replicas(), answers, here::pause, clock,
-                new ClusterNumbers(metadata, nodeId, peers, answers, here::pause));
+        ClusterNumbers others = new ClusterNumbers(metadata, nodeId, peers, answers, here::pause);
+        this.readers = new TopicReaders(numbers.groups(), numbers.replicas(), answers, here::pause, clock, others);
         Overviews overviews = new Overviews(metadata, numbers, readers);
         this.topics = new TopicRequests(addresses, overviews, new ReplicaRequests(addresses, config));
-        this.brokers = new BrokerRequests(addresses);
+        this.brokers = new BrokerRequests(addresses, new MemberRequests(addresses, nodeId, numbers, others));
         this.transactions = new TransactionRequests(addresses, new Coordinators(CoordinatorType.TRANSACTION, addresses, here::pause));
         this.groups = new GroupRequests(addresses, new Coordinators(CoordinatorType.GROUP, addresses, here::pause), overviews);
         this.records = new RecordRequests(addresses, clock);
@@ -69,6 +70,8 @@ public final class Operations implements AutoCloseable {
         registry.register(api(members, NumberMessages.TOPICS, "TellTopics", () -> CompletableFuture.supplyAsync(() ->
                 NumberMessages.topics(TopicNumbers.here(numbers.replicas(), numbers.rates())), answers)));
         registry.register(api(members, NumberMessages.GROUPS, "TellGroups", () -> readers.ownGroups().thenApply(NumberMessages::groups)));
+        registry.register(api(members, Peers.CACHE_USE, "TellCache", () ->
+                CompletableFuture.completedFuture(CacheMessages.answer(nodeId, numbers.cache().get()))));
     }
 
     private static PrivateApi api(Members members, short key, String name, Supplier<CompletableFuture<Struct>> answer) {

@@ -155,24 +155,24 @@ public final class CoordinatorPartitions implements CoordinatorLog {
     /** Calls one of both, once: the high watermark has reached {@code end}, or nothing will ever reach it here. */
     private static void whenCommitted(Partition partition, long end, Runnable committed, Consumer<Throwable> failed) {
         AtomicBoolean told = new AtomicBoolean();
-        Partition.Waiter waiter = new Partition.Waiter() {
+        ReadableReplica.Waiter waiter = new ReadableReplica.Waiter() {
             @Override
-            public void grown(Partition grown) {
-                boolean reached = grown.highWatermark() >= end;
-                if ((reached || !grown.online()) && told.compareAndSet(false, true)) {
-                    grown.removeWaiter(this);
+            public void grown() {
+                boolean reached = partition.highWatermark() >= end;
+                if ((reached || !partition.online()) && told.compareAndSet(false, true)) {
+                    partition.removeWaiter(this);
                     if (reached) {
                         committed.run();
                     } else {
-                        failed.accept(grown.log().directory().online()
-                                ? new NotLeaderOrFollowerException("Another broker leads partition " + grown.topicPartition())
-                                : new KafkaStorageException("Partition " + grown.topicPartition() + " went offline before its end was committed"));
+                        failed.accept(partition.log().directory().online()
+                                ? new NotLeaderOrFollowerException("Another broker leads partition " + partition.topicPartition())
+                                : new KafkaStorageException("Partition " + partition.topicPartition() + " went offline before its end was committed"));
                     }
                 }
             }
         };
         partition.addWaiter(waiter);
-        waiter.grown(partition); // it may have grown before
+        waiter.grown(); // it may have grown before
     }
 
     /** One chunk at a time, then back in the line: the thread serves the clients of other partitions, too. */

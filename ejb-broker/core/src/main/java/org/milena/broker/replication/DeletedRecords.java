@@ -26,6 +26,11 @@ final class DeletedRecords {
         }
     }
 
+    /** Where a follower's log begins, as far as it has told. */
+    long start(int follower) {
+        return starts.getOrDefault(follower, 0L);
+    }
+
     /** Whether there is anything to {@link #review}. */
     boolean isAwaited() {
         return !awaited.isEmpty();
@@ -35,7 +40,7 @@ final class DeletedRecords {
     long least(Collection<Integer> followers, long start) {
         long least = start;
         for (int follower : followers) {
-            least = Math.min(least, starts.getOrDefault(follower, 0L));
+            least = Math.min(least, start(follower));
         }
         return least;
     }

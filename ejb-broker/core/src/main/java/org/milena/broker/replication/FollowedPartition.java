@@ -3,6 +3,7 @@ package org.milena.broker.replication;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.NotLeaderOrFollowerException;
@@ -16,17 +17,21 @@ import org.milena.broker.metadata.MetadataImage.PartitionImage;
 
 /**
  * One partition that this broker follows, in one leader epoch: takes the leader's records into its log, and gives up what only this log has.
+ * Consumers in this broker's rack read what is committed of it.
  *
  * <p>Threading: {@link #begin} and {@link #take} may block on the log's directory and are called in its context only. One request is under way at a
  * time, so what an answer holds belongs at the log's end or nowhere.
  */
-public final class FollowedPartition {
+public final class FollowedPartition implements ReadableReplica {
 
     private static final System.Logger LOG = System.getLogger(FollowedPartition.class.getName());
 
     private static final int BATCH_LENGTH_AT = 8;
     /** What stands before the bytes that a batch's length counts. */
     private static final int BATCH_OVERHEAD = 12;
+
+    /** Without an answer of the leader for so long, this replica may be far behind. For as long after a consumer's read, another is expected. */
+    private static final long RECENT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /**
      * What to ask the leader for.
@@ -40,6 +45,12 @@ public final class FollowedPartition {
     private final PartitionLog log;
     private final int leader;
     private final int leaderEpoch;
+    private final Waiters waiters = new Waiters();
+    /** Null until a consumer has read here. */
+    private volatile TopicCounters counters;
+    private volatile long readNanos;
+    private volatile boolean hasHeard;
+    private volatile long heardNanos;
     private volatile long highWatermark;
     private volatile boolean ended;
 
@@ -52,6 +63,7 @@ public final class FollowedPartition {
         log.boundBy(this::highWatermark);
     }
 
+    @Override
     public TopicPartition topicPartition() {
         return log.topicPartition();
     }
@@ -60,6 +72,7 @@ public final class FollowedPartition {
         return topicId;
     }
 
+    @Override
     public PartitionLog log() {
         return log;
     }
@@ -68,13 +81,62 @@ public final class FollowedPartition {
         return leader;
     }
 
+    @Override
     public int leaderEpoch() {
         return leaderEpoch;
     }
 
     /** As the leader has told; never above this log's end. */
+    @Override
     public long highWatermark() {
         return Math.min(highWatermark, log.logEndOffset());
+    }
+
+    /** Null until {@link #read} has been called. */
+    @Override
+    public TopicCounters counters() {
+        return counters;
+    }
+
+    @Override
+    public void addWaiter(Waiter waiter) {
+        waiters.add(waiter);
+    }
+
+    @Override
+    public void removeWaiter(Waiter waiter) {
+        waiters.remove(waiter);
+    }
+
+    @Override
+    public void changed() {
+        waiters.wake();
+    }
+
+    /** The leader has answered a request for this partition. */
+    void heard(long nowNanos) {
+        heardNanos = nowNanos;
+        hasHeard = true;
+    }
+
+    /** Whether a consumer that waits here gets what is committed next. */
+    boolean keepsUp(long nowNanos) {
+        return !ended && hasHeard && nowNanos - heardNanos < RECENT_NANOS && log.directory().online();
+    }
+
+    /** A consumer reads here. */
+    void read(long nowNanos) {
+        readNanos = nowNanos;
+        if (counters == null) {
+            synchronized (this) {
+                counters = counters == null ? new TopicCounters(topicPartition().topic()) : counters;
+            }
+        }
+    }
+
+    /** Whether consumers wait for records that this log has, and that the leader has not yet called committed. */
+    boolean awaitsCommit(long nowNanos) {
+        return counters != null && highWatermark < log.logEndOffset() && nowNanos - readNanos < RECENT_NANOS;
     }
 
     /** The leader has committed more than this log has: so this replica is not in sync. */
@@ -111,6 +173,7 @@ public final class FollowedPartition {
     /** Another epoch has begun, or the partition is gone: nothing more is taken. */
     void end() {
         ended = true;
+        changed();
     }
 
     boolean ended() {
@@ -131,10 +194,14 @@ public final class FollowedPartition {
             truncate(answer.divergingEpoch());
             return;
         }
+        long readable = highWatermark();
         if (answer.records() instanceof MemoryRecords records && records.sizeInBytes() > 0) {
             append(records.buffer());
         }
         highWatermark = Math.max(highWatermark, answer.highWatermark());
+        if (highWatermark() > readable) {
+            changed();
+        }
         if (answer.logStartOffset() > log.logStartOffset()) {
             log.advanceLogStart(Math.min(answer.logStartOffset(), highWatermark()));
         }

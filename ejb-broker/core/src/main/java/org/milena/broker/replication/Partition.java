@@ -3,7 +3,6 @@ package org.milena.broker.replication;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -11,15 +10,12 @@ import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.ApiException;
-import org.apache.kafka.common.errors.FencedLeaderEpochException;
 import org.apache.kafka.common.errors.NotLeaderOrFollowerException;
 import org.apache.kafka.common.errors.TimeoutException;
-import org.apache.kafka.common.errors.UnknownLeaderEpochException;
 import org.milena.broker.log.AppendOrigin;
 import org.milena.broker.log.LogAppendInfo;
 import org.milena.broker.log.LogRead;
 import org.milena.broker.log.PartitionLog;
-import org.milena.broker.log.PartitionLog.EpochEnd;
 import org.milena.broker.log.TransactionEnd;
 import org.milena.broker.log.TransactionGuard;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
@@ -33,12 +29,7 @@ import org.milena.broker.metadata.MetadataImage.PartitionImage;
  * <p>Threading: {@link #append} and {@link #read} may block on the log's directory and are called in its context only.
  * Everything else never blocks.
  */
-public final class Partition {
-
-    /** Waits for records. Called on the appender's thread: must only hand over. */
-    public interface Waiter {
-        void grown(Partition partition);
-    }
+public final class Partition implements ReadableReplica {
 
     /** Told whether an append is committed; {@code error} is null when it is. Any thread: must only hand over. */
     public interface CommitListener {
@@ -61,15 +52,13 @@ public final class Partition {
     private final int leaderEpoch;
     private final AppendGate gate;
     private final TopicCounters counters;
-    private final List<Waiter> waiters = new ArrayList<>(0);
-    private final List<Waiter> followers = new ArrayList<>(0);
+    private final Waiters waiters = new Waiters();
+    private final Waiters followers = new Waiters();
     private final LeaderContext context;
     /** Null where this is the only replica. */
     private final ReplicatedCommits commits;
     /** Likewise. */
     private final DeletedRecords deleted;
-    private volatile boolean waited;
-    private volatile boolean followed;
     /** Why this broker leads it no longer; or null. */
     private volatile ApiException ended;
     private volatile long highWatermark;
@@ -96,6 +85,7 @@ public final class Partition {
         log.boundBy(this::highWatermark);
     }
 
+    @Override
     public TopicPartition topicPartition() {
         return topicPartition;
     }
@@ -104,15 +94,17 @@ public final class Partition {
         return topicId;
     }
 
+    @Override
     public PartitionLog log() {
         return log;
     }
 
-    /** The counters of the whole topic. */
+    @Override
     public TopicCounters counters() {
         return counters;
     }
 
+    @Override
     public int leaderEpoch() {
         return leaderEpoch;
     }
@@ -122,7 +114,8 @@ public final class Partition {
         return commits == null;
     }
 
-    /** Nobody reads at or above. Never goes back. */
+    /** Never goes back. */
+    @Override
     public long highWatermark() {
         return commits == null ? highWatermark : commits.highWatermark();
     }
@@ -132,44 +125,13 @@ public final class Partition {
         return commits == null || commits.highWatermark() >= highWatermark; // which stays where it was, where there are followers
     }
 
-    /** A read_committed reader stops here. */
-    public long lastStableOffset() {
-        return Math.min(highWatermark(), log.firstUnstableOffset());
-    }
-
     public boolean online() {
         return ended == null && log.directory().online();
-    }
-
-    /** True when the calling thread may block on this partition's disk. */
-    public boolean inContext() {
-        return log.directory().executor().inContext();
     }
 
     /** Runs work that may block on this partition's disk; work of one partition runs in order. */
     public void execute(Runnable work) {
         log.directory().executor().forPartition(topicPartition).execute(work);
-    }
-
-    /** Runs work that only reads, where no write of the directory holds it up. */
-    public void executeRead(Runnable work) {
-        log.directory().executor().forReads(topicPartition).execute(work);
-    }
-
-    /** Checks the leader epoch a client knows (KIP-320); -1 when it does not say. */
-    public void checkLeaderEpoch(int clientEpoch) {
-        if (clientEpoch < 0 || clientEpoch == leaderEpoch) {
-            return;
-        }
-        if (clientEpoch < leaderEpoch) {
-            throw new FencedLeaderEpochException("Leader epoch " + clientEpoch + " of " + topicPartition + " is older than " + leaderEpoch);
-        }
-        throw new UnknownLeaderEpochException("Leader epoch " + clientEpoch + " of " + topicPartition + " is newer than " + leaderEpoch);
-    }
-
-    /** Where that leader epoch ended; this one has not, and ends with the log. See {@link PartitionLog#endOffsetForEpoch}. */
-    public EpochEnd endOffsetForEpoch(int epoch) {
-        return log.endOffsetForEpoch(epoch, leaderEpoch);
     }
 
     /**
@@ -272,7 +234,7 @@ public final class Partition {
                 }
             });
         }
-        wake(followers, followed);
+        followers.wake();
     }
 
     private void written(long end, int acks, CommitListener listener) {
@@ -413,6 +375,18 @@ public final class Partition {
         }
     }
 
+    /** The in-sync followers that have told that they hold {@code offset}, or all before it; the one that is furthest first. */
+    public List<Integer> followersAt(long offset) {
+        if (commits == null) {
+            return List.of();
+        }
+        long end = log.logEndOffset();
+        List<Integer> inSync = commits.state().isr();
+        return commits.lags(end).entrySet().stream().filter(lag -> inSync.contains(lag.getKey()) && lag.getValue() >= 0
+                && end - lag.getValue() >= offset && deleted.start(lag.getKey()) <= offset).sorted(Map.Entry.comparingByValue())
+                .map(Map.Entry::getKey).toList();
+    }
+
     /** By how many records each follower is behind; -1 where that is not known. */
     public Map<Integer, Long> lags() {
         return commits == null ? Map.of() : commits.lags(log.logEndOffset());
@@ -433,51 +407,27 @@ public final class Partition {
         wake();
     }
 
-    /** Registers for growth; the waiter may be called even before this returns, and once more after {@link #removeWaiter}. */
+    @Override
     public void addWaiter(Waiter waiter) {
-        synchronized (waiters) {
-            waiters.add(waiter);
-            waited = true;
-        }
+        waiters.add(waiter);
     }
 
+    @Override
     public void removeWaiter(Waiter waiter) {
-        synchronized (waiters) {
-            waiters.remove(waiter);
-            waited = !waiters.isEmpty();
-        }
+        waiters.remove(waiter);
     }
 
     /** Registers a follower's request: it waits for the log to grow, committed or not. */
     public void addFollower(Waiter waiter) {
-        synchronized (followers) {
-            followers.add(waiter);
-            followed = true;
-        }
+        followers.add(waiter);
     }
 
     public void removeFollower(Waiter waiter) {
-        synchronized (followers) {
-            followers.remove(waiter);
-            followed = !followers.isEmpty();
-        }
+        followers.remove(waiter);
     }
 
     private void wake() {
-        wake(waiters, waited);
-    }
-
-    private void wake(List<Waiter> those, boolean any) {
-        if (!any) {
-            return;
-        }
-        Waiter[] all;
-        synchronized (those) {
-            all = those.toArray(Waiter[]::new);
-        }
-        for (Waiter waiter : all) {
-            waiter.grown(this);
-        }
+        waiters.wake();
     }
 
     /** This broker leads the partition no longer, or not in this epoch: those who wait find out at once. */
@@ -490,10 +440,10 @@ public final class Partition {
         changed();
     }
 
-    /** Called when something other than an append changed what readers may see (log start, directory failure). */
+    @Override
     public void changed() {
         wake();
-        wake(followers, followed);
+        followers.wake();
     }
 
     @Override

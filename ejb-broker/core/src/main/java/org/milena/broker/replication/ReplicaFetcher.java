@@ -41,6 +41,9 @@ final class ReplicaFetcher {
     /** For as long two requests may wait for each other before they become one. */
     private static final int JOINING_MS = 50;
 
+    /** A leader answers for records, not for its high watermark: where consumers read here and wait for that, it is asked for so often. */
+    private static final int COMMIT_POLL_MS = 5;
+
     /** A leader that is gone or not ready is asked again after this time, until the metadata names another. */
     private static final int BACKOFF_MS = 100;
 
@@ -66,6 +69,7 @@ final class ReplicaFetcher {
         private boolean underWay;
         /** Doesn't wait for long, because the other line has partitions to hand over. */
         private boolean isBrief;
+        private boolean awaitsCommit;
         /** Appends of the present answer that are not done, and one for the answer itself. */
         private int outstanding;
 
@@ -129,8 +133,8 @@ final class ReplicaFetcher {
             }
             line.underWay = true;
             line.isBrief = newcomers.underWay;
-            request = new FetchRequestData().setMaxWaitMs(newcomers.underWay ? JOINING_MS : WAIT_MS).setMinBytes(1)
-                    .setMaxBytes(limits.responseBytes())
+            request = new FetchRequestData().setMaxWaitMs(line.awaitsCommit ? COMMIT_POLL_MS : newcomers.underWay ? JOINING_MS : WAIT_MS)
+                    .setMinBytes(1).setMaxBytes(limits.responseBytes())
                     .setReplicaState(new FetchRequestData.ReplicaState().setReplicaId(self.broker()).setReplicaEpoch(self.incarnation()));
             line.session.write(request, wanted);
         }
@@ -141,6 +145,7 @@ final class ReplicaFetcher {
     private Map<LeaderSession.Key, FetchPartition> take(Line line) {
         long now = clock.nanoTime();
         boolean anyRests = false;
+        line.awaitsCommit = false;
         Map<LeaderSession.Key, FetchPartition> wanted = new LinkedHashMap<>();
         for (Followed followed : partitions.values()) {
             if (followed.line != null) {
@@ -153,6 +158,7 @@ final class ReplicaFetcher {
                 Position position = partition.position();
                 followed.asked = position;
                 followed.line = line;
+                line.awaitsCommit |= partition.awaitsCommit(now);
                 int index = partition.topicPartition().partition();
                 boolean waits = partition.lacksCommitted() && limits.quota().holdsBack(partition.topicPartition());
                 wanted.put(new LeaderSession.Key(partition.topicId(), index), new FetchPartition().setPartition(index)
@@ -268,7 +274,15 @@ final class ReplicaFetcher {
                 return;
             }
             line.underWay = false;
-            partitions.values().stream().filter(each -> each.line == line).forEach(each -> each.line = null);
+            long now = clock.nanoTime();
+            for (Followed followed : partitions.values()) {
+                if (followed.line == line) {
+                    followed.line = null;
+                    if (now - followed.notBeforeNanos >= 0) { // else the request has failed for it
+                        followed.partition.heard(now);
+                    }
+                }
+            }
         }
         next();
     }

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
@@ -43,6 +44,8 @@ public final class ReplicaManager implements PartitionLifecycle {
     private final Map<String, Topic> byName = new ConcurrentHashMap<>();
     private final Map<Uuid, Topic> byId = new ConcurrentHashMap<>();
     private final Map<TopicPartition, FollowedPartition> followed = new ConcurrentHashMap<>();
+    /** Those of them that consumers have read. */
+    private final Set<FollowedPartition> read = ConcurrentHashMap.newKeySet();
     private final LeaderContext context;
     /** Null where there are no others. */
     private final ReplicaFetchers fetchers;
@@ -143,6 +146,7 @@ public final class ReplicaManager implements PartitionLifecycle {
 
     private void leave(FollowedPartition partition) {
         partition.end();
+        retireReads(partition);
         fetchers.leave(partition);
     }
 
@@ -293,6 +297,32 @@ public final class ReplicaManager implements PartitionLifecycle {
         throw missing(notLed.name(), index);
     }
 
+    /**
+     * The partition for a consumer to read from {@code offset} on, if this broker follows it.
+     *
+     * @return null also where this replica is not in sync or lacks that offset: the consumer then goes back to the leader, which knows better
+     */
+    public FollowedPartition readableFollower(TopicImage topic, int index, long offset) {
+        FollowedPartition replica = topic == null ? null : followed.get(new TopicPartition(topic.name(), index));
+        long now = context.clock().nanoTime();
+        if (replica == null || !replica.topicId().equals(topic.id()) || !replica.keepsUp(now) || index >= topic.partitions().size()
+                || !topic.partitions().get(index).isr().contains(context.broker())
+                || offset < replica.log().logStartOffset() || offset > replica.log().logEndOffset()) {
+            return null;
+        }
+        replica.read(now);
+        if (read.add(replica) && replica.ended()) {
+            retireReads(replica);
+        }
+        return replica;
+    }
+
+    private synchronized void retireReads(FollowedPartition partition) {
+        if (read.remove(partition)) {
+            retired = retired.plus(partition.counters().sums());
+        }
+    }
+
     private Partition find(Topic topic, int index, String name) {
         Partition partition = topic == null ? null : topic.partitions.get(index);
         if (partition == null) {
@@ -310,6 +340,11 @@ public final class ReplicaManager implements PartitionLifecycle {
         return topic != null && topic.partitions().stream().anyMatch(each -> each.index() == index)
                 ? new NotLeaderOrFollowerException("Partition " + name + "-" + index + " has no leader on this broker")
                 : new UnknownTopicOrPartitionException("This server does not host the topic-partition " + name + "-" + index + ".");
+    }
+
+    /** This one; -1 where it is alone. */
+    public int broker() {
+        return context.broker();
     }
 
     /** By which a partition that is not led here is looked for. */
@@ -378,6 +413,11 @@ public final class ReplicaManager implements PartitionLifecycle {
             topics.merge(topic.name, sums, TopicCounters.Sums::plus);
             total = total.plus(sums);
         }
+        for (FollowedPartition partition : read) {
+            TopicCounters.Sums sums = partition.counters().sums();
+            topics.merge(partition.topicPartition().topic(), sums, TopicCounters.Sums::plus);
+            total = total.plus(sums);
+        }
         return new TrafficSnapshot(topics, total);
     }
 
@@ -387,10 +427,13 @@ public final class ReplicaManager implements PartitionLifecycle {
         for (Topic topic : byId.values()) {
             total = total.plus(topic.counters.sums());
         }
+        for (FollowedPartition partition : read) {
+            total = total.plus(partition.counters().sums());
+        }
         return total;
     }
 
-    /** @param topics by name; only those led now */
+    /** @param topics by name; only those led now, or read here as a follower */
     public record TrafficSnapshot(Map<String, TopicCounters.Sums> topics, TopicCounters.Sums total) {
     }
 

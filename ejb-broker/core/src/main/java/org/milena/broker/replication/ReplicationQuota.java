@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.metadata.MetadataImage;
+import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.time.BrokerClock;
 
 /**
@@ -28,6 +29,8 @@ public final class ReplicationQuota {
     private final LongSupplier bytesPerSecond;
     private final Predicate<TopicPartition> throttled;
     private final BrokerClock clock;
+    /** Has to be kept to as well; or null. Set before the quota is used. */
+    private ReplicationQuota further;
     /** What may be copied now. Below 0 when an answer was larger, which is waited for afterwards. */
     private double left;
     private long sinceNanos;
@@ -45,9 +48,19 @@ public final class ReplicationQuota {
         return of("leader", config, metadata, clock);
     }
 
-    /** For what followers on this broker take. */
+    /** For what followers on this broker take: by Kafka's settings, and by Milena's own for all partitions that are moving here. */
     public static ReplicationQuota ofFollowers(Supplier<BrokerConfig> config, Supplier<MetadataImage> metadata, BrokerClock clock) {
-        return of("follower", config, metadata, clock);
+        int broker = config.get().nodeId();
+        ReplicationQuota moves = new ReplicationQuota(() -> config.get().longValue("milena.move.bytes.per.second"),
+                partition -> isMovingTo(broker, partition, metadata.get()), clock);
+        moves.further = of("follower", config, metadata, clock);
+        return moves;
+    }
+
+    private static boolean isMovingTo(int broker, TopicPartition partition, MetadataImage image) {
+        TopicImage topic = image.topic(partition.topic());
+        return topic != null && partition.partition() < topic.partitions().size()
+                && topic.partitions().get(partition.partition()).reassignment().adding().contains(broker);
     }
 
     private static ReplicationQuota of(String side, Supplier<BrokerConfig> config, Supplier<MetadataImage> metadata, BrokerClock clock) {
@@ -58,7 +71,7 @@ public final class ReplicationQuota {
 
     /** Whether a replica that lacks committed records gets none now. */
     boolean holdsBack(TopicPartition partition) {
-        return isUsedUp() && throttled.test(partition);
+        return isUsedUp() && throttled.test(partition) || further != null && further.holdsBack(partition);
     }
 
     /**
@@ -68,6 +81,9 @@ public final class ReplicationQuota {
      * @param lacking the replica lacked committed records
      */
     void copied(TopicPartition partition, int bytes, boolean lacking) {
+        if (further != null) {
+            further.copied(partition, bytes, lacking);
+        }
         long rate = bytesPerSecond.getAsLong();
         if (bytes > 0 && rate != Long.MAX_VALUE && throttled.test(partition)) {
             synchronized (this) {

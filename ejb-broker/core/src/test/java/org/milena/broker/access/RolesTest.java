@@ -121,6 +121,8 @@ class RolesTest {
                 caller -> brokers.alterSettings(caller, null, Map.of("max.connections", "5000"))));
         all.add(new Operation(BrokerOperations.class, "planBalance", Role.VIEWER, caller -> brokers.planBalance(caller, Set.of())));
         all.add(new Operation(BrokerOperations.class, "balance", Role.OPERATOR, caller -> brokers.balance(caller, Set.of())));
+        all.add(new Operation(BrokerOperations.class, "members", Role.VIEWER, brokers::members));
+        all.add(new Operation(BrokerOperations.class, "unregister", Role.ADMINISTRATOR, caller -> brokers.unregister(caller, 9)));
         all.add(new Operation(BrokerOperations.class, "moves", Role.VIEWER, brokers::moves));
         all.add(new Operation(BrokerOperations.class, "cancelMoves", Role.OPERATOR, brokers::cancelMoves));
         return all;

@@ -12,9 +12,12 @@ import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.milena.broker.log.Disk;
+import org.milena.broker.log.NioDisk;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
@@ -30,18 +33,33 @@ public final class Brokers implements AutoCloseable {
     private final Map<Integer, EmbeddedBroker> running = new TreeMap<>();
     /** Each broker keeps its own, as clients remember where the brokers were. */
     private final Map<Integer, Integer> ports = new HashMap<>();
+    /** Of each broker, beside those that all have. */
+    private final IntFunction<Map<String, String>> settings;
+    private final Disk disk;
 
     public Brokers(Path dir) throws InterruptedException {
+        this(dir, id -> Map.of());
+    }
+
+    Brokers(Path dir, IntFunction<Map<String, String>> settings) throws InterruptedException {
+        this(dir, settings, new NioDisk());
+    }
+
+    public Brokers(Path dir, IntFunction<Map<String, String>> settings, Disk disk) throws InterruptedException {
+        this.disk = disk;
+        this.settings = settings;
         this.dir = dir;
         List.of(1, 2, 3).forEach(this::start);
         await("all know each other", () -> images().stream().allMatch(image -> image.brokers().size() == 3));
     }
 
     public void start(int id) {
-        running.put(id, EmbeddedBroker.startMember(dir.resolve("node-" + id), store.forAnother(), Map.of("node.id", String.valueOf(id),
+        Map<String, String> all = new HashMap<>(Map.of("node.id", String.valueOf(id),
                 "listeners", "PLAINTEXT://127.0.0.1:" + ports.computeIfAbsent(id, any -> freePort()),
                 "default.replication.factor", "3", "min.insync.replicas", "2", "offsets.topic.replication.factor", "3",
-                "transaction.state.log.replication.factor", "3", "transaction.state.log.min.isr", "2")));
+                "transaction.state.log.replication.factor", "3", "transaction.state.log.min.isr", "2"));
+        all.putAll(settings.apply(id));
+        running.put(id, EmbeddedBroker.startMember(dir.resolve("node-" + id), store.forAnother(), all, disk));
     }
 
     /** Below 32768: from there on the system takes ports for outgoing connections. */
@@ -111,7 +129,7 @@ public final class Brokers implements AutoCloseable {
         return partition.isr().size() == partition.replicas().size() && partition.leader() >= 0;
     }
 
-    static void await(String what, BooleanSupplier condition) throws InterruptedException {
+    public static void await(String what, BooleanSupplier condition) throws InterruptedException {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_S);
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadline > 0) {

@@ -22,9 +22,11 @@ import org.milena.broker.api.operation.BrokerOperations;
 import org.milena.broker.api.operation.BrokerOperations.BalancePlan;
 import org.milena.broker.api.operation.BrokerOperations.BrokerLoad;
 import org.milena.broker.api.operation.BrokerOperations.Load;
+import org.milena.broker.api.operation.BrokerOperations.MemberState;
 import org.milena.broker.api.operation.BrokerOperations.Move;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.TopicOperations.NewTopic;
+import org.milena.broker.config.Proves;
 import org.milena.broker.log.AppendOrigin;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.UnderusedBrokers;
@@ -132,6 +134,64 @@ class GrowingClusterTest {
         assertThat(waiting).allSatisfy(move -> assertThat(partitions().get(move.partition()).replicas())
                 .containsExactlyInAnyOrderElementsOf(before.get(move.partition())));
         assertThat(cluster.node(5).replicas.held()).isEmpty();
+    }
+
+    @Test
+    @Proves("milena.move.bytes.per.second")
+    void oneSettingLimitsAllMovesAndNoOtherReplica() {
+        get(brokers.alterSettings(ANNA, null, Map.of("milena.move.bytes.per.second", "10")));
+        get(brokers.balance(ANNA, Set.of()));
+        cluster.world.advance(10_000);
+        assertThat(get(brokers.moves(ANNA))).isNotEmpty();
+        assertThat(partitions()).allSatisfy(each -> assertThat(each.isr()).hasSizeGreaterThanOrEqualTo(3));
+        cluster.world.advance(120_000);
+        assertAllIsThereAndLedByThePreferred();
+    }
+
+    /** Time is the simulation's. */
+    @Test
+    void producersDoNotWaitForThrottledMoves() {
+        get(brokers.alterSettings(ANNA, null, Map.of("milena.move.bytes.per.second", "8000")));
+        long[] longestMs = new long[1];
+        for (int step = 0; step < 600; step++) {
+            if (step == 200) {
+                brokers.balance(ANNA, Set.of());
+            }
+            for (PartitionImage partition : partitions()) {
+                Partition led = cluster.node(partition.leader()).replicas.led("orders", partition.index());
+                long sinceNanos = cluster.world.nanoTime();
+                if (led != null) {
+                    led.append(MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(new byte[1])).buffer(), AppendOrigin.CLIENT, -1,
+                            error -> longestMs[0] = Math.max(longestMs[0], (cluster.world.nanoTime() - sinceNanos) / 1_000_000));
+                }
+            }
+            cluster.world.advance(100);
+        }
+        assertThat(get(brokers.moves(ANNA))).isEmpty();
+        assertThat(longestMs[0]).isBetween(1L, 1_000L);
+    }
+
+    @Test
+    void aBrokerIsRemovedOnceItIsEmptyAndGone() {
+        assertThatThrownBy(() -> get(brokers.unregister(ANNA, 2)))
+                .hasRootCauseMessage("Broker 2 can't be removed: Broker 2 runs. Have it emptied, then stop it");
+        cluster.node(2).kill();
+        cluster.world.advance(10_000);
+        assertThat(get(brokers.members(ANNA)).get(1)).isEqualTo(new BrokerOperations.Member(2, MemberState.AWAY, 0, PARTITIONS, PARTITIONS, null));
+        assertThatThrownBy(() -> get(brokers.unregister(ANNA, 2))).rootCause().hasMessageContaining("Broker 2 has replicas");
+
+        get(brokers.balance(ANNA, Set.of(2)));
+        assertAllIsThereAndLedByThePreferred();
+        get(brokers.unregister(ANNA, 2));
+        assertThat(get(brokers.members(ANNA))).extracting(BrokerOperations.Member::id).containsExactly(1, 3, 4, 5);
+        assertThatThrownBy(() -> get(brokers.unregister(ANNA, 2))).rootCause().hasMessageContaining("Broker ID 2 is not currently registered");
+        get(cluster.node(1).operations().topics().delete(ANNA, "orders"));
+        cluster.world.advance(5_000);
+        assertThat(cluster.node(1).deleted()).as("nobody waits for it to delete its logs").isEmpty();
+
+        cluster.node(2).start();
+        cluster.world.advance(5_000);
+        assertThat(get(brokers.members(ANNA)).get(1)).isEqualTo(new BrokerOperations.Member(2, MemberState.UP, 0, 0, 0, null));
     }
 
     @Test

@@ -88,12 +88,14 @@ class ReplicatedCacheTest {
     }
 
     private void produce() throws Exception {
-        try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(brokers.properties(), new ByteArraySerializer(), new ByteArraySerializer())) {
+        try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(brokers.properties(), new ByteArraySerializer(),
+                new ByteArraySerializer())) {
             for (int i = 0; i < 6_000; i++) {
                 producer.send(new ProducerRecord<>("orders", i % 3, null, new byte[1_000]));
             }
         }
-        Brokers.await("all have all", () -> ALL.stream().flatMap(id -> broker(id).logs().logs().stream()).allMatch(log -> log.logEndOffset() == 2_000));
+        Brokers.await("all have all", () -> ALL.stream().flatMap(id -> broker(id).logs().logs().stream())
+                .allMatch(log -> log.logEndOffset() == 2_000));
     }
 
     private void awaitAllInMemory(int id) throws InterruptedException {
@@ -106,7 +108,8 @@ class ReplicatedCacheTest {
     private void limit(int id, String bytes) throws Exception {
         try (Admin admin = Admin.create(brokers.properties())) {
             admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.BROKER, String.valueOf(id)),
-                    List.of(new AlterConfigOp(new ConfigEntry(LIMIT, bytes), AlterConfigOp.OpType.SET)))).all().get(Brokers.PATIENCE_S, TimeUnit.SECONDS);
+                    List.of(new AlterConfigOp(new ConfigEntry(LIMIT, bytes), AlterConfigOp.OpType.SET))))
+                    .all().get(Brokers.PATIENCE_S, TimeUnit.SECONDS);
         }
     }
 }

@@ -31,6 +31,7 @@ import org.milena.broker.handler.PrivateApi;
 import org.milena.broker.handler.RequestProcessor;
 import org.milena.broker.handler.StructMessage;
 import org.milena.broker.handler.admin.AdminHandlers;
+import org.milena.broker.handler.admin.UnregisterBrokerHandler;
 import org.milena.broker.handler.cluster.ControllerApis;
 import org.milena.broker.handler.fetch.FetchHandler;
 import org.milena.broker.handler.member.Members;
@@ -176,6 +177,7 @@ final class SimNode {
         ControllerApis.register(registry, new Members(id, () -> clusterId, new byte[0], mine), controllership::answer);
         long incarnation = topics.incarnation();
         membership = new Membership(slowStore.calledBy(beats, MemberStore.class), id, incarnation, mine, controllership);
+        registry.register(ApiKeys.UNREGISTER_BROKER, new UnregisterBrokerHandler(membership::members, store, mine));
         register(Member.State.ACTIVE, List.of(new Address("PLAINTEXT", "node-" + id, 9092)));
         beat(mine);
         review(mine);
@@ -350,7 +352,7 @@ final class SimNode {
     /** What console and REST interface have; without their long lists. */
     Operations operations() {
         return new Operations(registry, cache::image, caller -> NameLimits.NONE, config, () -> threads, threads, threads, threads,
-                new LocalNumbers(replicas, null, null), peers);
+                new LocalNumbers(replicas, null, null, membership::members, () -> null), peers);
     }
 
     // ---- what other brokers ask

@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.apache.kafka.common.errors.DisconnectException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -27,6 +28,9 @@ record SimPeers(SimNode from, SimCluster cluster) implements Peers {
 
     @Override
     public CompletableFuture<Struct> send(int broker, short privateApi, Struct request, Schema answer) {
+        if (OPTIONAL.contains(privateApi)) {
+            return CompletableFuture.failedFuture(new UnsupportedVersionException("No simulated broker serves it"));
+        }
         boolean isCarried = cluster.carries.test(new SimCluster.PrivateRequest(from.id, broker, privateApi, request));
         return send(broker, to -> isCarried ? to.serve(from.id, privateApi, request) : new CompletableFuture<>());
     }

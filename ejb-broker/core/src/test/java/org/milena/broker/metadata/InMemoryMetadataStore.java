@@ -532,6 +532,17 @@ public final class InMemoryMetadataStore implements MetadataStore, MemberStore {
     }
 
     @Override
+    public boolean unregister(int broker, long incarnation) {
+        synchronized (data) {
+            reach();
+            Member member = data.members.get(broker);
+            return member != null && member.incarnation() == incarnation
+                    && data.topics.values().stream().flatMap(topic -> topic.partitions().stream())
+                    .noneMatch(partition -> partition.replicas().contains(broker)) && data.members.remove(broker) != null;
+        }
+    }
+
+    @Override
     public void resign(int broker, long incarnation) {
         synchronized (data) {
             reach();

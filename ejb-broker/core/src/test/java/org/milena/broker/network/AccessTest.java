@@ -61,7 +61,7 @@ class AccessTest {
         server.start();
         MetadataImage image = new MetadataImage(1, "", 1, List.of(), Map.of(), Map.of(), Map.of(), Map.of());
         operations = new Operations(registry, () -> image, caller -> NameLimits.NONE, () -> BrokerConfig.of(Map.of()), loops::controlExecutor,
-                answers, loops.timer(), BrokerClock.SYSTEM, new LocalNumbers(null, null, null), null);
+                answers, loops.timer(), BrokerClock.SYSTEM, new LocalNumbers(null, null, null, null, null), null);
     }
 
     @AfterEach

@@ -130,7 +130,7 @@ class PartitionMarkersTest {
     @Test
     void aMarkerIsWrittenOnTheDirectorysThreadsAndWakesReadersOfTheEnd() {
         List<Long> seen = new ArrayList<>();
-        partition.addWaiter(p -> seen.add(p.lastStableOffset()));
+        partition.addWaiter(() -> seen.add(partition.lastStableOffset()));
         CompletableFuture<Void> written = markers.write(TP, 7, (short) 1, 0, true, (short) 2, false);
         assertThat(written).isNotDone();
         assertThat(partition.lastStableOffset()).isZero();

@@ -51,7 +51,11 @@ public final class EmbeddedBroker implements AutoCloseable {
 
     /** Beside others: each with a handle of its own on one store, and a {@code node.id}. */
     public static EmbeddedBroker startMember(Path dataDir, InMemoryMetadataStore store, Map<String, String> settings) {
-        return start(dataDir, store, settings, Thread::new, BrokerClock.SYSTEM, new NioDisk(), store);
+        return startMember(dataDir, store, settings, new NioDisk());
+    }
+
+    public static EmbeddedBroker startMember(Path dataDir, InMemoryMetadataStore store, Map<String, String> settings, Disk disk) {
+        return start(dataDir, store, settings, Thread::new, BrokerClock.SYSTEM, disk, store);
     }
 
     private static EmbeddedBroker start(Path dataDir, MetadataStore store, Map<String, String> settings, ThreadFactory threads, BrokerClock clock,

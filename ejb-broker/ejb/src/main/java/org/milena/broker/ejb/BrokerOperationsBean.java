@@ -42,6 +42,16 @@ public class BrokerOperationsBean implements BrokerOperations {
     }
 
     @Override
+    public CompletionStage<List<Member>> members(Caller caller) {
+        return operations.members(caller);
+    }
+
+    @Override
+    public CompletionStage<Void> unregister(Caller caller, int broker) {
+        return operations.unregister(caller, broker);
+    }
+
+    @Override
     public CompletionStage<List<LogDirectory>> logDirectories(Caller caller, int broker) {
         return operations.logDirectories(caller, broker);
     }

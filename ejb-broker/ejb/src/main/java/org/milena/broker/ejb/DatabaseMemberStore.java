@@ -156,6 +156,20 @@ public final class DatabaseMemberStore implements MemberStore {
         });
     }
 
+    @Override
+    public boolean unregister(int broker, long incarnation) {
+        return database.callDurably(entities -> {
+            new ClusterRepository(entities).takeTurn(true);
+            MemberRepository members = new MemberRepository(entities);
+            if (!isRegistered(entities, broker, incarnation) || members.hasReplicas(broker)) {
+                return false;
+            }
+            members.reserve(broker);
+            members.remove(members.member(broker));
+            return true;
+        });
+    }
+
     private static boolean isRegistered(EntityManager entities, int broker, long incarnation) {
         RegisteredMember member = new MemberRepository(entities).member(broker);
         return member != null && member.getIncarnation() == incarnation;

@@ -10,6 +10,12 @@ public interface BrokerOperations {
 
     CompletionStage<Cluster> cluster(Caller caller);
 
+    /** All brokers that belong to the cluster, by id, also those that are away. Partitions are counted of the topics that the caller may see. */
+    CompletionStage<List<Member>> members(Caller caller);
+
+    /** Takes a broker out of the cluster for good. Fails while it runs or has replicas: see {@link #balance}. */
+    CompletionStage<Void> unregister(Caller caller, int broker);
+
     /** The log directories of a broker, with what lies there. Looks at all its logs, and waits for the disks to tell their free space. */
     CompletionStage<List<LogDirectory>> logDirectories(Caller caller, int broker);
 
@@ -40,6 +46,39 @@ public interface BrokerOperations {
 
     /** Gives up all {@link #moves}, and returns them. Partitions that have arrived stay where they are. */
     CompletionStage<List<Move>> cancelMoves(Caller caller);
+
+    /** Whether a broker takes part in the cluster. */
+    enum MemberState {
+        /** It leads and follows. */
+        UP,
+        /** It opens its logs, or reaches no other broker. */
+        STARTING,
+        /** It has been stopped. */
+        STOPPED,
+        /** It has died, hangs, or can't reach the metadata database. */
+        AWAY
+    }
+
+    /**
+     * A broker that belongs to the cluster.
+     *
+     * @param leaders   partitions that it leads now
+     * @param outOfSync those of its replicas that are not in sync
+     * @param cache     null where it has not told
+     */
+    record Member(int id, MemberState state, int leaders, int replicas, int outOfSync, CacheUse cache) {
+    }
+
+    /**
+     * A broker's segment cache, in bytes; what is counted, since the broker's start.
+     *
+     * @param limitBytes   0 while it is off
+     * @param hitBytes     were served from it
+     * @param missedBytes  were looked for in it, and read from a file
+     * @param adoptedBytes came from the memory of other brokers
+     */
+    record CacheUse(long bytes, long limitBytes, long hitBytes, long missedBytes, long adoptedBytes) {
+    }
 
     /**
      * A partition's way from one list of replicas to another; the first of each is the preferred leader.

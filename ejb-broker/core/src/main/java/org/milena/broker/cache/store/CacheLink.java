@@ -3,7 +3,9 @@ package org.milena.broker.cache.store;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
@@ -35,11 +37,14 @@ public final class CacheLink {
     private final int self;
     private final Peers peers;
     private final Supplier<MetadataImage> metadata;
+    private final Executor deliveries;
     private final Map<Integer, AtomicLong> underWay = new ConcurrentHashMap<>();
     /** Null while JGroups doesn't run here. */
     private volatile ObjIntConsumer<byte[]> receiver;
 
-    public CacheLink(int self, Peers peers, Supplier<MetadataImage> metadata) {
+    /** @param deliveries one thread, which is the first to run code of JGroups for a packet: event loops carry replication (rule 5) */
+    public CacheLink(int self, Peers peers, Supplier<MetadataImage> metadata, Executor deliveries) {
+        this.deliveries = deliveries;
         this.self = self;
         this.peers = peers;
         this.metadata = metadata;
@@ -49,10 +54,11 @@ public final class CacheLink {
     public PrivateApi api(Members members) {
         return new PrivateApi(Peers.CACHE, "SegmentCachePacket", MemberMessages.SOFTWARE, REQUEST, members.only((context, request) -> {
             ObjIntConsumer<byte[]> now = receiver;
-            if (now != null) {
-                now.accept(Utils.toArray(request.struct().getBytes(PACKET.name)), context.member());
-            }
-            context.reply(new StructMessage(Peers.CACHE, new Struct(RESPONSE)));
+            byte[] packet = Utils.toArray(request.struct().getBytes(PACKET.name));
+            int sender = context.member();
+            CompletableFuture<Void> delivered = now == null ? CompletableFuture.completedFuture(null)
+                    : CompletableFuture.runAsync(() -> now.accept(packet, sender), deliveries);
+            delivered.whenComplete((done, error) -> context.reply(new StructMessage(Peers.CACHE, new Struct(RESPONSE))));
         }));
     }
 
@@ -65,7 +71,7 @@ public final class CacheLink {
         return metadata.get().brokers().stream().map(BrokerImage::id).toList();
     }
 
-    /** @param packets is given each packet and its sender, on an event loop; null: nobody is */
+    /** @param packets is given each packet and its sender; null: nobody is */
     void deliverTo(ObjIntConsumer<byte[]> packets) {
         receiver = packets;
     }

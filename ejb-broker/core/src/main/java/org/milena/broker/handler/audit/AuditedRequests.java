@@ -39,6 +39,8 @@ import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
 import org.apache.kafka.common.message.OffsetDeleteRequestData;
 import org.apache.kafka.common.message.OffsetDeleteResponseData;
+import org.apache.kafka.common.message.UnregisterBrokerRequestData;
+import org.apache.kafka.common.message.UnregisterBrokerResponseData;
 import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
 import org.apache.kafka.common.message.WriteTxnMarkersResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -196,6 +198,9 @@ final class AuditedRequests {
                                         " before " + partition.offset(), partition.offset() < 0 ? "(end)" : String.valueOf(partition.offset()))))),
                 (response, codes) -> response.topics().forEach(topic -> topic.partitions().forEach(partition ->
                         codes.put(topic.name() + "-" + partition.partitionIndex(), partition.errorCode()))));
+        this.<UnregisterBrokerRequestData, UnregisterBrokerResponseData>describe(ApiKeys.UNREGISTER_BROKER,
+                (request, things) -> things.put("broker " + request.brokerId(), Intent.other("")),
+                (response, codes) -> codes.put(EVERYTHING, response.errorCode()));
         this.<ElectLeadersRequestData, ElectLeadersResponseData>describe(ApiKeys.ELECT_LEADERS, (request, things) -> {
             String kind = request.electionType() == 1 ? ", unclean" : "";
             if (request.topicPartitions() == null) {

@@ -4,7 +4,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import org.milena.broker.handler.RequestContext;
-import org.milena.broker.replication.Partition;
+import org.milena.broker.replication.ReadableReplica;
 import org.milena.broker.time.Timer;
 
 /**
@@ -58,7 +58,7 @@ final class DirectoryReads {
         for (int n = 0; n < indexes.size() && !closed; n++) { // asking for room may close a connection, this one too
             int i = indexes.get(n);
             FetchPartition want = reads.wanted(i);
-            Partition partition = reads.partition(i);
+            ReadableReplica partition = reads.partition(i);
             int limit = Math.max(0, Math.min(Math.min(want.maxBytes(), room), Math.max(LEAST_SHARE_BYTES, room / (indexes.size() - n))));
             CopyBudget.Share share = (limit > 0 || minOneBatch) ? budget.take(context, limit, retry) : null;
             if (share == null) {
@@ -78,7 +78,7 @@ final class DirectoryReads {
         partDone();
     }
 
-    private void readElsewhere(int i, Partition partition, FetchPartition want, int limit, boolean minOneBatch, CopyBudget.Share share) {
+    private void readElsewhere(int i, ReadableReplica partition, FetchPartition want, int limit, boolean minOneBatch, CopyBudget.Share share) {
         shares[i] = share;
         if (minOneBatch) {
             reads.favour(i);
@@ -105,7 +105,7 @@ final class DirectoryReads {
     }
 
     /** Whatever happens, there is an answer: else the session would wait for it for good. */
-    private PartitionResult copy(Partition partition, FetchPartition want, int limit, boolean minOneBatch, CopyBudget.Share share) {
+    private PartitionResult copy(ReadableReplica partition, FetchPartition want, int limit, boolean minOneBatch, CopyBudget.Share share) {
         try {
             return PartitionReader.copied(reads.reader().read(partition, want, limit, minOneBatch), share);
         } catch (Error e) {

@@ -7,6 +7,7 @@ import org.milena.broker.handler.NewLeaders;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.replication.Partition;
+import org.milena.broker.replication.ReadableReplica;
 import org.milena.broker.replication.TopicMetrics;
 
 /**
@@ -47,8 +48,8 @@ record FetchAnswer(FetchSession session, boolean full, RequestContext context, T
                         (broker, epoch) -> data.currentLeader().setLeaderId(broker).setLeaderEpoch(epoch));
             }
             count(reads.partition(i), result);
-            if (reads.reader().follows() && result.bytes() > 0) {
-                reads.partition(i).copied(want.fetchOffset(), result.bytes());
+            if (reads.reader().follows() && result.bytes() > 0 && reads.partition(i) instanceof Partition led) {
+                led.copied(want.fetchOffset(), result.bytes());
             }
         }
         if (leaders != null) {
@@ -62,7 +63,7 @@ record FetchAnswer(FetchSession session, boolean full, RequestContext context, T
         return context.apiVersion() >= NEW_LEADERS_SINCE && (error == Errors.NOT_LEADER_OR_FOLLOWER || error == Errors.FENCED_LEADER_EPOCH);
     }
 
-    private void count(Partition partition, PartitionResult result) {
+    private void count(ReadableReplica partition, PartitionResult result) {
         if (partition != null) {
             if (result.failed()) {
                 metrics.fetchFailed(partition.counters(), result.error().code());

@@ -26,12 +26,21 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
     private final BrokerClock clock;
     private final int maxBytes;
     private final CopyBudget budget;
+    private final boolean redirects;
+
+    /** Sends no consumer to a follower. */
+    public FetchHandler(ReplicaManager replicas, TopicMetrics metrics, BrokerClock clock, int sessionSlots, int maxBytes, long copyBytes) {
+        this(replicas, metrics, clock, sessionSlots, maxBytes, copyBytes, false);
+    }
 
     /**
      * @param maxBytes {@code fetch.max.bytes}: the most one response carries, unless its first batch is larger
      * @param copyBytes the heap that copies of what other directories hold may take, over all connections
+     * @param redirects consumers that name their rack are sent to followers in it (KIP-392)
      */
-    public FetchHandler(ReplicaManager replicas, TopicMetrics metrics, BrokerClock clock, int sessionSlots, int maxBytes, long copyBytes) {
+    public FetchHandler(ReplicaManager replicas, TopicMetrics metrics, BrokerClock clock, int sessionSlots, int maxBytes, long copyBytes,
+                        boolean redirects) {
+        this.redirects = redirects;
         this.replicas = replicas;
         this.metrics = metrics;
         this.clock = clock;
@@ -73,7 +82,9 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
 
     private void start(RequestContext context, FetchRequestData request, FetchSession session, boolean full, List<FetchPartition> partitions) {
         int limit = Math.min(request.maxBytes(), maxBytes);
-        new FetchOperation(context, request, replicas, metrics, clock, session, full, partitions, limit, budget, reader(context, request)).start();
+        PartitionReader reader = reader(context, request);
+        PartitionLookup lookup = new PartitionLookup(replicas, context.apiVersion(), reader.follows() ? "" : request.rackId(), redirects);
+        new FetchOperation(context, request, lookup, metrics, clock, session, full, partitions, limit, budget, reader).start();
     }
 
     /** Only a broker of this cluster counts as a replica: a high watermark must not move by a stranger's word. */

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.milena.broker.handler.RequestContext;
-import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.replication.TopicMetrics;
 import org.milena.broker.time.BrokerClock;
 
@@ -27,7 +26,7 @@ final class FetchOperation {
     private boolean finished;
 
     /** @param session null when the client is served without one */
-    FetchOperation(RequestContext context, FetchRequestData request, ReplicaManager replicas, TopicMetrics metrics, BrokerClock clock,
+    FetchOperation(RequestContext context, FetchRequestData request, PartitionLookup lookup, TopicMetrics metrics, BrokerClock clock,
                    FetchSession session, boolean full, List<FetchPartition> wanted, int maxBytes, CopyBudget budget,
                    PartitionReader reader) {
         this.context = context;
@@ -36,9 +35,8 @@ final class FetchOperation {
         this.wait = new FetchWait(context, metrics, clock, request.maxWaitMs(), reader.follows(), this::read);
         // Chance comes from the clock, so that a simulation can repeat it.
         int first = session != null || wanted.size() < 2 ? 0 : new SplittableRandom(clock.nanoTime()).nextInt(wanted.size());
-        this.reads = new PartitionReads(wanted, first, maxBytes, new PartitionLookup(replicas, context.apiVersion()),
-                reader, wait);
-        this.answer = new FetchAnswer(session, full, context, metrics, replicas::metadata);
+        this.reads = new PartitionReads(wanted, first, maxBytes, lookup, reader, wait);
+        this.answer = new FetchAnswer(session, full, context, metrics, lookup.replicas()::metadata);
     }
 
     void start() {

@@ -86,7 +86,7 @@ final class FetchPartition {
 
     /** Remembers what is sent; true when an incremental response must carry this partition. */
     boolean remember(PartitionResult result) {
-        boolean tell = result.failed() || result.bytes() > 0 || result.diverging() != null
+        boolean tell = result.isUrgent() || result.bytes() > 0
                 || result.highWatermark() != sentHighWatermark || result.logStartOffset() != sentLogStart;
         sentHighWatermark = result.failed() ? -1 : result.highWatermark();
         sentLogStart = result.failed() ? -1 : result.logStartOffset();

@@ -4,6 +4,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.replication.Partition;
+import org.milena.broker.replication.ReadableReplica;
 import org.milena.broker.replication.TopicMetrics;
 import org.milena.broker.time.BrokerClock;
 import org.milena.broker.time.Timer;
@@ -13,7 +14,7 @@ import org.milena.broker.time.Timer;
  *
  * <p>Threading: {@link #signal} may come from any thread and only hands over; all else runs on the connection's event loop.
  */
-final class FetchWait implements Partition.Waiter {
+final class FetchWait implements ReadableReplica.Waiter {
 
     /** At most one read is under way, and at most one is to come: that a partition grows starts one only when there is neither. */
     private enum Reading {
@@ -55,7 +56,7 @@ final class FetchWait implements Partition.Waiter {
     }
 
     @Override
-    public void grown(Partition partition) {
+    public void grown() {
         signal();
     }
 
@@ -93,9 +94,9 @@ final class FetchWait implements Partition.Waiter {
     }
 
     /** After the first read. Something may have come before the registration, so {@link #readAgain} must follow. */
-    void register(Partition[] partitions) {
+    void register(ReadableReplica[] partitions) {
         metrics.fetchWaits();
-        for (Partition partition : partitions) {
+        for (ReadableReplica partition : partitions) {
             join(partition);
         }
         waitsSinceNanos = clock.nanoTime();
@@ -113,24 +114,24 @@ final class FetchWait implements Partition.Waiter {
     }
 
     /** Waits for another partition than before: a topic may have been created again under the name. */
-    void follow(Partition before, Partition now) {
+    void follow(ReadableReplica before, ReadableReplica now) {
         if (registered() && before != now) {
             leave(before);
             join(now);
         }
     }
 
-    private void join(Partition partition) {
-        if (follows) {
-            partition.addFollower(this);
+    private void join(ReadableReplica partition) {
+        if (follows && partition instanceof Partition led) {
+            led.addFollower(this);
         } else {
             partition.addWaiter(this);
         }
     }
 
-    private void leave(Partition partition) {
-        if (follows) {
-            partition.removeFollower(this);
+    private void leave(ReadableReplica partition) {
+        if (follows && partition instanceof Partition led) {
+            led.removeFollower(this);
         } else {
             partition.removeWaiter(this);
         }
@@ -145,12 +146,12 @@ final class FetchWait implements Partition.Waiter {
         }
     }
 
-    void close(Partition[] partitions) {
+    void close(ReadableReplica[] partitions) {
         if (registered()) {
             metrics.fetchWaitEnded();
             context.waited(readSinceNanos - waitsSinceNanos);
             timeout.cancel();
-            for (Partition partition : partitions) {
+            for (ReadableReplica partition : partitions) {
                 leave(partition);
             }
         }

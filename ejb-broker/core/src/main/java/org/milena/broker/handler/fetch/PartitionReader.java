@@ -15,6 +15,7 @@ import org.milena.broker.log.PartitionLog;
 import org.milena.broker.log.PartitionLog.EpochEnd;
 import org.milena.broker.replication.Follower;
 import org.milena.broker.replication.Partition;
+import org.milena.broker.replication.ReadableReplica;
 
 /** Reads one partition for a fetch request. May block on the partition's disk when it has data to give. */
 final class PartitionReader {
@@ -45,7 +46,7 @@ final class PartitionReader {
     }
 
     /** True when reading would touch the disk; else {@link #read} answers at once. */
-    boolean touchesDisk(Partition partition, FetchPartition request) {
+    boolean touchesDisk(ReadableReplica partition, FetchPartition request) {
         long offset = request.fetchOffset();
         return !wantsNoRecords(request) && offset < bound(partition) && offset >= partition.log().logStartOffset()
                 || request.lastFetchedEpoch() >= 0 && follower == null;
@@ -56,11 +57,11 @@ final class PartitionReader {
         return follower != null && request.maxBytes() == 0;
     }
 
-    private long bound(Partition partition) {
+    private long bound(ReadableReplica partition) {
         return follower != null ? partition.log().logEndOffset() : readCommitted ? partition.lastStableOffset() : partition.highWatermark();
     }
 
-    PartitionResult read(Partition partition, FetchPartition request, int maxBytes, boolean minOneBatch) {
+    PartitionResult read(ReadableReplica partition, FetchPartition request, int maxBytes, boolean minOneBatch) {
         try {
             return readOrThrow(partition, request, maxBytes, minOneBatch);
         } catch (ApiException e) {
@@ -71,7 +72,7 @@ final class PartitionReader {
         }
     }
 
-    private PartitionResult readOrThrow(Partition partition, FetchPartition request, int maxBytes, boolean minOneBatch) {
+    private PartitionResult readOrThrow(ReadableReplica partition, FetchPartition request, int maxBytes, boolean minOneBatch) {
         partition.checkLeaderEpoch(request.leaderEpoch());
         PartitionLog log = partition.log();
         long offset = request.fetchOffset();
@@ -86,8 +87,9 @@ final class PartitionReader {
             }
         }
         // What the answer says is what was read by; the stable offset first, so that it never lies above the high watermark.
+        Partition led = partition instanceof Partition leader ? leader : null; // always, where a follower asks
         if (follower != null && offset >= log.logStartOffset() && offset <= log.logEndOffset()) {
-            partition.reported(follower, request.logStartOffset(), offset);
+            led.reported(follower, request.logStartOffset(), offset);
         }
         long lastStable = partition.lastStableOffset();
         long highWatermark = partition.highWatermark();
@@ -99,13 +101,13 @@ final class PartitionReader {
             throw new OffsetOutOfRangeException("Received request for offset " + offset + " for partition " + partition.topicPartition()
                     + ", but we only have log segments from offset " + log.logStartOffset() + " up to " + log.logEndOffset() + ".");
         }
-        if (offset >= bound || wantsNoRecords(request) || follower != null && partition.holdsBack(offset)) {
-            if (follower == null) {
-                partition.ensureLeading(); // what a consumer waits for here may come elsewhere
+        if (offset >= bound || wantsNoRecords(request) || follower != null && led.holdsBack(offset)) {
+            if (follower == null && led != null) {
+                led.ensureLeading(); // what a consumer waits for here may come elsewhere
             }
             return result(partition, null, readCommitted ? List.of() : null, null, lastStable, highWatermark);
         }
-        LogRead read = partition.read(offset, maxBytes, bound, minOneBatch);
+        LogRead read = log.read(offset, maxBytes, bound, minOneBatch);
         try {
             return result(partition, read, readCommitted ? log.abortedTransactions(offset, read, bound) : null, null, lastStable, highWatermark);
         } catch (RuntimeException e) {
@@ -115,16 +117,22 @@ final class PartitionReader {
     }
 
     /** The answer for a partition that was not read: no records now. */
-    static PartitionResult nothing(Partition partition) {
+    static PartitionResult nothing(ReadableReplica partition) {
         return unread(partition, null);
     }
 
-    private static PartitionResult unread(Partition partition, EpochEnd diverging) {
+    /** The answer for a partition that the consumer is to read at another broker. */
+    static PartitionResult elsewhere(ReadableReplica partition, int broker) {
+        long lastStable = partition.lastStableOffset();
+        return new PartitionResult(Errors.NONE, null, partition.highWatermark(), lastStable, partition.log().logStartOffset(), null, null, broker);
+    }
+
+    private static PartitionResult unread(ReadableReplica partition, EpochEnd diverging) {
         long lastStable = partition.lastStableOffset();
         return result(partition, null, null, diverging, lastStable, partition.highWatermark());
     }
 
-    private static PartitionResult result(Partition partition, LogRead read, List<FetchResponseData.AbortedTransaction> aborted, EpochEnd diverging,
+    private static PartitionResult result(ReadableReplica partition, LogRead read, List<FetchResponseData.AbortedTransaction> aborted, EpochEnd diverging,
                                           long lastStable, long highWatermark) {
         return new PartitionResult(Errors.NONE, read, highWatermark, lastStable, partition.log().logStartOffset(), aborted, diverging);
     }

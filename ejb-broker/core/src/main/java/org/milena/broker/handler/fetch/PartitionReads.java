@@ -3,7 +3,7 @@ package org.milena.broker.handler.fetch;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.errors.ApiException;
-import org.milena.broker.replication.Partition;
+import org.milena.broker.replication.ReadableReplica;
 
 /**
  * The partitions that a fetch wants, and what the read under way gave of each. Between two reads it holds no results.
@@ -19,7 +19,7 @@ final class PartitionReads {
     private final FetchWait wait;
     /** Who is read first. A session keeps its partitions in the order of their turns; without one chance is as fair. */
     private final int first;
-    private final Partition[] partitions;
+    private final ReadableReplica[] partitions;
     /** Null where a directory still reads. */
     private final PartitionResult[] results;
     private int favoured;
@@ -33,7 +33,7 @@ final class PartitionReads {
         this.reader = reader;
         this.wait = wait;
         this.first = first;
-        this.partitions = new Partition[wanted.size()];
+        this.partitions = new ReadableReplica[wanted.size()];
         this.results = new PartitionResult[wanted.size()];
     }
 
@@ -51,7 +51,7 @@ final class PartitionReads {
         for (int turn = 0; turn < results.length; turn++) {
             int i = (first + turn) % results.length;
             FetchPartition want = wanted.get(i);
-            Partition partition;
+            ReadableReplica partition;
             try {
                 partition = lookup.find(want);
             } catch (ApiException e) {
@@ -60,7 +60,10 @@ final class PartitionReads {
             }
             wait.follow(partitions[i], partition);
             partitions[i] = partition;
-            if (want.late()) {
+            int nearer = lookup.nearer(partition, want);
+            if (nearer >= 0) {
+                results[i] = PartitionReader.elsewhere(partition, nearer);
+            } else if (want.late()) {
                 results[i] = PartitionReader.nothing(partition);
             } else if (!reader.touchesDisk(partition, want) || partition.inContext() && !partition.log().directory().filesScarce()) {
                 results[i] = reader.read(partition, want, Math.max(0, Math.min(want.maxBytes(), remaining)), minOneBatch);
@@ -83,11 +86,11 @@ final class PartitionReads {
     }
 
     /** As found by the last read; null where there was none yet. */
-    Partition partition(int i) {
+    ReadableReplica partition(int i) {
         return partitions[i];
     }
 
-    Partition[] partitions() {
+    ReadableReplica[] partitions() {
         return partitions;
     }
 
@@ -140,7 +143,7 @@ final class PartitionReads {
         long bytes = 0;
         boolean more = leftOut;
         for (PartitionResult result : results) {
-            if (result.failed() || result.diverging() != null) {
+            if (result.isUrgent()) {
                 return true;
             }
             bytes += result.bytes();

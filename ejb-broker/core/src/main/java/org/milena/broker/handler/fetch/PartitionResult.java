@@ -13,12 +13,18 @@ import org.milena.broker.log.PartitionLog.EpochEnd;
  * @param read      null when there is nothing to send
  * @param aborted   null for read_uncommitted
  * @param diverging null unless the client's log history parts from ours (KIP-595)
+ * @param elsewhere the follower that the consumer is to read from (KIP-392); -1: none
  */
 record PartitionResult(Errors error, LogRead read, long highWatermark, long lastStableOffset, long logStartOffset,
-                       List<FetchResponseData.AbortedTransaction> aborted, EpochEnd diverging) {
+                       List<FetchResponseData.AbortedTransaction> aborted, EpochEnd diverging, int elsewhere) {
 
     /** Older clients don't know the code, and would not ask for metadata. */
     private static final short STORAGE_ERROR_SINCE = 6;
+
+    PartitionResult(Errors error, LogRead read, long highWatermark, long lastStableOffset, long logStartOffset,
+                    List<FetchResponseData.AbortedTransaction> aborted, EpochEnd diverging) {
+        this(error, read, highWatermark, lastStableOffset, logStartOffset, aborted, diverging, -1);
+    }
 
     static PartitionResult failed(Throwable error) {
         return new PartitionResult(Errors.forException(error), null, -1, -1, -1, null, null);
@@ -26,6 +32,11 @@ record PartitionResult(Errors error, LogRead read, long highWatermark, long last
 
     boolean failed() {
         return error != Errors.NONE;
+    }
+
+    /** True when the client has to do something else than wait here. */
+    boolean isUrgent() {
+        return failed() || diverging != null || elsewhere >= 0;
     }
 
     int bytes() {
@@ -53,6 +64,7 @@ record PartitionResult(Errors error, LogRead read, long highWatermark, long last
                 .setLastStableOffset(lastStableOffset)
                 .setLogStartOffset(logStartOffset)
                 .setAbortedTransactions(aborted)
+                .setPreferredReadReplica(elsewhere)
                 .setRecords(read == null ? MemoryRecords.EMPTY : read);
         if (diverging != null) {
             data.setDivergingEpoch(new FetchResponseData.EpochEndOffset().setEpoch(diverging.epoch()).setEndOffset(diverging.endOffset()));

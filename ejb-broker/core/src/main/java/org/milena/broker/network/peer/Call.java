@@ -22,14 +22,15 @@ import org.milena.broker.handler.member.MemberMessages;
 /**
  * A request to another broker, encoded, and the way back to whoever waits for its answer.
  *
+ * @param key     of its API
  * @param number  by which the answer is known; no other request under way has it
  * @param frame   with its size
  * @param lane    whom it may share a connection with
  * @param due     by {@link System#nanoTime}: without an answer until then it fails
  * @param reader  of the answer without its header
  */
-record Call<T>(String name, int number, ByteBuffer frame, Lane lane, long due, short responseHeaderVersion, Function<ByteBuffer, T> reader,
-               CompletableFuture<T> answer) {
+record Call<T>(String name, short key, int number, ByteBuffer frame, Lane lane, long due, short responseHeaderVersion,
+               Function<ByteBuffer, T> reader, CompletableFuture<T> answer) {
 
     private static final AtomicInteger NUMBERS = new AtomicInteger();
 
@@ -47,8 +48,8 @@ record Call<T>(String name, int number, ByteBuffer frame, Lane lane, long due, s
 
     static Call<ApiMessage> of(ApiKeys api, short version, ApiMessage request, long due) {
         int number = NUMBERS.getAndIncrement();
-        return new Call<>(api.name, number, frame(number, api.id, version, api.requestHeaderVersion(version), request), api == ApiKeys.FETCH
-                ? Lane.FETCH : Lane.ANY, due,
+        return new Call<>(api.name, api.id, number, frame(number, api.id, version, api.requestHeaderVersion(version), request),
+                api == ApiKeys.FETCH ? Lane.FETCH : Lane.ANY, due,
                 api.responseHeaderVersion(version), bytes -> {
                     ApiMessage answer = api.messageType.newResponse();
                     answer.read(new ByteBufferAccessor(bytes), version);
@@ -58,7 +59,7 @@ record Call<T>(String name, int number, ByteBuffer frame, Lane lane, long due, s
 
     static Call<Struct> of(short privateApi, Struct request, Schema answer, long due) {
         int number = NUMBERS.getAndIncrement();
-        return new Call<>("private request " + privateApi, number,
+        return new Call<>("private request " + privateApi, privateApi, number,
                 frame(number, privateApi, PrivateApi.VERSION, PrivateApi.REQUEST_HEADER_VERSION, new StructMessage(privateApi, request)),
                 privateApi == Peers.CACHE ? Lane.CACHE : privateApi >= Peers.FIRST_OF_NO_OTHER ? Lane.DIRECT : Lane.ANY, due,
                 PrivateApi.RESPONSE_HEADER_VERSION, answer::read, new CompletableFuture<>());

@@ -26,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.errors.NetworkException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
+import org.apache.kafka.common.message.ApiVersionsResponseData.ApiVersionCollection;
 import org.milena.broker.cluster.Peers;
 import org.milena.broker.metadata.MetadataImage.Address;
 import org.milena.broker.network.peer.Call.Lane;
@@ -70,7 +71,8 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private State state = State.OPENING;
     private Channel channel;
-    private boolean servesCache;
+    /** Once it is proved. */
+    private ApiVersionCollection served;
     /** Once it has ended. */
     private RuntimeException failure;
     private long usedNanos = System.nanoTime();
@@ -102,8 +104,8 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     }
 
     private void write(Call<?> call) {
-        if (call.lane() == Lane.CACHE && !servesCache) { // it would close the connection, and warn of a request that it doesn't know
-            call.fail(new UnsupportedVersionException("Broker " + peer.id() + " has no segment cache"));
+        if (Peers.OPTIONAL.contains(call.key()) && served.find(call.key()) == null) { // it would close the connection
+            call.fail(new UnsupportedVersionException("The release of broker " + peer.id() + " does not serve " + call.name()));
             return;
         }
         underWay.add(call);
@@ -193,7 +195,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         state = State.PROVING;
         Introduction introduction = new Introduction(peer.id(), peer.client().settings().self(), peer.client().clusterId(),
                 peer.client().secret(), System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Math.min(CONNECT_MS, peer.client().settings().answerMs())));
-        introduction.run(this::write).whenComplete((served, error) -> {
+        introduction.run(this::write).whenComplete((versions, error) -> {
             if (state != State.PROVING) {
                 return;
             }
@@ -202,7 +204,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
                 return;
             }
             state = State.READY;
-            servesCache = served.apiKeys().find(Peers.CACHE) != null;
+            served = versions.apiKeys();
             decoder.accept(peer.client().settings().maxAnswerBytes());
             peer.proved();
             waiting.forEach(this::write);

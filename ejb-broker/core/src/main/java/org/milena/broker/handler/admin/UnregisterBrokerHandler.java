@@ -1,0 +1,55 @@
+package org.milena.broker.handler.admin;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import org.apache.kafka.common.message.UnregisterBrokerRequestData;
+import org.apache.kafka.common.message.UnregisterBrokerResponseData;
+import org.apache.kafka.common.protocol.Errors;
+import org.milena.broker.cluster.MemberStore;
+import org.milena.broker.cluster.Membership.Seen;
+import org.milena.broker.handler.RequestContext;
+import org.milena.broker.handler.RequestHandler;
+
+/**
+ * UnregisterBroker (key 64): the last step of taking a broker out of the cluster. Unlike Apache Kafka, this refuses a broker that runs or still has
+ * replicas, since its partitions would lack a copy for good.
+ */
+public final class UnregisterBrokerHandler implements RequestHandler<UnregisterBrokerRequestData> {
+
+    private final Supplier<List<Seen>> members;
+    private final MemberStore store;
+    private final Executor database;
+
+    /**
+     * @param members  this broker among them
+     * @param store    null where this broker is alone
+     * @param database may wait for the store
+     */
+    public UnregisterBrokerHandler(Supplier<List<Seen>> members, MemberStore store, Executor database) {
+        this.members = members;
+        this.store = store;
+        this.database = database;
+    }
+
+    @Override
+    public void handle(RequestContext context, UnregisterBrokerRequestData request) {
+        int id = request.brokerId();
+        Seen seen = members.get().stream().filter(each -> each.member().id() == id).findAny().orElse(null);
+        if (seen == null) {
+            context.reply(refusal(Errors.BROKER_ID_NOT_REGISTERED, "Broker ID " + id + " is not currently registered"));
+        } else if (seen.beats()) {
+            context.reply(refusal(Errors.INVALID_REQUEST, "Broker " + id + " runs. Have it emptied, then stop it"));
+        } else {
+            Replies.reply(context, CompletableFuture.supplyAsync(() -> store.unregister(id, seen.member().incarnation())
+                    ? new UnregisterBrokerResponseData().setErrorMessage(null)
+                    : refusal(Errors.INVALID_REQUEST, "Broker " + id + " has replicas, or has just been started or removed. Have it emptied first"),
+                    database));
+        }
+    }
+
+    private static UnregisterBrokerResponseData refusal(Errors error, String message) {
+        return new UnregisterBrokerResponseData().setErrorCode(error.code()).setErrorMessage(message);
+    }
+}

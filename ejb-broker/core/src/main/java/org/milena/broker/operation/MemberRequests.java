@@ -1,0 +1,62 @@
+package org.milena.broker.operation;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.message.DescribeClusterRequestData;
+import org.apache.kafka.common.message.DescribeClusterResponseData;
+import org.apache.kafka.common.message.UnregisterBrokerRequestData;
+import org.apache.kafka.common.message.UnregisterBrokerResponseData;
+import org.milena.broker.api.operation.BrokerOperations.CacheUse;
+import org.milena.broker.api.operation.BrokerOperations.Member;
+import org.milena.broker.api.operation.BrokerOperations.MemberState;
+import org.milena.broker.api.operation.Caller;
+import org.milena.broker.cluster.Membership.Seen;
+import org.milena.broker.metadata.MetadataImage;
+import org.milena.broker.metadata.MetadataImage.PartitionImage;
+
+/** The brokers that belong to the cluster. Whoever may describe the cluster may see them; UnregisterBroker takes one out. */
+record MemberRequests(Addresses addresses, int self, LocalNumbers here, ClusterNumbers others) {
+
+    CompletableFuture<List<Member>> list(Caller caller) {
+        return addresses.any().ask(caller, new DescribeClusterRequestData(), DescribeClusterResponseData.class).thenCompose(allowed -> {
+            Failures.check(allowed.errorCode(), allowed.errorMessage());
+            return others.caches();
+        }).thenApply(caches -> members(caller, caches));
+    }
+
+    private List<Member> members(Caller caller, Map<Integer, CacheUse> caches) {
+        Map<Integer, Integer> leaders = new HashMap<>();
+        Map<Integer, Integer> replicas = new HashMap<>();
+        Map<Integer, Integer> outOfSync = new HashMap<>();
+        MetadataImage image = addresses.image();
+        for (String topic : image.topicsByName().keySet().stream().filter(addresses.limits(caller).topics()).toList()) {
+            for (PartitionImage partition : image.topic(topic).partitions()) {
+                leaders.merge(partition.leader(), 1, Integer::sum);
+                for (int replica : partition.replicas()) {
+                    replicas.merge(replica, 1, Integer::sum);
+                    outOfSync.merge(replica, partition.isr().contains(replica) ? 0 : 1, Integer::sum);
+                }
+            }
+        }
+        return here.members().get().stream().map(seen -> {
+            int id = seen.member().id();
+            return new Member(id, state(seen), leaders.getOrDefault(id, 0), replicas.getOrDefault(id, 0), outOfSync.getOrDefault(id, 0),
+                    id == self ? here.cache().get() : caches.get(id));
+        }).toList();
+    }
+
+    private static MemberState state(Seen seen) {
+        return switch (seen.member().state()) {
+            case STOPPED -> MemberState.STOPPED;
+            case STARTING -> seen.beats() ? MemberState.STARTING : MemberState.AWAY;
+            case ACTIVE -> seen.beats() ? MemberState.UP : MemberState.AWAY;
+        };
+    }
+
+    CompletableFuture<Void> unregister(Caller caller, int broker) {
+        return addresses.any().ask(caller, new UnregisterBrokerRequestData().setBrokerId(broker), UnregisterBrokerResponseData.class)
+                .thenAccept(response -> Failures.check(response.errorCode(), response.errorMessage()));
+    }
+}

@@ -1,0 +1,199 @@
+package org.milena.broker.operation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.management.OperatingSystemMXBean;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.milena.broker.Broker;
+import org.milena.broker.api.operation.Caller;
+import org.milena.broker.api.operation.RecordOperations.RecordQuery;
+import org.milena.broker.cache.CacheCounters;
+import org.milena.broker.cluster.Brokers;
+import org.milena.broker.log.LogCache.Use;
+import org.milena.broker.resource.DeviceReads;
+
+/**
+ * What the segment cache saves each kind of reader, in a cluster of three. The table that it prints is in {@code docs/performance.md}; what it
+ * asserts is who reads the disk. For a cold page cache the files are really evicted from it, and {@link SlowDisk} adds the waiting.
+ */
+@Tag("long")
+@EnabledOnOs(OS.LINUX)
+class CacheSavingsTest {
+
+    private static final Caller BEAN = new Caller("bean", Caller.Origin.APPLICATION, null);
+    private static final TopicPartition PARTITION = new TopicPartition("orders", 0);
+    private static final int RECORDS = 100_000;
+    private static final int LOOK_UPS = 1_000;
+    private static final int PASSES = 5;
+    private static final long BEGIN_MS = System.currentTimeMillis();
+
+    private interface Reader {
+        void read() throws Exception;
+    }
+
+    private final SlowDisk disk = new SlowDisk();
+    private Brokers brokers;
+    private Path logs;
+
+    @Test
+    void withTheCacheNoReaderOfTheHotEndWaitsForTheDisk(@TempDir Path dir) throws Exception {
+        try (Brokers three = new Brokers(dir, id -> Map.of(), disk)) {
+            brokers = three;
+            logs = dir.resolve("node-1");
+            brokers.create(PARTITION.topic());
+            brokers.awaitInSync();
+            produce();
+            limit(256 << 20);
+            Map<String, Reader> readers = new LinkedHashMap<>();
+            readers.put("bean", this::readInTheVm);
+            readers.put("console", this::readAsTheConsole);
+            readers.put("by time", this::lookUp);
+            readers.put("socket", this::readBySocket);
+            for (int round = 0; round < 8 * PASSES; round++) { // for the compiler
+                for (Reader reader : readers.values()) {
+                    reader.read();
+                }
+            }
+            measure("on, warm", readers, false);
+            limit(0);
+            measure("off, warm", readers, false);
+            assertThat(measure("off, cold", readers, true)).allSatisfy((reader, blocks) -> assertThat(blocks).as(reader).isGreaterThan(100));
+            limit(256 << 20);
+            assertThat(measure("on, cold", readers, true)).allSatisfy((reader, blocks) -> assertThat(blocks).as(reader).isZero());
+        }
+    }
+
+    private Broker leader() {
+        return brokers.broker(1).broker();
+    }
+
+    private void produce() {
+        try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(brokers.properties(), new ByteArraySerializer(),
+                new ByteArraySerializer())) {
+            for (int i = 0; i < RECORDS; i++) {
+                producer.send(new ProducerRecord<>(PARTITION.topic(), PARTITION.partition(), BEGIN_MS + i, null, new byte[1_000]));
+            }
+        }
+    }
+
+    private void limit(int bytes) throws Exception {
+        leader().operations().brokers().alterSettings(BEAN, 1,
+                Map.of("milena.segment.cache.bytes", String.valueOf(bytes))).toCompletableFuture().get();
+        long all = leader().logs().log(PARTITION).orElseThrow().size();
+        Brokers.await("the cache has followed its limit", () -> leader().segmentCache().limit() == bytes && (bytes == 0
+                ? leader().cacheMembers().isEmpty() : !leader().cacheMembers().isEmpty() && leader().segmentCache().storedBytes() >= all));
+    }
+
+    /** Prints medians, and returns by reader the blocks that it has waited for. */
+    private Map<String, Long> measure(String state, Map<String, Reader> readers, boolean cold) throws Exception {
+        OperatingSystemMXBean system = (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
+        CacheCounters counters = leader().segmentCache().counters();
+        Map<String, Long> blocks = new LinkedHashMap<>();
+        for (Map.Entry<String, Reader> reader : readers.entrySet()) {
+            long[] cpu = new long[PASSES];
+            long[] time = new long[PASSES];
+            long[] device = new long[PASSES];
+            long hits = -Stream.of(Use.values()).mapToLong(counters::hitBytes).sum();
+            long misses = -Stream.of(Use.values()).mapToLong(counters::missedBytes).sum();
+            long before = disk.blocks();
+            for (int pass = 0; pass < PASSES; pass++) {
+                makeCold(cold);
+                device[pass] -= DeviceReads.bytes();
+                cpu[pass] -= system.getProcessCpuTime();
+                time[pass] -= System.nanoTime();
+                reader.getValue().read();
+                time[pass] += System.nanoTime();
+                cpu[pass] += system.getProcessCpuTime();
+                device[pass] += DeviceReads.bytes();
+            }
+            hits += Stream.of(Use.values()).mapToLong(counters::hitBytes).sum();
+            misses += Stream.of(Use.values()).mapToLong(counters::missedBytes).sum();
+            blocks.put(reader.getKey(), disk.blocks() - before);
+            System.out.printf("CacheSavingsTest: cache %-9s %-7s CPU %4d ms, time %4d ms, from the device %3d MB, hits %s%n", state, reader.getKey(),
+                    median(cpu) / 1_000_000, median(time) / 1_000_000, median(device) >> 20,
+                    hits == 0 ? "none" : 100 * hits / (hits + misses) + " %");
+        }
+        return blocks;
+    }
+
+    private static long median(long[] values) {
+        return LongStream.of(values).sorted().toArray()[values.length / 2];
+    }
+
+    private void makeCold(boolean cold) throws Exception {
+        disk.setCold(cold);
+        if (cold) {
+            leader().logs().log(PARTITION).orElseThrow().flush();
+            try (Stream<Path> files = Files.walk(logs)) {
+                for (Path file : files.filter(each -> each.toString().endsWith(".log")).toList()) {
+                    assertThat(new ProcessBuilder("dd", "if=" + file, "iflag=nocache", "count=0").start().waitFor()).isZero();
+                }
+            }
+        }
+    }
+
+    /** By frames without a socket, as the connector does. */
+    private void readInTheVm() throws Exception {
+        Node node = new OverTheWireTest.RemoteNode(leader().inVmAccess().apply(1, () -> { }));
+        for (long next = 0; next < RECORDS;) {
+            FetchRequestData request = new FetchRequestData().setMaxBytes(1 << 20).setTopics(List.of(new FetchRequestData.FetchTopic()
+                    .setTopic(PARTITION.topic()).setTopicId(leader().metadata().image().topic(PARTITION.topic()).id())
+                    .setPartitions(List.of(new FetchRequestData.FetchPartition().setFetchOffset(next).setPartitionMaxBytes(1 << 20)))));
+            FetchResponseData answer = node.ask(BEAN, request, FetchResponseData.class).get();
+            next = ((MemoryRecords) answer.responses().get(0).partitions().get(0).records()).lastBatch().orElseThrow().nextOffset();
+        }
+    }
+
+    /** By the pages that a search goes through. */
+    private void readAsTheConsole() throws Exception {
+        for (long next = 0; next < RECORDS;) {
+            next = leader().operations().records().read(BEAN,
+                    new RecordQuery(PARTITION.topic(), PARTITION.partition(), next, RecordQuery.MAX_RECORDS, false))
+                    .toCompletableFuture().get().next();
+        }
+    }
+
+    private void lookUp() throws Exception {
+        Random random = new Random(1);
+        for (int i = 0; i < LOOK_UPS; i++) {
+            int offset = random.nextInt(RECORDS);
+            assertThat(leader().operations().records().offsetAt(BEAN, PARTITION.topic(),
+                    PARTITION.partition(), Instant.ofEpochMilli(BEGIN_MS + offset)).toCompletableFuture().get()).isEqualTo(offset);
+        }
+    }
+
+    private void readBySocket() {
+        try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(brokers.properties("fetch.max.wait.ms", "10"), new ByteArrayDeserializer(),
+                new ByteArrayDeserializer())) {
+            consumer.assign(List.of(PARTITION));
+            consumer.seek(PARTITION, 0);
+            while (consumer.position(PARTITION) < RECORDS) {
+                consumer.poll(Duration.ofSeconds(1));
+            }
+        }
+    }
+}

@@ -23,7 +23,7 @@ import org.milena.tests.broker.Nodes;
 /**
  * Three WildFly servers that are one cluster, and faults at random moments, while applications of all kinds are at work ({@link Loads}). Nothing
  * that was acknowledged is lost, doubled or torn, and all replicas are the same. {@code -Dseed=} repeats a run,
- * {@code -Dmilena.cluster.minutes=60} goes on for an hour.
+ * {@code -Dmilena.cluster.minutes=60} goes on for an hour; see also {@link SegmentCaches}.
  */
 @Isolated("servers that are started again and again need the machine")
 class ClusterFaultsTest {
@@ -54,7 +54,7 @@ class ClusterFaultsTest {
         Path dir = Path.of(System.getProperty("milena.test.target", "target"), "cluster-" + System.currentTimeMillis()); // of this run alone
         try (Nodes nodes = new Nodes(dir, NODES); Admin admin = Admin.create(Map.of("bootstrap.servers", nodes.bootstrap()))) {
             Cluster.get(admin.createTopics(Loads.TOPICS.stream().map(name -> new NewTopic(name, Loads.PARTITIONS, (short) NODES)).toList()).all());
-            try (Loads loads = new Loads(nodes, random.nextLong())) {
+            try (Loads loads = new Loads(nodes, random.nextLong()); SegmentCaches caches = new SegmentCaches(admin, NODES, random.nextLong())) {
                 Faults strikes = new Faults(nodes, NODES, admin, random, loads);
                 List<Fault> order = new ArrayList<>(faults);
                 long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(minutes);
@@ -72,7 +72,9 @@ class ClusterFaultsTest {
                         .verify(Stream.concat(Loads.TOPICS.stream(), Stream.of("__consumer_offsets", "__transaction_state")).toList());
                 System.out.println("ClusterFaultsTest: " + strikes.struck() + "; " + loads.summary() + "; " + batches
                         + " batches the same in all replicas; " + nodes.elections()
-                        + " elections, " + nodes.logged("drops the records") + " truncations");
+                        + " elections, " + nodes.logged("drops the records") + " truncations; " + caches);
+                assertThat(caches.hasStruck()).as("a cache was wiped").isTrue();
+                assertThat(nodes.logged("The segment cache has failed")).isZero();
                 assertThat(strikes.struck()).containsOnlyKeys(faults);
             }
         }

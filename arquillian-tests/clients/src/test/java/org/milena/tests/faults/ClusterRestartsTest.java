@@ -22,8 +22,11 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.milena.broker.faults.DefaultClients;
@@ -37,6 +40,7 @@ import org.milena.tests.broker.Nodes;
  */
 @Tag("long")
 @Isolated("servers that are started again and again need the machine")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class) // no earlier build joins once the level is raised
 class ClusterRestartsTest {
 
     private static final int NODES = 3;
@@ -85,6 +89,27 @@ class ClusterRestartsTest {
             report("preferred leaders", clients);
             assertThat(clients.rebalances()).as("rebalances").isZero();
         }
+    }
+
+    /** {@code -Dmilena.previous.ear=} names the EAR of an earlier build that can be in a cluster. */
+    @Test
+    @Order(1)
+    void aClusterIsUpgradedFromThePreviousBuildAndGoesBack() throws Exception {
+        Assumptions.assumeTrue(System.getProperty("milena.previous.ear") != null, "needs -Dmilena.previous.ear");
+        Path previous = Path.of(System.getProperty("milena.previous.ear"));
+        Path current = Path.of(System.getProperty("milena.test.ear"));
+        try (Admin admin = admin(nodes.bootstrap()); DefaultClients clients = new DefaultClients(nodes.bootstrap(), TOPIC, NODES)) {
+            awaitInSync(admin);
+            for (Path ear : List.of(previous, current)) {
+                clients.reset();
+                for (int node = 1; node <= NODES; node++) {
+                    replace(node, ear, admin, clients);
+                }
+                assertThat(clients.rebalances()).as("rebalances").isZero();
+                report(ear == current ? "upgrade" : "going back", clients);
+            }
+        }
+        assertThat(nodes.logged("not served|The segment cache (can't|has failed)")).isZero();
     }
 
     @Test

@@ -72,12 +72,13 @@ class DynamicKeysTest {
         }
     }
 
-    /** So {@link TopicKeysActTest} or {@link OperatorsKeysTest} has shown every key that acts without a restart to do so. */
+    /** So {@link TopicKeysActTest}, {@link OperatorsKeysTest} or a test of a cluster has shown every key that acts without a restart to do so. */
     @Test
     void whatActsWithoutARestartIsShownTo() {
         Set<String> defaults = TopicKeys.KEYS.all().values().stream().flatMap(key -> key.synonyms().stream()).collect(Collectors.toSet());
+        Set<String> inClusters = Set.of("milena.segment.cache.bytes", "milena.move.bytes.per.second"); // ReplicatedCacheTest, GrowingClusterTest
         assertThat(BrokerKeys.KEYS.all().values()).filteredOn(ConfigKey::actsWithoutRestart).isNotEmpty().extracting(ConfigKey::name)
-                .filteredOn(key -> !defaults.contains(key)).containsExactlyInAnyOrderElementsOf(OperatorsKeysTest.KEYS);
+                .filteredOn(key -> !defaults.contains(key) && !inClusters.contains(key)).containsExactlyInAnyOrderElementsOf(OperatorsKeysTest.KEYS);
     }
 
     @Test

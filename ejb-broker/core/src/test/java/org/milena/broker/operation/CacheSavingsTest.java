@@ -23,8 +23,8 @@ import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,7 +40,7 @@ import org.milena.broker.resource.DeviceReads;
  * What the segment cache saves each kind of reader, in a cluster of three. The table that it prints is in {@code docs/performance.md}; what it
  * asserts is who reads the disk. For a cold page cache the files are really evicted from it, and {@link SlowDisk} adds the waiting.
  */
-@Tag("long")
+@EnabledIfSystemProperty(named = "milena.long", matches = "true")
 @EnabledOnOs(OS.LINUX)
 class CacheSavingsTest {
 

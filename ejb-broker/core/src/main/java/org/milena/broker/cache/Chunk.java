@@ -1,7 +1,6 @@
 package org.milena.broker.cache;
 
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import org.apache.kafka.common.Uuid;
 
 /**
@@ -34,11 +33,11 @@ final class Chunk {
     private int storedBytes;
 
     /** An empty one, to which batches are added. */
-    Chunk(SegmentChunks segment, int position, long firstOffset, int capacity) {
+    Chunk(SegmentChunks segment, int position, long firstOffset, byte[] heap) {
         this.segment = segment;
         this.position = position;
         this.firstOffset = firstOffset;
-        this.heap = new byte[capacity];
+        this.heap = heap;
     }
 
     /** One that a store holds already. */
@@ -55,8 +54,12 @@ final class Chunk {
         return (before ^ ((long) batches.getInt(at + EPOCH_AT) << Integer.SIZE | batches.getInt(at + CRC_AT) & 0xffffffffL)) * MIX + 1;
     }
 
-    void grow(int capacity) {
-        heap = Arrays.copyOf(heap, capacity);
+    /** Returns the array that it had before. */
+    byte[] growInto(byte[] larger) {
+        byte[] before = heap;
+        System.arraycopy(before, 0, larger, 0, length);
+        heap = larger;
+        return before;
     }
 
     void add(ByteBuffer batches, int at, int size) {

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
@@ -60,6 +61,7 @@ public final class SegmentCache implements LogCache {
     private final Executor worker;
     private final PageCacheWatch pageCache;
     private final CacheCounters counters = new CacheCounters();
+    private final AtomicBoolean hasComplained = new AtomicBoolean();
     private final AtomicLong heapBytes = new AtomicLong();
     private final AtomicInteger openChunks = new AtomicInteger();
     private final AtomicLong bytesSinceWake = new AtomicLong();
@@ -71,7 +73,6 @@ public final class SegmentCache implements LogCache {
     private final StoredChunks stored = new StoredChunks();
     /** Were open at the last tick. The worker's. */
     private List<Chunk> ageing = new ArrayList<>();
-    private boolean hasComplained;
     private volatile Stores stores;
     private volatile boolean replicated;
     private volatile long limit;
@@ -123,12 +124,27 @@ public final class SegmentCache implements LogCache {
 
     // ---- for segments
 
-    boolean reserveHeap(int bytes) {
-        if (heapBytes.addAndGet(bytes) <= Math.min(MOST_HEAP_BYTES, limit)) {
-            return true;
+    /** An array for a chunk, which counts until it is given back; null when the cache can't afford it. */
+    byte[] takeHeap(int bytes) {
+        byte[] array = null;
+        try {
+            array = heapBytes.addAndGet(bytes) <= Math.min(MOST_HEAP_BYTES, limit) ? new byte[bytes] : null;
+            return array;
+        } finally {
+            if (array == null) {
+                heapBytes.addAndGet(-bytes);
+            }
         }
-        heapBytes.addAndGet(-bytes);
-        return false;
+    }
+
+    void giveBack(byte[] array) {
+        heapBytes.addAndGet(-array.length);
+    }
+
+    /** Logs the first failure as a warning. */
+    void failed(Throwable error) {
+        LOG.log(hasComplained.getAndSet(true) ? Level.DEBUG : Level.WARNING, "The segment cache has failed to keep some records. Readers get them "
+                + "from the log's files, and nothing is lost. Further failures are logged at level DEBUG", error);
     }
 
     /** How large a chunk may grow now: the more partitions are written to, the smaller, so that all of them together leave half of the heap free. */
@@ -177,8 +193,8 @@ public final class SegmentCache implements LogCache {
     // ---- the worker
 
     /** Once a second: follows the limit and the page cache, and stores the chunks of quiet partitions. */
-    public CompletableFuture<Void> tick() {
-        return submit(() -> {
+    public void tick() {
+        submit(() -> {
             limit = configuredLimit.getAsLong();
             pageCache.tick();
             ageing.forEach(chunk -> chunk.segment().seal(chunk));
@@ -218,7 +234,7 @@ public final class SegmentCache implements LogCache {
                 chunk.segment().forget(chunk);
             }
             chunk.leaveHeap();
-            heapBytes.addAndGet(-heap.length);
+            giveBack(heap);
         }
     }
 
@@ -255,8 +271,8 @@ public final class SegmentCache implements LogCache {
     }
 
     /** Takes nothing more, and frees what is stored. */
-    public CompletableFuture<Void> close() {
-        return submit(() -> {
+    public void close() {
+        submit(() -> {
             limit = 0;
             drain();
         });
@@ -266,9 +282,7 @@ public final class SegmentCache implements LogCache {
     private CompletableFuture<Void> submit(Runnable task) {
         try {
             return CompletableFuture.runAsync(task, worker).exceptionally(error -> {
-                LOG.log(hasComplained ? Level.DEBUG : Level.WARNING, "The segment cache has failed to keep some records. Readers get them from the "
-                        + "log's files, and nothing is lost. Further failures are logged at level DEBUG", error);
-                hasComplained = true;
+                failed(error);
                 return null;
             });
         } catch (RejectedExecutionException e) {

@@ -37,7 +37,15 @@ final class SegmentChunks implements CachedSegment {
     }
 
     @Override
-    public synchronized void appended(ByteBuffer batches, int position) {
+    public void appended(ByteBuffer batches, int position) {
+        try {
+            add(batches, position);
+        } catch (RuntimeException | OutOfMemoryError e) { // The log would take it for a failed append, and its directory offline.
+            cache.failed(e);
+        }
+    }
+
+    private synchronized void add(ByteBuffer batches, int position) {
         int chunkBytes = cache.chunkBytes();
         for (int at = batches.position(); at < batches.limit() && !closed;) {
             int size = Records.LOG_OVERHEAD + batches.getInt(at + Records.SIZE_OFFSET);
@@ -60,18 +68,19 @@ final class SegmentChunks implements CachedSegment {
         }
         if (open == null) {
             int capacity = Math.max(size, Math.min(chunkBytes, Math.max(SMALLEST_CAPACITY, 2 * lastLength)));
-            if (size > LARGEST_BATCH || !cache.reserveHeap(capacity)) {
+            byte[] heap = size > LARGEST_BATCH ? null : cache.takeHeap(capacity);
+            if (heap == null) {
                 return false;
             }
-            open = new Chunk(this, position, offset, capacity);
+            open = new Chunk(this, position, offset, heap);
             chunks.put(position, open);
             cache.opened(open);
         } else if (open.length() + size > open.heap().length) {
-            int capacity = Math.min(chunkBytes, 2 * (open.length() + size));
-            if (!cache.reserveHeap(capacity - open.heap().length)) {
+            byte[] larger = cache.takeHeap(Math.min(chunkBytes, 2 * (open.length() + size)));
+            if (larger == null) {
                 return false;
             }
-            open.grow(capacity);
+            cache.giveBack(open.growInto(larger));
         }
         return true;
     }

@@ -19,6 +19,8 @@ final class CachedReplica {
     long limit = 64 << 20;
     long deviceBytes;
     long fileReads;
+    /** No thread can be started for the worker. */
+    boolean lacksThread;
     private final Queue<Runnable> work = new ArrayDeque<>();
 
     /** One of a cluster. */
@@ -27,7 +29,7 @@ final class CachedReplica {
     }
 
     CachedReplica(int segmentBytes, boolean replicated) {
-        cache = new SegmentCache(() -> limit, store, work::add, () -> deviceBytes);
+        cache = new SegmentCache(() -> limit, store, this::submit, () -> deviceBytes);
         if (replicated) {
             cache.replicate((topicId, partition) -> store);
         }
@@ -40,6 +42,13 @@ final class CachedReplica {
         fixture.config = LogFixture.config(segmentBytes);
         fixture.cache = cache;
         fixture.open();
+    }
+
+    private void submit(Runnable task) {
+        if (lacksThread) {
+            throw new OutOfMemoryError("unable to create native thread");
+        }
+        work.add(task);
     }
 
     private Disk.Handle counted(Disk.Handle handle) {

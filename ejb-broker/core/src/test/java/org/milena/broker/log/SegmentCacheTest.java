@@ -82,6 +82,16 @@ class SegmentCacheTest {
         assertThat(replica.fileReads(() -> LogFixture.fetch(replica.log(), 1_000, 100_000, 1_010))).isZero();
     }
 
+    /** Rule 5. */
+    @Test
+    void aFailureOfTheCacheFailsNoAppend() {
+        replica.lacksThread = true;
+        replica.append(3_000, "order", 0);
+        assertThat(replica.log().directory().online()).isTrue();
+        assertThat(LogFixture.contents(replica.log())).hasSize(3_000);
+        CachedBytes.assertEqualToFiles(replica.log());
+    }
+
     /** Rule 6. */
     @Test
     void whatWasTruncatedIsNeverServed() {

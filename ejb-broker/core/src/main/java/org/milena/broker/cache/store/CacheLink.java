@@ -1,5 +1,7 @@
 package org.milena.broker.cache.store;
 
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +29,8 @@ import org.milena.broker.metadata.MetadataImage.BrokerImage;
  * (decision 21). A packet may be lost: JGroups sends it again.
  */
 public final class CacheLink {
+
+    private static final Logger LOG = System.getLogger(CacheLink.class.getName());
 
     /** To one broker that doesn't answer; more is dropped. Above the credits of JGroups' flow control. */
     private static final long MOST_BYTES_UNDER_WAY = 8 << 20;
@@ -58,7 +62,12 @@ public final class CacheLink {
             int sender = context.member();
             CompletableFuture<Void> delivered = now == null ? CompletableFuture.completedFuture(null)
                     : CompletableFuture.runAsync(() -> now.accept(packet, sender), deliveries);
-            delivered.whenComplete((done, error) -> context.reply(new StructMessage(Peers.CACHE, new Struct(RESPONSE))));
+            delivered.whenComplete((done, error) -> {
+                if (error != null) {
+                    LOG.log(Level.DEBUG, () -> "A packet of broker " + sender + " was not taken; JGroups sends it again", error);
+                }
+                context.reply(new StructMessage(Peers.CACHE, new Struct(RESPONSE)));
+            });
         }));
     }
 

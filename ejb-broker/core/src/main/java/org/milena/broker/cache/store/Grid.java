@@ -13,11 +13,9 @@ import org.infinispan.configuration.cache.StorageType;
 import org.infinispan.configuration.global.GlobalConfigurationBuilder;
 import org.infinispan.configuration.global.ShutdownHookBehavior;
 import org.infinispan.conflict.MergePolicy;
-import org.infinispan.factories.GlobalComponentRegistry;
 import org.infinispan.manager.DefaultCacheManager;
 import org.infinispan.partitionhandling.PartitionHandling;
 import org.infinispan.remoting.transport.jgroups.JGroupsTransport;
-import org.infinispan.util.logging.events.EventLogManager;
 import org.jgroups.Event;
 import org.jgroups.JChannel;
 import org.jgroups.Version;
@@ -67,7 +65,6 @@ final class Grid implements AutoCloseable {
         manager = new DefaultCacheManager(global.build(), false);
         useSchedulers(1);
         try {
-            GlobalComponentRegistry.componentOf(manager, EventLogManager.class).replaceEventLogger(new QuietEvents());
             manager.start();
             ensureNoSockets();
         } catch (RuntimeException e) {

@@ -4,6 +4,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -32,6 +33,7 @@ final class GroupStore implements ChunkStore {
     private final DataContainer<WrappedBytes, WrappedBytes> container;
     /** Keeps users out of memory that is being freed. */
     private final ReadWriteLock use = new ReentrantReadWriteLock();
+    private final AtomicBoolean hasComplained = new AtomicBoolean();
     private boolean isShut;
 
     @SuppressWarnings("unchecked") // a container holds keys and values as they are stored
@@ -97,7 +99,8 @@ final class GroupStore implements ChunkStore {
         try {
             return isShut ? otherwise : access.get();
         } catch (RuntimeException e) {
-            LOG.log(Level.DEBUG, () -> "Cache " + name() + " is taken for empty", e);
+            LOG.log(hasComplained.getAndSet(true) ? Level.DEBUG : Level.WARNING, "Infinispan can't use its part " + name() + " of the segment cache. "
+                    + "Readers get those records from the log's files, and nothing is lost. Further failures are logged at level DEBUG", e);
             return otherwise;
         } finally {
             shared.unlock();

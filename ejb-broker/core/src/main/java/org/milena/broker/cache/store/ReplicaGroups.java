@@ -38,7 +38,7 @@ public final class ReplicaGroups implements SegmentCache.Stores, AutoCloseable {
     private final Supplier<MetadataImage> metadata;
     private final SegmentCache.Logs logs;
     private final ThreadFactory threads;
-    private final Map<List<Integer>, GroupStore> started = new ConcurrentHashMap<>();
+    private final Map<List<Integer>, GroupStore> started = new HashMap<>();
     /** Those that have got what the other members hold, and are used. */
     private final Map<List<Integer>, GroupStore> ready = new ConcurrentHashMap<>();
     /** The topology under which each was last reconciled. */

@@ -14,6 +14,7 @@ import org.milena.web.page.Answers;
 import org.milena.web.page.CurrentUrl;
 import org.milena.web.page.Notices;
 import org.milena.web.page.Texts;
+import org.omnifaces.util.Faces;
 
 /** The brokers that belong to the cluster, with their partitions and segment caches; removes one that is empty and gone. */
 @Named
@@ -54,7 +55,9 @@ public class MembersPage {
         return asked == 0 ? "–" : Math.round(100.0 * cache.hitBytes() / asked) + " %";
     }
 
-    public void remove(int broker) {
+    /** By the id in the form, not by its row: the list may have changed since the page was shown. */
+    public void remove() {
+        int broker = Faces.getRequestParameter("removed", Integer::valueOf, () -> -1);
         Answers.of(brokers.unregister(me.caller(), broker));
         notices.done(Texts.of("Brokers", "removed", String.valueOf(broker)), CurrentUrl.of("brokers"));
     }

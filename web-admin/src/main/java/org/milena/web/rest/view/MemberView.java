@@ -1,13 +1,13 @@
 package org.milena.web.rest.view;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import org.milena.broker.api.operation.BrokerOperations.CacheUse;
 import org.milena.broker.api.operation.BrokerOperations.Member;
+import org.milena.broker.api.operation.BrokerOperations.MemberState;
 
 /** A broker that belongs to the cluster: see {@link Member}. */
-public record MemberView(int id, String state, int leaders, int replicas, int outOfSync, Optional<SegmentCacheView> cache) {
+public record MemberView(int id, MemberState state, int leaders, int replicas, int outOfSync, Optional<SegmentCacheView> cache) {
 
     /** See {@link CacheUse}. */
     public record SegmentCacheView(long bytes, long limitBytes, long hitBytes, long missedBytes, long adoptedBytes) {
@@ -18,7 +18,7 @@ public record MemberView(int id, String state, int leaders, int replicas, int ou
     }
 
     public static List<MemberView> of(List<Member> members) {
-        return members.stream().map(member -> new MemberView(member.id(), member.state().name().toLowerCase(Locale.ROOT), member.leaders(),
+        return members.stream().map(member -> new MemberView(member.id(), member.state(), member.leaders(),
                 member.replicas(), member.outOfSync(), Optional.ofNullable(member.cache()).map(SegmentCacheView::of))).toList();
     }
 }

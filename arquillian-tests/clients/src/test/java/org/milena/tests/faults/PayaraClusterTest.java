@@ -49,7 +49,8 @@ class PayaraClusterTest {
                 load.verify();
             }
             assertThat(Cluster.get(admin.describeCluster().nodes())).hasSize(NODES);
-            assertThat(nodes.logged("(?i)Received new.* cluster view")).as("the segment caches have found each other").isPositive();
+            assertThat(nodes.logged("Received new.* cluster view.*\\([23]\\) \\["))
+                    .as("the segment caches have found each other").isPositive();
             assertThat(nodes.logged("The segment cache (can't|has failed)")).isZero();
         }
     }

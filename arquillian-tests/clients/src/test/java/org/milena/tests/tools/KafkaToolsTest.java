@@ -188,6 +188,12 @@ class KafkaToolsTest {
     }
 
     @Test
+    void aBrokerThatNeverWasIsNotUnregistered() {
+        Tools.Result result = tools.run("ClusterTool", "", List.of("unregister", "--id", "99", "--bootstrap-server", BrokerUnderTest.bootstrap()));
+        assertThat(result.out() + result.err()).contains("99").doesNotContain("no longer registered").containsIgnoringCase("not currently registered");
+    }
+
+    @Test
     void configsAreSetShownAndRemoved() {
         String topic = Cluster.topic("tool-configs", 1);
         String tool = "kafka.admin.ConfigCommand";

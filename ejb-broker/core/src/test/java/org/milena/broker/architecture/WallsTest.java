@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class WallsTest {
 
     private static final String[] PLAIN = {"org.milena.broker.log..", "org.milena.broker.replication..", "org.milena.broker.group..",
-        "org.milena.broker.transaction..", "org.milena.broker.coordinator.."};
+        "org.milena.broker.transaction..", "org.milena.broker.coordinator..", "org.milena.broker.cache"};
 
     private static final Map<String, Set<String>> CLOCKS = Map.of(
             "java.lang.System", Set.of("currentTimeMillis", "nanoTime"),
@@ -46,6 +46,12 @@ class WallsTest {
     void logReplicationGroupAndTransactionKnowNeitherJakartaNorNetty() {
         noClasses().that(resideInAnyPackage(PLAIN)).should(dependOnClassesThat(resideInAnyPackage(
                 "jakarta..", "io.netty..", "org.milena.broker.network..", "org.milena.broker.handler.."))).check(product);
+    }
+
+    @Test
+    void onlyTheCachesStoresKnowInfinispanAndJGroups() {
+        noClasses().that().resideOutsideOfPackage("org.milena.broker.cache.store..")
+                .should(dependOnClassesThat(resideInAnyPackage("org.infinispan..", "org.jgroups.."))).check(product);
     }
 
     @Test

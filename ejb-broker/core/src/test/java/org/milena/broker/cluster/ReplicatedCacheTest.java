@@ -2,6 +2,8 @@ package org.milena.broker.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -50,13 +52,17 @@ class ReplicatedCacheTest {
             limit(2, "0");
             Brokers.await("the cache of broker 2 is empty", () -> cache(2).storedBytes() == 0 && broker(2).cacheMembers().isEmpty());
             limit(2, "-1");
-            awaitAllInMemory(2);
-            assertThat(cache(2).counters().adoptedBytes()).isEqualTo(logBytes(2));
+            awaitAllAdopted(2);
+            Brokers.await("another broker tells of it", () -> UnregisterBrokerTest.members(brokers.broker(3)).stream()
+                    .anyMatch(member -> member.id() == 2 && member.cache() != null && member.cache().adoptedBytes() == logBytes(2)));
+            ByteArrayOutputStream metrics = new ByteArrayOutputStream();
+            broker(2).metrics().scrape(metrics, "text/plain");
+            assertThat(metrics.toString(StandardCharsets.UTF_8)).contains("milena_segment_cache_adopted_bytes_total " + (double) logBytes(2))
+                    .containsPattern("milena_segment_cache_hit_bytes_total\\{use=\"copy\"} [1-9]");
 
             brokers.stop(1);
             brokers.start(1);
-            awaitAllInMemory(1);
-            assertThat(cache(1).counters().adoptedBytes()).isEqualTo(logBytes(1));
+            awaitAllAdopted(1);
             awaitOneCacheOfThree();
 
             limit(3, String.valueOf(1 << 20));
@@ -96,6 +102,11 @@ class ReplicatedCacheTest {
         }
         Brokers.await("all have all", () -> ALL.stream().flatMap(id -> broker(id).logs().logs().stream())
                 .allMatch(log -> log.logEndOffset() == 2_000));
+    }
+
+    private void awaitAllAdopted(int id) throws InterruptedException {
+        Brokers.await("broker " + id + " has all its records from the others", () -> cache(id).counters().adoptedBytes() == logBytes(id));
+        awaitAllInMemory(id);
     }
 
     private void awaitAllInMemory(int id) throws InterruptedException {

@@ -348,6 +348,21 @@ public abstract class SharedStoreContract {
     }
 
     @Test
+    void onlyTheStartThatWasSeenIsUnregisteredAndOnlyWithoutReplicas() {
+        Member holder = start(a, 71);
+        Uuid id = Uuid.randomUuid();
+        a.metadata.createTopic(new TopicRow(id, "t-" + id, false, false,
+                List.of(new PartitionRow(0, -1, -1, List.of(71), List.of(71), 0)), Map.of()));
+        assertThat(b.members.unregister(71, holder.incarnation())).isFalse();
+        Member earlier = start(a, 72);
+        Member later = start(a, 72);
+        assertThat(b.members.unregister(72, earlier.incarnation())).isFalse();
+        assertThat(b.members.unregister(72, later.incarnation())).isTrue();
+        assertThat(a.members.view().members()).extracting(Member::id).contains(71).doesNotContain(72);
+        assertThat(a.members.newBroker()).as("its id is given to no other").isGreaterThan(72);
+    }
+
+    @Test
     void aLaterStartTakesThePlaceOfAnEarlierOne() {
         Member first = start(a, 1);
         long epoch = takeControl(a, first);

@@ -35,6 +35,10 @@ final class ProducerEntry {
     private final long[] timestamp = new long[BATCHES];
     private int count;
     private int newest = -1;
+    /** Of the last batch; unknown after a snapshot. */
+    private int leaderEpoch = -1;
+    /** Null until the producer has outlived a leader. */
+    private InheritedBatches inherited;
 
     ProducerEntry(long producerId) {
         this.producerId = producerId;
@@ -77,10 +81,24 @@ final class ProducerEntry {
         if (epoch != next) {
             epoch = next;
             count = 0;
+            inherited = null;
         }
     }
 
+    /** The next batch is of this leader epoch. */
+    void enterLeaderEpoch(int next) {
+        if (next != leaderEpoch && count > 0) {
+            inherited = inherited == null ? new InheritedBatches() : inherited;
+            forEachEarlierBatch(inherited::add);
+            inherited.add(lastSequence[newest], lastOffset[newest], offsetDelta[newest], timestamp[newest]);
+        }
+        leaderEpoch = next;
+    }
+
     void addBatch(int sequence, long offset, int delta, long time) {
+        if (sequence <= lastSequence()) { // the numbers begin anew, and will come again for other records
+            inherited = null;
+        }
         newest = (newest + 1) % BATCHES;
         lastSequence[newest] = sequence;
         lastOffset[newest] = offset;
@@ -90,7 +108,7 @@ final class ProducerEntry {
         lastTimestamp = time;
     }
 
-    /** The same batch among the last five, or null. */
+    /** The same batch among the last five or the {@link InheritedBatches}, or null. */
     Batch duplicate(short batchEpoch, int firstSequence, int finalSequence) {
         if (batchEpoch != epoch) {
             return null;
@@ -102,6 +120,6 @@ final class ProducerEntry {
                 return new Batch(lastOffset[slot] - offsetDelta[slot], lastOffset[slot], timestamp[slot]);
             }
         }
-        return null;
+        return inherited == null ? null : inherited.find(firstSequence, finalSequence);
     }
 }

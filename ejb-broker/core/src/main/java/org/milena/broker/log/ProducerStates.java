@@ -242,6 +242,7 @@ final class ProducerStates {
         long first = BatchHeader.baseOffset(b, at);
         int delta = BatchHeader.lastOffsetDelta(b, at);
         entry.enterEpoch(epoch);
+        entry.enterLeaderEpoch(BatchHeader.leaderEpoch(b, at));
         entry.addBatch(DefaultRecordBatch.incrementSequence(BatchHeader.baseSequence(b, at), delta), first + delta, delta,
                 BatchHeader.maxTimestamp(b, at));
         if (BatchHeader.transactional(b, at)) {

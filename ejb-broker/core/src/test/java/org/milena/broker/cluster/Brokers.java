@@ -63,7 +63,7 @@ public final class Brokers implements AutoCloseable {
     }
 
     /** Below 32768: from there on the system takes ports for outgoing connections. */
-    private static int freePort() {
+    static int freePort() {
         while (true) {
             int port = ThreadLocalRandom.current().nextInt(21_000, 32_000);
             try (ServerSocket free = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {

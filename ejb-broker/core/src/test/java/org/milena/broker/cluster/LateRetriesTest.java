@@ -1,0 +1,83 @@
+package org.milena.broker.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Kafka's producer writes on to a new leader while the old one still owes it five answers. */
+class LateRetriesTest {
+
+    private static final TopicPartition PARTITION = new TopicPartition("orders", 0);
+    private static final String UNANSWERED = "an order that is not answered";
+
+    @Test
+    void whatItSendsAgainAfterLaterBatchesIsAcknowledgedWithItsOffsets(@TempDir Path dir) throws Exception {
+        int port = Brokers.freePort();
+        try (AnswerLosingRelay relay = new AnswerLosingRelay(port, UNANSWERED);
+                Brokers brokers = new Brokers(dir, id -> id != 1 ? Map.of()
+                        : Map.of("listeners", "PLAINTEXT://127.0.0.1:" + port, "advertised.listeners", "PLAINTEXT://127.0.0.1:" + relay.port()));
+                KafkaProducer<String, String> producer = new KafkaProducer<>(brokers.properties("batch.size", "1", "metadata.max.age.ms", "100",
+                        "enable.metrics.push", "false", "request.timeout.ms", "100000"), new StringSerializer(), new StringSerializer())) {
+            brokers.create(PARTITION.topic());
+            brokers.awaitInSync();
+            assertThat(offsets(send(producer, 1, "first"))).containsExactly(0L);
+            producer.send(new ProducerRecord<>(PARTITION.topic(), 1, null, "opens another connection to ask for metadata")).get();
+
+            List<Future<RecordMetadata>> unanswered = send(producer, 5, UNANSWERED);
+            Brokers.await("the next leader has all five", () -> end(brokers) == 6);
+            electTheSecond(brokers);
+            assertThat(offsets(send(producer, 10, "later"))).endsWith(15L);
+            assertThat(unanswered.get(0)).isNotDone();
+
+            relay.hangUp();
+            assertThat(offsets(unanswered)).containsExactly(1L, 2L, 3L, 4L, 5L);
+            assertThat(end(brokers)).isEqualTo(16);
+        }
+    }
+
+    private static void electTheSecond(Brokers brokers) throws Exception {
+        try (Admin admin = Admin.create(brokers.properties())) {
+            admin.alterPartitionReassignments(Map.of(PARTITION, Optional.of(new NewPartitionReassignment(List.of(2, 1, 3))))).all().get();
+            admin.electLeaders(ElectionType.PREFERRED, Set.of(PARTITION)).partitions().get();
+            assertThat(brokers.leader(PARTITION.topic(), PARTITION.partition())).isEqualTo(2);
+        }
+        try (Admin admin = Admin.create(brokers.properties())) { // a producer that is refused once waits for its earlier batches
+            admin.listOffsets(Map.of(PARTITION, OffsetSpec.latest())).all().get();
+        }
+    }
+
+    private static long end(Brokers brokers) {
+        return brokers.broker(2).broker().logs().log(PARTITION).orElseThrow().logEndOffset();
+    }
+
+    private static List<Future<RecordMetadata>> send(KafkaProducer<String, String> producer, int batches, String value) {
+        return IntStream.range(0, batches)
+                .mapToObj(i -> producer.send(new ProducerRecord<>(PARTITION.topic(), PARTITION.partition(), null, value))).toList();
+    }
+
+    private static long[] offsets(List<Future<RecordMetadata>> sent) throws Exception {
+        long[] offsets = new long[sent.size()];
+        for (int i = 0; i < offsets.length; i++) {
+            offsets[i] = sent.get(i).get(Brokers.PATIENCE_S, TimeUnit.SECONDS).offset();
+        }
+        return offsets;
+    }
+}

@@ -13,7 +13,9 @@ import org.infinispan.AdvancedCache;
 import org.infinispan.commons.marshall.WrappedByteArray;
 import org.infinispan.commons.marshall.WrappedBytes;
 import org.infinispan.container.DataContainer;
+import org.infinispan.container.entries.ImmortalCacheEntry;
 import org.infinispan.container.entries.InternalCacheEntry;
+import org.infinispan.container.impl.InternalDataContainer;
 import org.infinispan.distribution.LocalizedCacheTopology;
 import org.infinispan.metadata.EmbeddedMetadata;
 import org.infinispan.topology.CacheTopology;
@@ -29,8 +31,11 @@ final class GroupStore implements ChunkStore {
 
     private static final Logger LOG = System.getLogger(GroupStore.class.getName());
 
+    /** Shorter than any chunk. Not empty, which a member that joins just then would be sent as null. */
+    private static final WrappedBytes REMOVED = new WrappedByteArray(new byte[1]);
+
     private final AdvancedCache<byte[], byte[]> cache;
-    private final DataContainer<WrappedBytes, WrappedBytes> container;
+    private final InternalDataContainer<WrappedBytes, WrappedBytes> container;
     /** Keeps users out of memory that is being freed. */
     private final ReadWriteLock use = new ReentrantReadWriteLock();
     private final AtomicBoolean hasComplained = new AtomicBoolean();
@@ -39,7 +44,7 @@ final class GroupStore implements ChunkStore {
     @SuppressWarnings("unchecked") // a container holds keys and values as they are stored
     GroupStore(AdvancedCache<byte[], byte[]> cache) {
         this.cache = cache;
-        this.container = (DataContainer<WrappedBytes, WrappedBytes>) (DataContainer<?, ?>) cache.getDataContainer();
+        this.container = (InternalDataContainer<WrappedBytes, WrappedBytes>) (DataContainer<?, ?>) cache.getDataContainer();
     }
 
     String name() {
@@ -69,13 +74,19 @@ final class GroupStore implements ChunkStore {
     public byte[] get(ChunkKey key) {
         return whileOpen(null, () -> {
             InternalCacheEntry<WrappedBytes, WrappedBytes> entry = container.peek(wrap(key));
-            return entry == null ? null : entry.getValue().getBytes();
+            WrappedBytes value = entry == null ? null : entry.getValue();
+            return value == null || value.getLength() < key.length() ? null : value.getBytes();
         });
     }
 
+    /** Infinispan copies what it removes to the heap, to return it. So the chunk is first overwritten, which frees it unread. */
     @Override
     public void remove(ChunkKey key) {
-        whileOpen(null, () -> container.remove(wrap(key)));
+        WrappedBytes name = wrap(key);
+        whileOpen(null, () -> {
+            container.forEachSegment((theOnlyOne, index) -> theOnlyOne.putNoReturn(name, new ImmortalCacheEntry(name, REMOVED)));
+            return container.remove(name);
+        });
     }
 
     @Override

@@ -15,6 +15,8 @@ final class SegmentBytes {
     private final LogCache cache;
     /** Opened at its first use: most of very many segments are never written to. */
     private volatile CachedSegment cached = CachedSegment.NONE;
+    /** The last records that were read went from the file to a socket. */
+    private volatile boolean isSentFromFile;
     /** Guarded by this. */
     private boolean closed;
 
@@ -39,6 +41,15 @@ final class SegmentBytes {
 
     /** As {@link Disk.Handle#read} of {@code file}. */
     int read(Disk.Handle file, ByteBuffer into, int position, Use use) throws IOException {
+        if (use == Use.LOOKUP && isSentFromFile && !cache.servesSockets()) {
+            // Most likely that reader's next fetch, which needs this page of the file anyway. The cache would copy a chunk for one header.
+            int read = file.read(into, position);
+            cache.readFromFile(Use.SEND, read);
+            return read;
+        }
+        if (use == Use.COPY) {
+            sentFromFile(false);
+        }
         CachedSegment memory = cached;
         int copied = 0;
         while (into.hasRemaining()) {
@@ -60,6 +71,7 @@ final class SegmentBytes {
     long transferTo(Disk.Handle file, int position, long length, WritableByteChannel target) throws IOException {
         CachedSegment memory = cached;
         ByteBuffer bytes = cache.servesSockets() ? memory.bytesAt(position) : null;
+        sentFromFile(bytes == null && memory != CachedSegment.NONE);
         if (bytes == null) {
             long sent = file.transferTo(position, length, target);
             cache.readFromFile(Use.SEND, sent);
@@ -68,6 +80,12 @@ final class SegmentBytes {
         int sent = target.write(bytes.limit(bytes.position() + (int) Math.min(length, bytes.remaining())));
         memory.served(Use.SEND, sent);
         return sent;
+    }
+
+    private void sentFromFile(boolean now) {
+        if (isSentFromFile != now) { // readers on several cores don't write to one field all the time
+            isSentFromFile = now;
+        }
     }
 
     synchronized void truncated(int end) {

@@ -3,7 +3,10 @@ package org.milena.broker.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.util.List;
 import java.util.Random;
 import org.apache.kafka.common.TopicPartition;
@@ -39,6 +42,28 @@ class SegmentCacheTest {
         assertThat(replica.cache.counters().missedBytes(Use.COPY)).isZero();
         assertThat(replica.cache.counters().hitBytes(Use.COPY)).isEqualTo(2 * replica.log().size());
         CachedBytes.assertEqualToFiles(replica.log());
+    }
+
+    @Test
+    void aConsumerThatIsSentTheFileCostsTheCacheNothing() throws IOException {
+        replica.append(2_000, "order", 0);
+        replica.settle();
+        send(0);
+        long hits = replica.cache.counters().hitBytes(Use.LOOKUP);
+        send(500);
+        send(1_000);
+        assertThat(replica.cache.counters().hitBytes(Use.LOOKUP)).isEqualTo(hits);
+        assertThat(replica.cache.counters().missedBytes(Use.LOOKUP)).isZero();
+
+        LogFixture.fetch(replica.log(), 0, 100_000, 2_000);
+        assertThat(readAll(replica)).as("a bean after it").isZero();
+    }
+
+    private void send(long offset) throws IOException {
+        LogRead read = replica.log().read(offset, 100_000, 2_000, true);
+        assertThat(read.startOffset()).isEqualTo(offset);
+        assertThat(read.transferTo(0, read.sizeInBytes(), Channels.newChannel(OutputStream.nullOutputStream()))).isPositive();
+        read.release();
     }
 
     @Test

@@ -2,7 +2,8 @@
 # SERVER is the home of a stock WildFly (default: the provisioned one). Needs a PostgreSQL's programs, curl, ports 19091 to 19095 and 20990.
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 password=${PASSWORD:-benchmark-$RANDOM$RANDOM}
-export PEER_RF=3 HEAP=${HEAP:-1g} NODE_OPTS="-Dmilena.admin.password=$password -Dmilena.group.initial.rebalance.delay.ms=0 ${NODE_OPTS:-}"
+servers=${SERVERS:-3}
+export PEER_RF=$servers HEAP=${HEAP:-1g} NODE_OPTS="-Dmilena.admin.password=$password -Dmilena.group.initial.rebalance.delay.ms=0 ${NODE_OPTS:-}"
 . "$here/peer/lib.sh"
 [ -d "$PEER_OUT/classes" ] || "$here/peer/setup" >&2
 dir=$(mktemp -d)
@@ -18,6 +19,6 @@ until_true() {
   local end=$((SECONDS + 300))
   until "${@:2}" > /dev/null 2>&1; do [ $SECONDS -lt $end ] || { echo "Not within five minutes: $1" >&2; exit 1; }; sleep 0.5; done
 }
-nodes up 3 || exit 1
+nodes up "$servers" || exit 1
 until_true "the REST API answers" rest GET /members
-bootstrap=127.0.0.1:19091,127.0.0.1:19092,127.0.0.1:19093
+bootstrap=$(seq -s, -f 127.0.0.1:1909%g "$servers")

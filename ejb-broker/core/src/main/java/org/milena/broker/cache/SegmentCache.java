@@ -47,6 +47,11 @@ public final class SegmentCache implements LogCache {
     /** Says where the chunks of a partition belong now. */
     public interface Stores {
         ChunkStore of(Uuid topicId, int partition);
+
+        /** Whether the cluster is this broker and no other. Asked for each append. */
+        default boolean isAlone() {
+            return false;
+        }
     }
 
     /** Finds this broker's log of a partition. */
@@ -91,7 +96,7 @@ public final class SegmentCache implements LogCache {
         this.pageCache = new PageCacheWatch(deviceBytes);
     }
 
-    /** This broker is one of a cluster: from now on all appends are cached, where {@code placement} says. */
+    /** This broker is one of a cluster: unless it is alone there, all appends are cached from now on, where {@code placement} says. */
     public void replicate(Stores placement) {
         stores = placement;
         replicated = true;
@@ -106,7 +111,7 @@ public final class SegmentCache implements LogCache {
 
     @Override
     public boolean takesAppends() {
-        return limit > 0 && (replicated || pageCache.isCold());
+        return limit > 0 && (replicated && !stores.isAlone() || pageCache.isCold());
     }
 
     @Override

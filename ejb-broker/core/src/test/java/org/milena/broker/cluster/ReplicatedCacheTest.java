@@ -24,7 +24,10 @@ import org.milena.broker.cache.CachedBytes;
 import org.milena.broker.cache.SegmentCache;
 import org.milena.broker.config.Proves;
 import org.milena.broker.log.LogCache.Use;
+import org.milena.broker.log.NioDisk;
 import org.milena.broker.log.PartitionLog;
+import org.milena.broker.metadata.InMemoryMetadataStore;
+import org.milena.broker.testing.EmbeddedBroker;
 
 /** Three whole brokers with Infinispan between them. */
 class ReplicatedCacheTest {
@@ -70,6 +73,20 @@ class ReplicatedCacheTest {
             broker(3).logs().logs().forEach(CachedBytes::assertEqualToFiles);
         }
         Brokers.await("the cache's threads have ended", () -> cacheThreads(before).isEmpty());
+    }
+
+    @Test
+    void theOnlyServerOfASharedDatabaseCachesNothingUntilAnotherJoins(@TempDir Path dir) throws Exception {
+        InMemoryMetadataStore store = new InMemoryMetadataStore();
+        try (EmbeddedBroker first = EmbeddedBroker.startMember(dir.resolve("1"), store.forAnother(), Map.of("node.id", "1"), new NioDisk())) {
+            SegmentCache cache = first.broker().segmentCache();
+            assertThat(cache.takesAppends()).isFalse();
+            try (EmbeddedBroker second = EmbeddedBroker.startMember(dir.resolve("2"), store.forAnother(), Map.of("node.id", "2"), new NioDisk())) {
+                Brokers.await("both cache", () -> cache.takesAppends() && second.broker().segmentCache().takesAppends());
+            }
+            Brokers.await("the second is gone", () -> first.broker().metadata().image().brokers().size() == 1);
+            assertThat(cache.takesAppends()).isTrue();
+        }
     }
 
     private static Set<String> cacheThreads(Set<Thread> before) {

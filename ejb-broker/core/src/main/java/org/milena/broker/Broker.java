@@ -218,7 +218,7 @@ public final class Broker implements AutoCloseable {
             cache.replicate(cluster.cacheLink(), metadata::image, logs);
             cluster.join(clusterId, topics, replicas, lastStop);
         }
-        unregistering = new UnregisterBrokerHandler(this::members, members, serial);
+        unregistering = new UnregisterBrokerHandler(this::members, members, id -> cluster.removed(id), serial);
         // Not behind the changes of topics, which wait for disks: no new producer begins without its id.
         ExecutorService ids = Executors.newSingleThreadExecutor(environment.threads("producer-ids"));
         started.push(() -> Closing.stop(ids, "producer-ids"));

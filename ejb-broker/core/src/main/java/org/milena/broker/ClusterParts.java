@@ -147,6 +147,10 @@ final class ClusterParts implements PeerListener, AutoCloseable {
         return membership.members();
     }
 
+    void removed(int broker) {
+        membership.removed(broker);
+    }
+
     CacheLink cacheLink() {
         return cacheLink;
     }

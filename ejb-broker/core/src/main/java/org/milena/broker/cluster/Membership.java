@@ -234,6 +234,11 @@ public final class Membership {
         return seen;
     }
 
+    /** This broker has unregistered another: whoever asked for that doesn't find it listed until the next beat. */
+    public void removed(int broker) {
+        seen = seen.stream().filter(each -> each.member().id() != broker).toList();
+    }
+
     /** A member's port refuses connections: its process is gone, unless it beats again. */
     public void refused(int broker) {
         refused.add(broker);

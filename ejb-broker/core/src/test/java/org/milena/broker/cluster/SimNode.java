@@ -177,7 +177,7 @@ final class SimNode {
         ControllerApis.register(registry, new Members(id, () -> clusterId, new byte[0], mine), controllership::answer);
         long incarnation = topics.incarnation();
         membership = new Membership(slowStore.calledBy(beats, MemberStore.class), id, incarnation, mine, controllership);
-        registry.register(ApiKeys.UNREGISTER_BROKER, new UnregisterBrokerHandler(membership::members, store, mine));
+        registry.register(ApiKeys.UNREGISTER_BROKER, new UnregisterBrokerHandler(membership::members, store, membership::removed, mine));
         register(Member.State.ACTIVE, List.of(new Address("PLAINTEXT", "node-" + id, 9092)));
         beat(mine);
         review(mine);

@@ -3,6 +3,7 @@ package org.milena.broker.handler.admin;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import org.apache.kafka.common.message.UnregisterBrokerRequestData;
 import org.apache.kafka.common.message.UnregisterBrokerResponseData;
@@ -20,16 +21,19 @@ public final class UnregisterBrokerHandler implements RequestHandler<UnregisterB
 
     private final Supplier<List<Seen>> members;
     private final MemberStore store;
+    private final IntConsumer removed;
     private final Executor database;
 
     /**
      * @param members  this broker among them
      * @param store    null where this broker is alone
+     * @param removed  is told the id before the client is answered
      * @param database may wait for the store
      */
-    public UnregisterBrokerHandler(Supplier<List<Seen>> members, MemberStore store, Executor database) {
+    public UnregisterBrokerHandler(Supplier<List<Seen>> members, MemberStore store, IntConsumer removed, Executor database) {
         this.members = members;
         this.store = store;
+        this.removed = removed;
         this.database = database;
     }
 
@@ -42,11 +46,16 @@ public final class UnregisterBrokerHandler implements RequestHandler<UnregisterB
         } else if (seen.beats()) {
             context.reply(refusal(Errors.INVALID_REQUEST, "Broker " + id + " runs. Have it emptied, then stop it"));
         } else {
-            Replies.reply(context, CompletableFuture.supplyAsync(() -> store.unregister(id, seen.member().incarnation())
-                    ? new UnregisterBrokerResponseData().setErrorMessage(null)
-                    : refusal(Errors.INVALID_REQUEST, "Broker " + id + " has replicas, or has just been started or removed. Have it emptied first"),
-                    database));
+            Replies.reply(context, CompletableFuture.supplyAsync(() -> unregister(id, seen.member().incarnation()), database));
         }
+    }
+
+    private UnregisterBrokerResponseData unregister(int id, long incarnation) {
+        if (!store.unregister(id, incarnation)) {
+            return refusal(Errors.INVALID_REQUEST, "Broker " + id + " has replicas, or has just been started or removed. Have it emptied first");
+        }
+        removed.accept(id);
+        return new UnregisterBrokerResponseData().setErrorMessage(null);
     }
 
     private static UnregisterBrokerResponseData refusal(Errors error, String message) {

@@ -137,7 +137,8 @@ public final class Membership {
             if (isReplaced || registered == null || view.level() > registered.level()) { // or it was removed, as its release is too old
                 throw e;
             }
-            LOG.log(Level.WARNING, "The metadata database has gone back to before this broker''s start: it is registered again");
+            LOG.log(Level.WARNING, "The metadata database has gone back to before this broker''s start, or the broker was removed while it hung: "
+                    + "it is registered again");
             part.startForgotten();
             store.register(registered);
             return store.beat(self, incarnation);

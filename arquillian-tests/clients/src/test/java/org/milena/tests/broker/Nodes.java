@@ -3,6 +3,7 @@ package org.milena.tests.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,6 +25,7 @@ public final class Nodes implements AutoCloseable {
     private final Path dir;
     private final int count;
     private final String server;
+    private final String ear;
 
     /** Starts WildFly servers. The directory must not exist, or hold what an earlier cluster of as many nodes has left. */
     public Nodes(Path dir, int count) throws IOException, InterruptedException {
@@ -32,8 +34,14 @@ public final class Nodes implements AutoCloseable {
 
     /** @param server the home of a WildFly or of a Payara */
     public Nodes(Path dir, int count, String server) throws IOException, InterruptedException {
+        this(dir, count, server, System.getProperty("milena.test.ear"));
+    }
+
+    /** @param ear that the nodes begin with */
+    public Nodes(Path dir, int count, String server, String ear) throws IOException, InterruptedException {
         requireHosts();
         this.server = server;
+        this.ear = ear;
         this.dir = dir.toAbsolutePath();
         this.count = count;
         run("up", String.valueOf(count));
@@ -108,6 +116,25 @@ public final class Nodes implements AutoCloseable {
         run("install", String.valueOf(node), ear.toAbsolutePath().toString());
     }
 
+    /** Takes the EAR out of a WildFly that goes on running. */
+    public void undeploy(int node) throws IOException, InterruptedException {
+        run("undeploy", String.valueOf(node));
+    }
+
+    /** Returns when it serves clients. */
+    public void deploy(int node) throws IOException, InterruptedException {
+        run("deploy", String.valueOf(node));
+    }
+
+    /** What the JDK's {@code jcmd} says of a node's JVM. */
+    public String jcmd(int node, String command) throws IOException, InterruptedException {
+        Process jcmd = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
+                Files.readString(dir.resolve("node-" + node + "/pid")).strip(), command).redirectErrorStream(true).start();
+        String said = new String(jcmd.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(jcmd.waitFor()).as(said).isZero();
+        return said;
+    }
+
     /** The process does nothing any more, but is there. */
     public void hang(int node) throws IOException, InterruptedException {
         run("hang", String.valueOf(node));
@@ -149,7 +176,7 @@ public final class Nodes implements AutoCloseable {
         process.environment().put("SERVER", server);
         process.environment().put("HOSTS", "1");
         process.environment().put("NODE_OPTS", "-Dmilena.min.insync.replicas=2");
-        process.environment().put("EAR", System.getProperty("milena.test.ear"));
+        process.environment().put("EAR", ear);
         // The optimizing compiler would take half of the machine after each start.
         process.environment().put("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1");
         Process running = process.start();

@@ -35,8 +35,8 @@ import org.milena.tests.broker.NextRelease;
 import org.milena.tests.broker.Nodes;
 
 /**
- * Three WildFly servers that are one cluster, and what operators and machines do to them on ordinary days: each is restarted or upgraded in
- * turn, or one hangs. Kafka's clients have the settings they have by default.
+ * Three WildFly servers that are one cluster, and what operators and machines do to them on ordinary days: each is restarted, redeployed or upgraded
+ * in turn, or one hangs. Kafka's clients have the settings they have by default.
  */
 @Tag("long")
 @Isolated("servers that are started again and again need the machine")
@@ -45,6 +45,9 @@ class ClusterRestartsTest {
 
     private static final int NODES = 3;
     private static final String TOPIC = "t";
+    /** What lives after a full collection. */
+    private static final String HEAP = "GC.class_histogram";
+    private static final String ONE_PER_CLASS_LOADER = "org.milena.broker.api.BrokerStatus";
 
     private static Nodes nodes;
 
@@ -52,7 +55,8 @@ class ClusterRestartsTest {
     static void start() throws Exception {
         Assumptions.assumeTrue(System.getProperty("milena.bootstrap", "").isEmpty(), "only servers of our own are stopped");
         Path dir = Path.of(System.getProperty("milena.test.target", "target"), "restarts-" + System.currentTimeMillis()); // of this run alone
-        nodes = new Nodes(dir, NODES);
+        nodes = new Nodes(dir, NODES, System.getProperty("milena.test.wildfly"),
+                System.getProperty("milena.previous.ear", System.getProperty("milena.test.ear")));
         try (Admin admin = admin(nodes.bootstrap())) {
             Cluster.get(admin.createTopics(List.of(new NewTopic(TOPIC, Map.of(0, List.of(1, 2, 3), 1, List.of(2, 3, 1), 2, List.of(3, 1, 2)))
                     .configs(Map.of("min.insync.replicas", "2")))).all());
@@ -91,7 +95,26 @@ class ClusterRestartsTest {
         }
     }
 
-    /** {@code -Dmilena.previous.ear=} names the EAR of an earlier build that can be in a cluster. */
+    /** Each in turn, so that one of them coordinates JGroups when it goes, and one has been sent the others' chunks. */
+    @Test
+    @Order(2)
+    void aMemberThatIsUndeployedLeavesNothingInItsServer() throws Exception {
+        try (Admin admin = admin(nodes.bootstrap()); DefaultClients clients = new DefaultClients(nodes.bootstrap(), TOPIC, NODES)) {
+            for (int node : List.of(1, 2, 3, 1)) {
+                awaitInSync(admin);
+                await("server " + node + " shares a cache", () -> nodes.jcmd(node, HEAP).contains("org.milena.broker.cache.store.GroupStore"));
+                clients.awaitProgress();
+                nodes.undeploy(node);
+                assertThat(nodes.jcmd(node, "Thread.print")).doesNotContain("\"milena-", "\"jgroups", "\"Rx");
+                await("server " + node + " has released the class loader", () -> !nodes.jcmd(node, HEAP).contains(ONE_PER_CLASS_LOADER));
+                nodes.deploy(node);
+            }
+            awaitInSync(admin);
+            clients.awaitProgress();
+        }
+    }
+
+    /** {@code -Dmilena.previous.ear=} names the EAR of an earlier build that can be in a cluster; the cluster is then made by it. */
     @Test
     @Order(1)
     void aClusterIsUpgradedFromThePreviousBuildAndGoesBack() throws Exception {
@@ -100,7 +123,7 @@ class ClusterRestartsTest {
         Path current = Path.of(System.getProperty("milena.test.ear"));
         try (Admin admin = admin(nodes.bootstrap()); DefaultClients clients = new DefaultClients(nodes.bootstrap(), TOPIC, NODES)) {
             awaitInSync(admin);
-            for (Path ear : List.of(previous, current)) {
+            for (Path ear : List.of(current, previous, current)) {
                 clients.reset();
                 for (int node = 1; node <= NODES; node++) {
                     replace(node, ear, admin, clients);

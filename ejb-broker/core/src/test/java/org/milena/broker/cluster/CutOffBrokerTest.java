@@ -4,6 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.message.ApiVersionsRequestData;
+import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,6 +39,25 @@ class CutOffBrokerTest {
         cluster.heal();
         cluster.world.advance(5_000);
         assertThat(cluster.isInSync()).isTrue();
+    }
+
+    /** KIP-1242. */
+    @Test
+    void itSendsAwayOnlyClientsThatMeantAnotherBroker() {
+        topics.create("orders", 1, 2, 3);
+        assertThat(greet(1, 1)).isEqualTo(Errors.NONE);
+        assertThat(greet(1, 2)).isEqualTo(Errors.REBOOTSTRAP_REQUIRED);
+        cluster.isolate(1);
+        cluster.world.advance(NOTICED_MS);
+        assertThat(cluster.node(1).image().brokers()).noneMatch(broker -> broker.id() == 1);
+        assertThat(greet(1, 1)).isEqualTo(Errors.NONE);
+    }
+
+    private Errors greet(int reached, int meant) {
+        CompletableFuture<ApiMessage> answer = cluster.node(reached).ask(new ApiVersionsRequestData().setClientSoftwareName("test")
+                .setClientSoftwareVersion("1").setClusterId(cluster.node(reached).image().clusterId()).setNodeId(meant));
+        cluster.world.advance(100);
+        return Errors.forCode(((ApiVersionsResponseData) answer.getNow(null)).errorCode());
     }
 
     @Test

@@ -24,7 +24,7 @@ public final class AdminHandlers {
     public static void register(ApiRegistry registry, MetadataCache cache, Supplier<BrokerConfig> config,
                                 TopicAdministration administration) {
         ControllerRequests controller = administration.controller();
-        registry.register(ApiKeys.API_VERSIONS, 0, 5, new ApiVersionsHandler(registry, cache));
+        registry.register(ApiKeys.API_VERSIONS, 0, 5, new ApiVersionsHandler(registry, cache, config.get().nodeId()));
         registry.register(ApiKeys.METADATA, 0, 13, new MetadataHandler(cache, config, administration));
         registry.register(ApiKeys.DESCRIBE_TOPIC_PARTITIONS, 0, 0, new DescribeTopicPartitionsHandler(cache, config));
         registry.register(ApiKeys.DESCRIBE_CLUSTER, 0, 2, new DescribeClusterHandler(cache));

@@ -33,8 +33,10 @@ final class ApiVersionsHandler implements RequestHandler<ApiVersionsRequestData>
 
     private final ApiRegistry registry;
     private final MetadataCache cache;
+    private final int self;
 
-    ApiVersionsHandler(ApiRegistry registry, MetadataCache cache) {
+    ApiVersionsHandler(ApiRegistry registry, MetadataCache cache, int self) {
+        this.self = self;
         this.registry = registry;
         this.cache = cache;
     }
@@ -52,10 +54,13 @@ final class ApiVersionsHandler implements RequestHandler<ApiVersionsRequestData>
         }
     }
 
-    /** KIP-1242: the client thinks it talks to another cluster or node. */
-    private static boolean strayed(ApiVersionsRequestData request, MetadataImage image) {
+    /**
+     * KIP-1242: the client thinks it talks to another cluster or node. Not so where this broker is only missing from the metadata, as it is cut off or
+     * stops: when Kafka's Java client 4.4.0 is told to bootstrap again, it may lose track of its requests to all other brokers.
+     */
+    private boolean strayed(ApiVersionsRequestData request, MetadataImage image) {
         return request.clusterId() != null && !request.clusterId().equals(image.clusterId())
-                || request.nodeId() >= 0 && image.brokers().stream().noneMatch(broker -> broker.id() == request.nodeId());
+                || request.nodeId() >= 0 && request.nodeId() != self;
     }
 
     private ApiVersionsResponseData answer(MetadataImage image, String clientSoftware, short version) {

@@ -36,7 +36,7 @@ public interface LogCache {
     enum Use {
         /** Records that go into memory: for beans in this server, the console, coordinators, and small answers to clients and followers. */
         COPY,
-        /** Records that go to a socket as they are. */
+        /** Records that go to a socket as they are, and the headers by which the next of them are found. */
         SEND,
         /** Headers and single batches, by which an offset or a time is found. */
         LOOKUP

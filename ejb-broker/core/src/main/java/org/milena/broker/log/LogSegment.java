@@ -267,35 +267,41 @@ final class LogSegment {
 
     /** The first batch at or after {@code from} whose last offset is &gt;= {@code offset}, or null when there is none before {@code limit}. */
     BatchPosition walkTo(int from, long offset, int limit) throws IOException {
-        return walk(from, limit, offset, Integer.MAX_VALUE);
+        return walk(from, limit, offset, Integer.MAX_VALUE, LogCache.Use.LOOKUP);
+    }
+
+    /** As {@link #walkTo}, for a reader who goes on to the records. */
+    BatchPosition walkToFetch(int from, long offset, int limit) throws IOException {
+        return walk(from, limit, offset, Integer.MAX_VALUE, content.headersOfFetch());
     }
 
     /** The end of the last whole batch that ends at or before {@code target}, walking from the batch at {@code from}. */
     int lastBoundary(int from, int target, int limit) throws IOException {
-        BatchPosition crossing = walk(from, limit, Long.MAX_VALUE, target);
+        BatchPosition crossing = walk(from, limit, Long.MAX_VALUE, target, content.headersOfFetch());
         return crossing == null ? limit : crossing.position();
     }
 
     /** Walks headers until a batch reaches {@code offset} or ends behind {@code target}. */
-    private BatchPosition walk(int from, int limit, long offset, int target) throws IOException {
+    private BatchPosition walk(int from, int limit, long offset, int target, LogCache.Use use) throws IOException {
         Disk.Handle handle = log.acquire();
         ByteBuffer chunk = log.scratch().borrow();
         try {
-            return walk(handle, chunk, from, limit, offset, target);
+            return walk(handle, chunk, from, limit, offset, target, use);
         } finally {
             log.scratch().giveBack(chunk);
             log.release();
         }
     }
 
-    private BatchPosition walk(Disk.Handle handle, ByteBuffer chunk, int from, int limit, long offset, int target) throws IOException {
+    private BatchPosition walk(Disk.Handle handle, ByteBuffer chunk, int from, int limit, long offset, int target, LogCache.Use use)
+            throws IOException {
         int chunkStart = from;
         chunk.limit(0);
         for (int position = from; position < limit; ) {
             if (position - chunkStart + BatchHeader.WALK_BYTES > chunk.limit()) {
                 chunk.clear().limit(Math.min(chunk.capacity(), limit - position));
                 chunkStart = position;
-                content.read(handle, chunk, position, LogCache.Use.LOOKUP);
+                content.read(handle, chunk, position, use);
                 chunk.flip();
             }
             int at = position - chunkStart;

@@ -39,18 +39,20 @@ final class SegmentBytes {
         return cached;
     }
 
+    /**
+     * What the headers count as by which a fetch finds its batches. After records were sent from the file it is most likely that reader's next fetch,
+     * which needs this page of the file anyway; the cache would copy a chunk for one header.
+     */
+    Use headersOfFetch() {
+        return isSentFromFile ? Use.SEND : Use.LOOKUP;
+    }
+
     /** As {@link Disk.Handle#read} of {@code file}. */
     int read(Disk.Handle file, ByteBuffer into, int position, Use use) throws IOException {
-        if (use == Use.LOOKUP && isSentFromFile && !cache.servesSockets()) {
-            // Most likely that reader's next fetch, which needs this page of the file anyway. The cache would copy a chunk for one header.
-            int read = file.read(into, position);
-            cache.readFromFile(Use.SEND, read);
-            return read;
-        }
         if (use == Use.COPY) {
             sentFromFile(false);
         }
-        CachedSegment memory = cached;
+        CachedSegment memory = use == Use.SEND && !cache.servesSockets() ? CachedSegment.NONE : cached;
         int copied = 0;
         while (into.hasRemaining()) {
             ByteBuffer bytes = memory.bytesAt(position + copied);

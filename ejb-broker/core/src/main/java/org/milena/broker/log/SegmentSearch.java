@@ -72,7 +72,7 @@ final class SegmentSearch {
 
     private BatchPosition first(LogSegment segment, long offset, int size) throws IOException {
         BatchPosition cached = tail.find(segment.baseOffset(), offset);
-        return cached != null ? cached : segment.walkTo(segment.floorPosition(offset), offset, size);
+        return cached != null ? cached : segment.walkToFetch(segment.floorPosition(offset), offset, size);
     }
 
     /** Position of the first batch that reaches {@code upperBound}, or of any before it that lies behind all that is to be read. */

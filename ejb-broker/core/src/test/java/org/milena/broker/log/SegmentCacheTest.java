@@ -59,6 +59,16 @@ class SegmentCacheTest {
         assertThat(readAll(replica)).as("a bean after it").isZero();
     }
 
+    @Test
+    void aLookUpByTimeIsServedBesideAConsumerThatIsSentTheFile() throws IOException {
+        replica.append(2_000, "order", 0);
+        replica.settle();
+        send(0);
+        long hits = replica.cache.counters().hitBytes(Use.LOOKUP);
+        assertThat(replica.fileReads(() -> assertThat(replica.log().offsetForTimestamp(LogFixture.START_MS + 100, 500)).isPresent())).isZero();
+        assertThat(replica.cache.counters().hitBytes(Use.LOOKUP)).isGreaterThan(hits);
+    }
+
     private void send(long offset) throws IOException {
         LogRead read = replica.log().read(offset, 100_000, 2_000, true);
         assertThat(read.startOffset()).isEqualTo(offset);

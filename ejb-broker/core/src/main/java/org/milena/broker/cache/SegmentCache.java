@@ -59,6 +59,18 @@ public final class SegmentCache implements LogCache {
         Optional<PartitionLog> find(Uuid topicId, int partition);
     }
 
+    private record Alone(ChunkStore store) implements Stores {
+        @Override
+        public ChunkStore of(Uuid topicId, int partition) {
+            return store;
+        }
+
+        @Override
+        public boolean isAlone() {
+            return true;
+        }
+    }
+
     private record Recent(Chunk chunk, byte[] bytes) {
     }
 
@@ -79,7 +91,6 @@ public final class SegmentCache implements LogCache {
     /** Were open at the last tick. The worker's. */
     private List<Chunk> ageing = new ArrayList<>();
     private volatile Stores stores;
-    private volatile boolean replicated;
     private volatile long limit;
 
     /**
@@ -91,7 +102,7 @@ public final class SegmentCache implements LogCache {
     public SegmentCache(LongSupplier limit, ChunkStore local, Executor worker, LongSupplier deviceBytes) {
         this.configuredLimit = limit;
         this.limit = limit.getAsLong();
-        this.stores = (topicId, partition) -> local;
+        this.stores = new Alone(local);
         this.worker = worker;
         this.pageCache = new PageCacheWatch(deviceBytes);
     }
@@ -99,7 +110,6 @@ public final class SegmentCache implements LogCache {
     /** This broker is one of a cluster: unless it is alone there, all appends are cached from now on, where {@code placement} says. */
     public void replicate(Stores placement) {
         stores = placement;
-        replicated = true;
     }
 
     // ---- for the log
@@ -111,7 +121,7 @@ public final class SegmentCache implements LogCache {
 
     @Override
     public boolean takesAppends() {
-        return limit > 0 && (replicated && !stores.isAlone() || pageCache.isCold());
+        return limit > 0 && (!stores.isAlone() || pageCache.isCold());
     }
 
     @Override

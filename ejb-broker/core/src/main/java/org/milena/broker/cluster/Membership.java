@@ -102,6 +102,8 @@ public final class Membership {
     private final Map<Integer, Watched> watched = new HashMap<>();
     /** Members whose port has refused a connection since the last beat. */
     private final Set<Integer> refused = ConcurrentHashMap.newKeySet();
+    /** Members that this broker has unregistered, until a beat has read the store after that. */
+    private final Set<Integer> removed = ConcurrentHashMap.newKeySet();
     /** Null before {@link #register}. */
     private volatile Member registered;
     /** Starts that are taken for dead, by incarnation. */
@@ -152,8 +154,10 @@ public final class Membership {
      * @throws RuntimeException the store can't be reached; what goes on without it goes on
      */
     public void beat() {
+        Set<Integer> removedBefore = Set.copyOf(removed);
         ClusterView view = beatOrRegister();
         Map<Integer, Member> living = living(view);
+        removed.removeAll(removedBefore);
         if (controllerEpoch != view.controllerEpoch() || view.controller() != self || controllerEpoch == part.endedEpoch()) {
             controllerEpoch = 0;
         }
@@ -232,12 +236,13 @@ public final class Membership {
 
     /** All brokers of the cluster by id, those that are away as well. */
     public List<Seen> members() {
-        return seen;
+        Set<Integer> hidden = Set.copyOf(removed); // first: a beat changes the list before it forgets them
+        return seen.stream().filter(each -> !hidden.contains(each.member().id())).toList();
     }
 
-    /** This broker has unregistered another: whoever asked for that doesn't find it listed until the next beat. */
+    /** This broker has unregistered another: it is out of {@link #members} at once, also if a beat has just read it. */
     public void removed(int broker) {
-        seen = seen.stream().filter(each -> each.member().id() != broker).toList();
+        removed.add(broker);
     }
 
     /** A member's port refuses connections: its process is gone, unless it beats again. */

@@ -3,8 +3,10 @@ package org.milena.broker.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.common.errors.StaleBrokerEpochException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.junit.jupiter.api.Test;
@@ -80,6 +82,39 @@ class MembershipTest {
         assertThat(second.decidesAs).isGreaterThan(before);
         first.membership.beat();
         assertThat(first.decidesAs).as("it sees that it was replaced").isZero();
+    }
+
+    @Test
+    void aRemovedBrokerIsNotListedUntilItRegistersAgain() {
+        beat(2_000, first, second);
+        assertThat(store.unregister(2, 2)).isTrue();
+        first.membership.removed(2);
+        assertThat(listed(first.membership)).containsExactly(1);
+        beat(1_000, first);
+        assertThat(listed(first.membership)).containsExactly(1);
+        beat(1_000, new Broker(2, 3, 1), first);
+        assertThat(listed(first.membership)).containsExactly(1, 2);
+    }
+
+    @Test
+    void aBeatThatIsUnderWayDoesNotListARemovedBrokerAgain() {
+        AtomicReference<Membership> remover = new AtomicReference<>();
+        MemberStore overtaken = (MemberStore) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {MemberStore.class},
+                (proxy, method, arguments) -> {
+                    Object answer = method.invoke(first.own, arguments);
+                    if (method.getName().equals("beat")) {
+                        assertThat(store.unregister(2, 2)).isTrue();
+                        remover.get().removed(2);
+                    }
+                    return answer;
+                });
+        remover.set(new Membership(overtaken, 1, 1, world, first));
+        remover.get().beat();
+        assertThat(listed(remover.get())).containsExactly(1);
+    }
+
+    private static List<Integer> listed(Membership membership) {
+        return membership.members().stream().map(seen -> seen.member().id()).toList();
     }
 
     @Test

@@ -97,6 +97,12 @@ class AccessTest {
                 "DeleteTopics by User:anna from 0.0.0.0 through console: TOPIC_AUTHORIZATION_FAILED \"orders\"");
     }
 
+    @Test
+    void aCallerWithoutAnAddressIsFromNowhere() {
+        new AuditLog().record(new Caller("bean", Caller.Origin.APPLICATION, null), "CreateUser", "admin", null, null, "done");
+        assertThat(audit.messages()).containsExactly("CreateUser by User:bean through application: done \"admin\"");
+    }
+
     private void delete(String name, String address) throws Exception {
         operations.topics().delete(new Caller(name, Caller.Origin.CONSOLE, address), "orders").toCompletableFuture().get(30, TimeUnit.SECONDS);
     }

@@ -123,7 +123,8 @@ public final class AuditLog implements Audit {
     public void record(Caller caller, String operation, String subject, String before, String after, String result) {
         String origin = caller.origin().name().toLowerCase(Locale.ROOT);
         String address = caller.address() == null ? "" : OneLine.of(caller.address());
-        LOG.log(Level.INFO, operation + " by User:" + OneLine.of(caller.name()) + " from " + address + " through " + origin + ": " + result + " "
+        String from = address.isEmpty() ? "" : " from " + address;
+        LOG.log(Level.INFO, operation + " by User:" + OneLine.of(caller.name()) + from + " through " + origin + ": " + result + " "
                 + OneLine.quoted(subject));
         trail.accept(List.of(new AuditedChange(new Entry(0, Instant.now(), OneLine.of(caller.name()), address, origin, operation,
                 OneLine.of(subject, LONGEST_SUBJECT), before == null ? null : OneLine.of(before, LONGEST_VALUE),

@@ -34,6 +34,7 @@ public final class Jvm {
 
     public static ExternalProcess start(String classPath, List<String> options, String mainClass, List<String> arguments) {
         List<String> command = new ArrayList<>(List.of(java(), "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xshare:auto"));
+        command.add("-Djava.util.logging.config.file=" + testClasses() + "/logging.properties");
         command.addAll(options);
         command.addAll(List.of("-cp", classPath, mainClass));
         command.addAll(arguments);

@@ -217,7 +217,7 @@ abstract class OrderService {
 
     /** The same at a point that was chosen. What has been decided is carried out, what has not comes again, and nobody remembers anything of either. */
     final void haltAt(Point point) throws Exception {
-        String id = point + "-";
+        String id = point + "-" + EXPECTED.size() + "-"; // -Dpoint may name one twice
         int visit = 1 + random().nextInt(point.visits(ORDERS / 2));
         System.out.println("halted when " + point + " is reached for time " + visit);
         List<Path> before = server.decisions();

@@ -53,7 +53,7 @@ class OrderServiceOnPostgreSqlIT extends OrderService {
         if (chosen != null) {
             return Arrays.stream(chosen.split(",")).map(Point::valueOf).toList();
         }
-        List<Point> all = new ArrayList<>(List.of(Point.values()));
+        List<Point> all = new ArrayList<>(Point.ofThisServer());
         Collections.shuffle(all, random());
         if (!LocalServer.WILDFLY) {
             return Arrays.stream(Point.Kind.values()).map(kind -> all.stream().filter(point -> point.kind == kind).findFirst().orElseThrow()).toList();

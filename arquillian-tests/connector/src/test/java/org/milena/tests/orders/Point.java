@@ -1,6 +1,8 @@
 package org.milena.tests.orders;
 
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
 import org.milena.tests.server.LocalServer;
 
 /**
@@ -26,6 +28,7 @@ enum Point {
 
     // The decision, in the log of the transaction manager
     BEFORE_DECISION(Kind.DECISION, Log.WRITE, "AT ENTRY", Log.OF_A_TRANSACTION),
+    DECISION_FILE_STILL_EMPTY(Kind.DECISION, Log.WRITE_FILE, "AT INVOKE FileOutputStream.write", Log.OF_A_TRANSACTION),
     AFTER_DECISION(Kind.DECISION, Log.WRITE, "AT EXIT", Log.OF_A_TRANSACTION),
     BEFORE_DECISION_IS_FORGOTTEN(Kind.DECISION, Log.REMOVE, "AT ENTRY", Log.REMOVED),
 
@@ -50,6 +53,7 @@ enum Point {
         private static final boolean NARAYANA = LocalServer.WILDFLY;
         private static final String STORE = "com.arjuna.ats.internal.arjuna.objectstore.FileSystemStore";
         private static final String WRITE = NARAYANA ? STORE + ".write_committed" : "com.sun.jts.CosTransactions.CoordinatorLog.write";
+        private static final String WRITE_FILE = NARAYANA ? "com.arjuna.ats.internal.arjuna.objectstore.ShadowingStore.write_state" : null;
         /** Payara forces its decisions to the disk, and nothing else. */
         private static final String OF_A_TRANSACTION = NARAYANA ? "$2.endsWith(\"/AtomicAction\")" : "$1";
         private static final String REMOVE = NARAYANA ? STORE + ".remove_committed" : "com.sun.jts.CosTransactions.CoordinatorLog.removeLog(Long)";
@@ -70,6 +74,11 @@ enum Point {
         this.method = method;
         this.where = where;
         this.condition = condition;
+    }
+
+    /** Those that the server under test has. */
+    static List<Point> ofThisServer() {
+        return Arrays.stream(values()).filter(point -> point.method != null).toList();
     }
 
     /** How many transactions of a load are sure to come here, at least. */

@@ -125,7 +125,8 @@ final class LocalWildFly extends LocalServer {
     @Override
     public List<Path> decisions() throws IOException {
         try (Stream<Path> all = Files.walk(directory.resolve("data/tx-object-store"))) {
-            return all.filter(path -> path.getParent().endsWith("AtomicAction") && Files.isRegularFile(path)).toList();
+            // A crash between making a file and writing it leaves it empty for good. Narayana takes that for no decision.
+            return all.filter(path -> path.getParent().endsWith("AtomicAction") && Files.isRegularFile(path) && path.toFile().length() > 0).toList();
         } catch (UncheckedIOException e) {
             return decisions(); // one has just been forgotten
         }

@@ -295,6 +295,7 @@ public final class Broker implements AutoCloseable {
         housekeeping.everySecond("segment cache", cache.cache()::tick);
         if (cluster != null) {
             housekeeping.everySecond("followers", () -> replicas.partitions().forEach(ClusterParts::review));
+            housekeeping.everySecond("stalled replicas", replicas::reviewReplication);
         }
     }
 

@@ -53,6 +53,8 @@ public final class FollowedPartition implements ReadableReplica {
     private volatile long heardNanos;
     private volatile long highWatermark;
     private volatile boolean ended;
+    /** Why the last fetch brought nothing; null if it succeeded. */
+    private volatile String failure;
 
     FollowedPartition(Uuid topicId, PartitionLog log, PartitionImage state) {
         this.topicId = topicId;
@@ -113,10 +115,33 @@ public final class FollowedPartition implements ReadableReplica {
         waiters.wake();
     }
 
-    /** The leader has answered a request for this partition. */
+    /** A fetch for this partition has succeeded. */
     void heard(long nowNanos) {
+        failure = null;
         heardNanos = nowNanos;
         hasHeard = true;
+    }
+
+    /** A fetch, or the append of its records, has failed. */
+    void failed(String reason) {
+        failure = reason;
+    }
+
+    String failure() {
+        return failure;
+    }
+
+    /** Why this replica is not up to date; null if it is. */
+    String obstacle(long nowNanos) {
+        String failed = failure;
+        if (!log.directory().online()) {
+            return "log directory " + log.directory().path() + " is offline";
+        } else if (failed != null) {
+            return failed;
+        } else if (!hasHeard || nowNanos - heardNanos >= RECENT_NANOS) {
+            return "no fetch completes; the leader does not respond, or a disk of this broker hangs";
+        }
+        return lacksCommitted() ? "the leader sends no records although this replica is behind; check the replication throttle" : null;
     }
 
     /** Whether a consumer that waits here gets what is committed next. */

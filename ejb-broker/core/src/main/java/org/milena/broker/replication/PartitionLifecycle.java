@@ -20,6 +20,10 @@ public interface PartitionLifecycle {
      */
     void open(TopicImage topic, List<PartitionImage> partitions, LogConfig config);
 
+    /** The log of a replica could not be opened. It counts as stalled until {@link #open} succeeds. No I/O. */
+    default void notOpened(TopicPartition partition, Throwable cause) {
+    }
+
     /**
      * Begins to lead under the images' leader epochs partitions whose logs are open: they take writes when this returns. Of those that are led
      * already in this epoch it learns who is in sync. Idempotent. No I/O.

@@ -4,6 +4,7 @@ import java.lang.System.Logger.Level;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.TopicPartition;
@@ -55,7 +56,8 @@ final class ReplicaFetcher {
         private Position asked;
         private Line line;
         private long notBeforeNanos;
-        private Errors told = Errors.NONE;
+        /** The request under way has failed for this partition. */
+        private boolean hasFailed;
 
         private Followed(FollowedPartition partition, long nowNanos) {
             this.partition = partition;
@@ -158,6 +160,7 @@ final class ReplicaFetcher {
                 Position position = partition.position();
                 followed.asked = position;
                 followed.line = line;
+                followed.hasFailed = false;
                 line.awaitsCommit |= partition.awaitsCommit(now);
                 int index = partition.topicPartition().partition();
                 boolean waits = partition.lacksCommitted() && limits.quota().holdsBack(partition.topicPartition());
@@ -193,7 +196,9 @@ final class ReplicaFetcher {
             }
             line.outstanding = 1;
             if (!isAccepted) {
-                partitions.values().stream().filter(each -> each.line == line).forEach(this::rest);
+                String reason = error == null ? refusal(((FetchResponseData) message).errorCode())
+                        : "the leader cannot be reached (" + describe(error) + "); check the network and its advertised.listeners";
+                partitions.values().stream().filter(each -> each.line == line).forEach(each -> rest(each, reason));
             }
         }
         if (isAccepted && !((FetchResponseData) message).responses().isEmpty()) {
@@ -202,7 +207,19 @@ final class ReplicaFetcher {
         done(line);
     }
 
-    private void rest(Followed followed) {
+    private static String refusal(short errorCode) {
+        Errors error = Errors.forCode(errorCode);
+        return "the leader responds with " + error.name() + " (" + error.message() + ")";
+    }
+
+    private static String describe(Throwable error) {
+        Throwable cause = error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;
+        return cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
+    }
+
+    private void rest(Followed followed, String reason) {
+        followed.hasFailed = true;
+        followed.partition.failed(reason);
         followed.notBeforeNanos = clock.nanoTime() + TimeUnit.MILLISECONDS.toNanos(BACKOFF_MS);
     }
 
@@ -242,6 +259,7 @@ final class ReplicaFetcher {
 
     private void take(Followed followed, Position asked, FetchResponseData.PartitionData data) {
         Errors error = Errors.forCode(data.errorCode());
+        String failure = null;
         try {
             if (error == Errors.NONE) {
                 limits.quota().copied(followed.partition.topicPartition(), data.records() == null ? 0 : data.records().sizeInBytes(),
@@ -249,22 +267,19 @@ final class ReplicaFetcher {
                 followed.partition.take(asked, data);
             } else if (error == Errors.OFFSET_OUT_OF_RANGE && data.logStartOffset() >= 0) {
                 followed.partition.outOfRange(data.logStartOffset(), data.highWatermark());
-                error = Errors.NONE;
+            } else {
+                failure = refusal(data.errorCode());
             }
-        } catch (ApiException e) {
-            error = Errors.forException(e);
         } catch (RuntimeException | Error e) {
-            LOG.log(Level.ERROR, "Records of " + followed.partition.topicPartition() + " from broker " + leader + " could not be taken", e);
-            error = Errors.UNKNOWN_SERVER_ERROR;
-        }
-        if (error != Errors.NONE) {
-            synchronized (this) {
-                rest(followed);
+            failure = "the leader's records cannot be appended (" + describe(e) + ")";
+            if (!(e instanceof ApiException) && !failure.equals(followed.partition.failure())) {
+                LOG.log(Level.ERROR, "Records of " + followed.partition.topicPartition() + " from broker " + leader + " could not be appended", e);
             }
         }
-        if (error != followed.told) { // for a moment after each election the two brokers know different leaders
-            followed.told = error;
-            LOG.log(Level.DEBUG, "Partition {0}: broker {1} answers {2}", followed.partition.topicPartition(), leader, error);
+        if (failure != null) { // StalledReplicas logs it if it lasts
+            synchronized (this) {
+                rest(followed, failure);
+            }
         }
     }
 
@@ -278,7 +293,7 @@ final class ReplicaFetcher {
             for (Followed followed : partitions.values()) {
                 if (followed.line == line) {
                     followed.line = null;
-                    if (now - followed.notBeforeNanos >= 0) { // else the request has failed for it
+                    if (!followed.hasFailed) {
                         followed.partition.heard(now);
                     }
                 }

@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -27,6 +28,7 @@ import org.milena.broker.log.PartitionLog;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
+import org.milena.broker.replication.StalledReplicas.Obstacle;
 
 /** The partitions this broker leads, by topic name and by topic id, and those that it follows. */
 public final class ReplicaManager implements PartitionLifecycle {
@@ -46,6 +48,9 @@ public final class ReplicaManager implements PartitionLifecycle {
     private final Map<TopicPartition, FollowedPartition> followed = new ConcurrentHashMap<>();
     /** Those of them that consumers have read. */
     private final Set<FollowedPartition> read = ConcurrentHashMap.newKeySet();
+    /** Why the logs of replicas could not be opened. */
+    private final Map<TopicPartition, String> unopened = new ConcurrentHashMap<>();
+    private final StalledReplicas stalled = new StalledReplicas();
     private final LeaderContext context;
     /** Null where there are no others. */
     private final ReplicaFetchers fetchers;
@@ -69,7 +74,9 @@ public final class ReplicaManager implements PartitionLifecycle {
     @Override
     public void open(TopicImage topic, List<PartitionImage> partitions, LogConfig config) {
         for (PartitionImage partition : partitions) {
-            PartitionLog log = logs.getOrCreate(new TopicPartition(topic.name(), partition.index()), topic.id(), config, partition.leaderEpoch() < 0);
+            TopicPartition tp = new TopicPartition(topic.name(), partition.index());
+            PartitionLog log = logs.getOrCreate(tp, topic.id(), config, partition.leaderEpoch() < 0);
+            unopened.remove(tp);
             log.updateConfig(config);
             if (config.flushMessages() != Long.MAX_VALUE && log.recoveryPoint() < log.logEndOffset()) {
                 log.flush(); // what a crash left unsynced becomes readable now: a power cut must not take it back
@@ -78,12 +85,21 @@ public final class ReplicaManager implements PartitionLifecycle {
     }
 
     @Override
+    public void notOpened(TopicPartition partition, Throwable cause) {
+        unopened.put(partition, "its log cannot be opened (" + cause.getMessage() + ")");
+    }
+
+    /** The log of another topic with the same name does not count. */
+    private Optional<PartitionLog> log(TopicImage topic, int index) {
+        return logs.log(new TopicPartition(topic.name(), index)).filter(log -> log.topicId().equals(topic.id()));
+    }
+
+    @Override
     public List<PartitionImage> lead(TopicImage image, List<PartitionImage> partitions) {
         Topic topic = byId.computeIfAbsent(image.id(), id -> new Topic(image.name(), id, new TopicCounters(image.name()), new ConcurrentHashMap<>()));
         List<PartitionImage> missing = new ArrayList<>();
         for (PartitionImage partition : partitions) {
-            TopicPartition tp = new TopicPartition(image.name(), partition.index());
-            logs.log(tp).ifPresentOrElse(log -> lead(topic, log, partition), () -> missing.add(partition));
+            log(image, partition.index()).ifPresentOrElse(log -> lead(topic, log, partition), () -> missing.add(partition));
         }
         byName.put(image.name(), topic);
         return missing;
@@ -109,8 +125,7 @@ public final class ReplicaManager implements PartitionLifecycle {
     @Override
     public void follow(TopicImage image, List<PartitionImage> partitions) {
         for (PartitionImage state : partitions) {
-            TopicPartition tp = new TopicPartition(image.name(), state.index());
-            logs.log(tp).ifPresent(log -> follow(image, log, state));
+            log(image, state.index()).ifPresent(log -> follow(image, log, state));
         }
     }
 
@@ -157,8 +172,7 @@ public final class ReplicaManager implements PartitionLifecycle {
     @Override
     public void reconfigure(TopicImage image, LogConfig config) {
         for (PartitionImage partition : image.partitions()) { // whether or not they are led or followed yet
-            logs.log(new TopicPartition(image.name(), partition.index())).filter(log -> log.topicId().equals(image.id()))
-                    .ifPresent(log -> log.updateConfig(config));
+            log(image, partition.index()).ifPresent(log -> log.updateConfig(config));
         }
     }
 
@@ -170,8 +184,8 @@ public final class ReplicaManager implements PartitionLifecycle {
     @Override
     public void stop(TopicImage image, List<PartitionImage> partitions) {
         for (PartitionImage partition : partitions) {
-            FollowedPartition following = followed.remove(new TopicPartition(image.name(), partition.index()));
-            if (following != null) {
+            FollowedPartition following = followed.get(new TopicPartition(image.name(), partition.index()));
+            if (following != null && following.topicId().equals(image.id()) && followed.remove(following.topicPartition(), following)) {
                 leave(following);
             }
         }
@@ -219,7 +233,7 @@ public final class ReplicaManager implements PartitionLifecycle {
         if (led != null && led.leaderEpoch() > state.leaderEpoch() || following != null && following.leaderEpoch() > state.leaderEpoch()) {
             return; // it has come back meanwhile
         }
-        PartitionLog log = logs.log(tp).filter(each -> each.topicId().equals(image.id())).orElse(null);
+        PartitionLog log = log(image, state.index()).orElse(null);
         if (log != null && log.latestEpoch().orElse(-1) >= state.leaderEpoch()) {
             LOG.log(Level.ERROR, "The log of {0} is kept, though the partition is on brokers {1} by the metadata: it has records of leader epoch {2}, "
                     + "and the metadata knows of epoch {3} at most. Was the metadata database restored from a backup? If those brokers have all "
@@ -374,6 +388,38 @@ public final class ReplicaManager implements PartitionLifecycle {
     /** The partitions that this broker follows. */
     public Collection<FollowedPartition> followed() {
         return List.copyOf(followed.values());
+    }
+
+    /** The replicas on this broker that make no progress, as of the last {@link #reviewReplication}. */
+    public List<StalledReplica> stalledReplicas() {
+        return stalled.all();
+    }
+
+    /** Finds and logs stalled replicas. Called about once a second, by one thread. No I/O. */
+    public void reviewReplication() {
+        long now = context.clock().nanoTime();
+        MetadataImage image = metadata.get();
+        Map<TopicPartition, Obstacle> obstacles = new HashMap<>();
+        followed.forEach((tp, replica) -> {
+            String reason = replica.obstacle(now);
+            if (reason != null) {
+                obstacles.put(tp, new Obstacle(tp, replica.leader(), replica.log().logEndOffset(), reason));
+            }
+        });
+        unopened.keySet().removeIf(tp -> leaderOfReplica(image, tp) < 0);
+        unopened.forEach((tp, reason) -> obstacles.put(tp, new Obstacle(tp, leaderOfReplica(image, tp), -1, reason)));
+        obstacles.keySet().removeIf(tp -> leaderOfReplica(image, tp) < 0); // an offline partition is reported as such
+        stalled.review(obstacles.values(), now);
+    }
+
+    /** -1 if the partition has no leader, or no replica on this broker. */
+    private int leaderOfReplica(MetadataImage image, TopicPartition tp) {
+        PartitionImage state = state(image.topic(tp.topic()), tp.partition());
+        return state != null && state.replicas().contains(context.broker()) ? state.leader() : -1;
+    }
+
+    private static PartitionImage state(TopicImage topic, int index) {
+        return topic == null || index >= topic.partitions().size() ? null : topic.partitions().get(index);
     }
 
     /** The topic's name, or null when the id is not known here. */

@@ -173,7 +173,7 @@ final class SimNode {
         coordinators.register(registry);
         AdminHandlers.register(registry, cache, config, topics);
         registry.register(new PrivateApi(PartitionMessages.FLUSH, "FlushReplica", "", PartitionMessages.FLUSH_REQUEST, (context, message) ->
-                flush(((StructMessage) message).struct()).thenAccept(flushed -> context.reply(new StructMessage(PartitionMessages.FLUSH, flushed)))));
+                flush(message.struct()).thenAccept(flushed -> context.reply(new StructMessage(PartitionMessages.FLUSH, flushed)))));
         ControllerApis.register(registry, new Members(id, () -> clusterId, new byte[0], mine), controllership::answer);
         long incarnation = topics.incarnation();
         membership = new Membership(slowStore.calledBy(beats, MemberStore.class), id, incarnation, mine, controllership);
@@ -207,6 +207,7 @@ final class SimNode {
             partition.reviewFollowers();
             partition.expireCommits(COMMIT_MS);
         });
+        replicas.reviewReplication();
         coordinators.review();
         mine.schedule(1_000, () -> review(mine));
     }

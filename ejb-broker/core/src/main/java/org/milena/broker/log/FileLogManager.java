@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -120,14 +119,14 @@ public final class FileLogManager implements LogManager {
         directory.checkpoints().load(partitions(entries));
         Path cleanFile = directory.path().resolve(LogNames.CLEAN_SHUTDOWN);
         boolean clean = disk.exists(cleanFile);
-        Set<TopicPartition> compacted = LogCleaner.compacted(disk, directory.path());
+        Map<TopicPartition, Long> compacted = LogCleaner.compacted(disk, directory.path());
         for (Path path : entries) {
             Optional<TopicPartition> partition = LogNames.partition(path);
             if (path.getFileName().toString().endsWith(LogNames.DELETE_DIRECTORY)) {
                 directory.trash().add(path, clock.millis());
             } else if (partition.isPresent() && disk.isDirectory(path)) {
                 opening.add(CompletableFuture.runAsync(() -> {
-                    load(directory, partition.get(), path, clean, compacted.contains(partition.get()));
+                    load(directory, partition.get(), path, clean, compacted.get(partition.get()));
                 }, options.recovery()));
             }
         }
@@ -152,14 +151,14 @@ public final class FileLogManager implements LogManager {
         }
     }
 
-    private void load(FileLogDirectory directory, TopicPartition partition, Path path, boolean clean, boolean compacted) {
+    private void load(FileLogDirectory directory, TopicPartition partition, Path path, boolean clean, Long cleanedUpTo) {
         try {
             if (PartitionMetadataFile.isCutShort(disk, path)) {
                 disk.deleteRecursively(path);
                 return;
             }
-            if (compacted) {
-                disk.delete(path.resolve(LogRecovery.UNCOMPACTED)); // Kafka may have had the directory meanwhile, and leaves our file
+            if (cleanedUpTo != null) {
+                new OffsetGaps(disk, path).cleanedUpTo(cleanedUpTo);
             }
             DirectoryCheckpoints points = directory.checkpoints();
             LogRecovery recovery = new LogRecovery(directory, partition, path, clean, points.recoveryPoint(partition),
@@ -205,17 +204,7 @@ public final class FileLogManager implements LogManager {
 
     /** The cluster id that the directories name, to be preferred by a new metadata store. */
     public Optional<String> clusterId() {
-        for (FileLogDirectory directory : directories) {
-            try {
-                Optional<String> id = directory.online() ? MetaProperties.read(disk, directory.path()).clusterId() : Optional.empty();
-                if (id.isPresent()) {
-                    return id;
-                }
-            } catch (IOException e) {
-                directory.fail("reading " + MetaProperties.NAME, e);
-            }
-        }
-        return Optional.empty();
+        return ClusterIds.find(directories, disk);
     }
 
     /**
@@ -224,22 +213,7 @@ public final class FileLogManager implements LogManager {
      * @throws KafkaStorageException a directory belongs to another cluster
      */
     public void joinCluster(String clusterId) {
-        for (FileLogDirectory directory : directories) {
-            if (!directory.online()) {
-                continue;
-            }
-            try {
-                MetaProperties meta = MetaProperties.read(disk, directory.path());
-                if (meta.clusterId().isEmpty()) {
-                    new MetaProperties(Optional.of(clusterId), Optional.of(options.nodeId()), directory.id()).write(disk, directory.path());
-                } else if (!meta.clusterId().get().equals(clusterId)) {
-                    throw new KafkaStorageException("Log directory " + directory.path() + " belongs to cluster " + meta.clusterId().get()
-                            + " (see its " + MetaProperties.NAME + "), the metadata to cluster " + clusterId);
-                }
-            } catch (IOException e) {
-                throw directory.failed("writing " + MetaProperties.NAME, e);
-            }
-        }
+        ClusterIds.join(directories, disk, options.nodeId(), clusterId);
     }
 
     /** The flushers of each directory: give each a thread of its own to run on; they end with {@link #close}. */
@@ -396,6 +370,20 @@ public final class FileLogManager implements LogManager {
         }
     }
 
+    @Override
+    public Path keepAsStray(PartitionLog stray) {
+        SegmentedLog log = (SegmentedLog) stray;
+        Path target = LogNames.strayDirectory(log.directory().path(), log.topicPartition(), Uuid.randomUuid());
+        synchronized (log.directory()) {
+            log.directory().ensureNotClosing();
+            if (logs.remove(log.topicPartition(), log)) {
+                topicConfigs.delete(log);
+                remove(log.directory(), log.topicPartition(), 0, trash -> log.delete(target)); // nothing arrives in the trash
+            }
+        }
+        return target;
+    }
+
     /** Logs that never had an id, or lost it, are their name's topic's. */
     private static boolean isOf(Uuid topicId, Uuid inLog) {
         return inLog.equals(topicId) || inLog.equals(Uuid.ZERO_UUID);
@@ -498,19 +486,7 @@ public final class FileLogManager implements LogManager {
 
     @Override
     public List<FoundTopic> found() {
-        Map<String, List<SegmentedLog>> byTopic = new TreeMap<>();
-        logs.values().forEach(log -> byTopic.computeIfAbsent(log.topicPartition().topic(), t -> new ArrayList<>()).add(log));
-        List<FoundTopic> found = new ArrayList<>();
-        byTopic.forEach((topic, parts) -> {
-            Optional<Map<String, String>> configs = Optional.empty();
-            for (SegmentedLog log : parts) {
-                configs = configs.or(() -> topicConfigs.read(log));
-            }
-            Uuid id = parts.stream().map(SegmentedLog::topicId).filter(each -> !each.equals(Uuid.ZERO_UUID)).findFirst().orElse(Uuid.ZERO_UUID);
-            configs.ifPresent(known -> topicConfigs.found(id, known)); // for logs of this topic that are made later
-            found.add(new FoundTopic(topic, id, parts.stream().map(l -> l.topicPartition().partition()).sorted().toList(), configs));
-        });
-        return found;
+        return topicConfigs.topicsOf(logs.values());
     }
 
     @Override
@@ -574,6 +550,11 @@ public final class FileLogManager implements LogManager {
     @Override
     public boolean cleanOnce(LogDirectory directory) throws InterruptedException {
         return upkeep.cleanOnce((FileLogDirectory) directory);
+    }
+
+    @Override
+    public void removeTombstonesWhile(Predicate<PartitionLog> isFullyReplicated) {
+        upkeep.removeTombstonesWhile(isFullyReplicated);
     }
 
     private List<SegmentedLog> logsOf(LogDirectory directory) {

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
 import org.milena.broker.log.clean.AbortedTransaction;
 import org.milena.broker.log.clean.CleanableLog;
@@ -17,9 +18,11 @@ import org.milena.broker.log.clean.SegmentSwap;
 final class LogCompaction implements CleanableLog {
 
     private final SegmentedLog log;
+    private final Predicate<PartitionLog> isFullyReplicated;
 
-    LogCompaction(SegmentedLog log) {
+    LogCompaction(SegmentedLog log, Predicate<PartitionLog> isFullyReplicated) {
         this.log = log;
+        this.isFullyReplicated = isFullyReplicated;
     }
 
     private record Source(LogSegment segment) implements CleanableSegment {
@@ -96,6 +99,11 @@ final class LogCompaction implements CleanableLog {
     }
 
     @Override
+    public boolean isFullyReplicated() {
+        return isFullyReplicated.test(log);
+    }
+
+    @Override
     public List<? extends CleanableSegment> closedSegments() {
         List<Source> all = new ArrayList<>();
         for (LogSegment segment : log.segments()) {
@@ -132,7 +140,6 @@ final class LogCompaction implements CleanableLog {
                            long deleteDelayMs) throws IOException {
         long base = compacted.baseOffset();
         long age = sources.get(sources.size() - 1).modifiedMs();
-        directory.disk().delete(path.resolve(LogRecovery.UNCOMPACTED));
         SegmentSwap.prepare(directory.disk(), path, base);
         for (LogSegment source : sources) {
             source.discard(directory.trash(), nowMs + deleteDelayMs);

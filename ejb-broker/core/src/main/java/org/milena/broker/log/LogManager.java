@@ -1,9 +1,11 @@
 package org.milena.broker.log;
 
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.KafkaStorageException;
@@ -115,6 +117,21 @@ public interface LogManager extends AutoCloseable {
      */
     default boolean cleanOnce(LogDirectory directory) throws InterruptedException {
         return false;
+    }
+
+    /** Whether a directory holds this partition. A log that did not open counts; one of another topic with the same name does not. */
+    default boolean holds(TopicPartition partition, Uuid topicId) {
+        return log(partition).map(log -> log.topicId().equals(topicId) || log.topicId().equals(Uuid.ZERO_UUID))
+                .orElseGet(() -> directory(partition).isPresent());
+    }
+
+    /** Closes a log and renames its directory as Kafka does, so that its name is free and its files stay. Blocks. Returns the new name. */
+    default Path keepAsStray(PartitionLog log) {
+        throw new UnsupportedOperationException("These logs have no files");
+    }
+
+    /** From now on compaction removes a log's tombstones and transaction markers only while it passes this test, which must not block. */
+    default void removeTombstonesWhile(Predicate<PartitionLog> isFullyReplicated) {
     }
 
     /** Flushes, checkpoints, writes the clean-shutdown file and closes every file; a directory whose disk hangs is given up. */

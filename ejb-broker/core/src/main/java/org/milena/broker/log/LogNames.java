@@ -37,7 +37,16 @@ final class LogNames {
     }
 
     static Path deleteDirectory(Path logDirectory, TopicPartition partition, Uuid unique) {
-        String suffix = "-" + partition.partition() + "." + unique.toString().replace("-", "_") + DELETE_DIRECTORY;
+        return renamed(logDirectory, partition, unique, DELETE_DIRECTORY);
+    }
+
+    /** Kafka's name for a log that the metadata does not know, and that is kept. */
+    static Path strayDirectory(Path logDirectory, TopicPartition partition, Uuid unique) {
+        return renamed(logDirectory, partition, unique, "-stray");
+    }
+
+    private static Path renamed(Path logDirectory, TopicPartition partition, Uuid unique, String ending) {
+        String suffix = "-" + partition.partition() + "." + unique.toString().replace("-", "_") + ending;
         String topic = partition.topic();
         return logDirectory.resolve(topic.substring(0, Math.min(topic.length(), LONGEST_NAME - suffix.length())) + suffix);
     }

@@ -23,8 +23,8 @@ import org.milena.broker.log.clean.SegmentSwap;
 final class LogRecovery {
 
     /**
-     * An empty file beside the segments of a log that holds every offset: only there a missing one tells of a torn tail. Whoever is
-     * about to leave a gap deletes it first. Kafka ignores it.
+     * An empty file beside the segments of a log that holds every offset: only there a missing one tells of a torn tail. It is
+     * deleted before the first gap, see {@link OffsetGaps}. Kafka ignores it.
      */
     static final String UNCOMPACTED = "milena-uncompacted";
     /** Files that were copied while a broker wrote them are of different moments. */
@@ -146,7 +146,8 @@ final class LogRecovery {
                 continue;
             }
             end = scan(segment, Math.max(end, base), later);
-            boolean gap = !later.isEmpty() && end < later.get(0) && !mayHaveGaps();
+            boolean gap = !later.isEmpty() && end < later.get(0)
+                    && (!mayHaveGaps() || end >= recoveryPoint && later.get(0) > new OffsetGaps(disk, path).upTo());
             if (end < recoveryPoint && (gap || later.isEmpty())) {
                 throw segment.damaged(segment.size(), "the log ends at offset " + end + ", but offsets below " + recoveryPoint
                         + " were known to be on disk" + RESTORED);

@@ -104,11 +104,17 @@ final class LogRemovals {
      */
     boolean replace(List<LogSegment> sources, CleanedSegment compacted) {
         // What made a record superfluous must outlive a power cut as surely as its removal: a newer value, or the marker that commits it.
+        long flushedBase = log.active().baseOffset();
         log.flush();
         synchronized (maintenance) {
             log.ensureOpen();
             if (!log.config().cleanupCompact() || sources.stream().anyMatch(source -> segments.get(source.baseOffset()) != source)) {
                 return false;
+            }
+            try {
+                log.gaps().beforeCompaction(flushedBase);
+            } catch (IOException e) {
+                throw log.directory().failed("a compaction of " + log.topicPartition(), e);
             }
             try {
                 LogSegment segment = LogCompaction.swap(log.directory(), log.path(), sources, compacted, log.nowMs(), log.config().fileDeleteDelayMs());

@@ -79,6 +79,7 @@ final class LogTruncation {
             disk.delete(ProducerSnapshots.file(log.path(), snapshot));
         }
         log.endAt(offset, offset);
+        log.gaps().restarted();
     }
 
     /** With an empty segment in place of all. */

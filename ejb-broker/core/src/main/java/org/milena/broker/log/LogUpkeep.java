@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.milena.broker.log.clean.LogCleaner;
 import org.milena.broker.time.BrokerClock;
 
@@ -14,6 +15,7 @@ final class LogUpkeep {
 
     private final Function<LogDirectory, List<SegmentedLog>> logsOf;
     private final BrokerClock clock;
+    private volatile Predicate<PartitionLog> isFullyReplicated = log -> true;
 
     LogUpkeep(Function<LogDirectory, List<SegmentedLog>> logsOf, BrokerClock clock) {
         this.logsOf = logsOf;
@@ -61,6 +63,11 @@ final class LogUpkeep {
         });
     }
 
+    /** See {@link LogManager#removeTombstonesWhile}. */
+    void removeTombstonesWhile(Predicate<PartitionLog> test) {
+        isFullyReplicated = test;
+    }
+
     /** See {@link LogManager#cleanOnce}. */
     boolean cleanOnce(FileLogDirectory directory) throws InterruptedException {
         LogCleaner cleaner = directory.cleaner();
@@ -68,7 +75,7 @@ final class LogUpkeep {
             return false;
         }
         try {
-            return cleaner.cleanOnce(online(directory).stream().map(LogCompaction::new).toList());
+            return cleaner.cleanOnce(online(directory).stream().map(log -> new LogCompaction(log, isFullyReplicated)).toList());
         } catch (IOException e) {
             LOG.log(System.Logger.Level.ERROR, "Compaction in " + directory.path() + " failed; it is tried again", e);
             return false;

@@ -224,6 +224,11 @@ public interface PartitionLog {
         return 0;
     }
 
+    /** Whether this replica has caught up since it was created or restored. */
+    default ReplicaCopy copy() {
+        throw new UnsupportedOperationException("Not of this log");
+    }
+
     /** The latest epoch that was heard of a producer here; -1: none, or long ago. No I/O. */
     default short lastEpoch(long producerId) {
         return -1;

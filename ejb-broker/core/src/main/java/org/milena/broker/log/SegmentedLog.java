@@ -47,6 +47,8 @@ final class SegmentedLog implements PartitionLog {
     private final LogFlushes flushes;
     private final LogRemovals removals;
     private final LogTruncation truncation;
+    private final ReplicaCopy copy;
+    private final OffsetGaps gaps;
     private final Object maintenance = new Object();
     private final Object lock = new Object();
     private volatile Uuid topicId;
@@ -79,6 +81,8 @@ final class SegmentedLog implements PartitionLog {
         this.removals = new LogRemovals(this, segments, maintenance, lock);
         this.truncation = new LogTruncation(this, segments, maintenance, lock);
         this.reader = new LogReader(this, segments, tail);
+        this.copy = new ReplicaCopy(directory, path);
+        this.gaps = new OffsetGaps(directory.disk(), path);
         tail.reset(active.baseOffset());
         recountClosedBytes();
     }
@@ -191,7 +195,8 @@ final class SegmentedLog implements PartitionLog {
         }
         try {
             int start = bytes.position();
-            LogSegment segment = ending ? directory.reserve().spend(() -> write(valid, size, nowMs, now)) : write(valid, size, nowMs, now);
+            long base = origin == AppendOrigin.REPLICATION ? gaps.beforeReplication(bytes, logEndOffset) : logEndOffset;
+            LogSegment segment = ending ? directory.reserve().spend(() -> write(valid, base, nowMs, now)) : write(valid, base, nowMs, now);
             int position = segment.size();
             bytes.position(start);
             account(segment, bytes, position, now.indexIntervalBytes());
@@ -214,14 +219,16 @@ final class SegmentedLog implements PartitionLog {
     }
 
     /**
-     * Brings the bytes into the active segment's file, of a new segment if need be.
+     * Brings the bytes into the active segment's file, of a new segment at {@code base} if need be.
      *
      * @throws Disk.FullException the log is as it was
      */
-    private LogSegment write(ValidationResult valid, int size, long nowMs, LogConfig now) throws IOException {
-        LogSegment segment = segmentFor(valid, size, nowMs, now);
-        segment.write(valid.records());
-        return segment;
+    private LogSegment write(ValidationResult valid, long base, long nowMs, LogConfig now) throws IOException {
+        if (RollPolicy.shouldRoll(active, valid.records().remaining(), valid.maxTimestamp(), valid.lastOffset(), nowMs, now, partition)) {
+            roll(base, nowMs);
+        }
+        active.write(valid.records());
+        return active;
     }
 
     private ProducerEntry.Batch checkProducers(ByteBuffer bytes, AppendOrigin origin, TransactionGuard guard) {
@@ -232,13 +239,6 @@ final class SegmentedLog implements PartitionLog {
             }
         }
         return null;
-    }
-
-    private LogSegment segmentFor(ValidationResult valid, int size, long nowMs, LogConfig now) throws IOException {
-        if (RollPolicy.shouldRoll(active, size, valid.maxTimestamp(), valid.lastOffset(), nowMs, now, partition)) {
-            roll(Math.max(logEndOffset, valid.firstOffset()), nowMs);
-        }
-        return active;
     }
 
     private void account(LogSegment segment, ByteBuffer bytes, int position, int indexInterval) throws IOException {
@@ -469,6 +469,11 @@ final class SegmentedLog implements PartitionLog {
         return bounded ? highWatermark() : directory.checkpoints().highWatermark(partition);
     }
 
+    @Override
+    public ReplicaCopy copy() {
+        return copy;
+    }
+
     /** The log has lost its end, or all of it. Holds both locks. */
     void endAt(long start, long end) throws IOException {
         active = segments.lastEntry().getValue();
@@ -530,6 +535,10 @@ final class SegmentedLog implements PartitionLog {
 
     boolean isOpen() {
         return !closed && directory.online();
+    }
+
+    OffsetGaps gaps() {
+        return gaps;
     }
 
     LeaderEpochs epochs() {

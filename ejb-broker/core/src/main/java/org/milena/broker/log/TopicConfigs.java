@@ -1,11 +1,16 @@
 package org.milena.broker.log;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.Uuid;
+import org.milena.broker.log.LogManager.FoundTopic;
 
 /** The configs of topics, kept beside each of their logs, see {@link TopicConfigsFile}. Knows which logs a topic has. */
 final class TopicConfigs {
@@ -69,5 +74,22 @@ final class TopicConfigs {
                 TopicConfigsFile.write(directory.disk(), log.path(), now);
             }
         }
+    }
+
+    /** The topics that these logs belong to, with the configs saved beside them. */
+    List<FoundTopic> topicsOf(Collection<SegmentedLog> logs) {
+        Map<String, List<SegmentedLog>> byTopic = new TreeMap<>();
+        logs.forEach(log -> byTopic.computeIfAbsent(log.topicPartition().topic(), t -> new ArrayList<>()).add(log));
+        List<FoundTopic> found = new ArrayList<>();
+        byTopic.forEach((topic, parts) -> {
+            Optional<Map<String, String>> configs = Optional.empty();
+            for (SegmentedLog log : parts) {
+                configs = configs.or(() -> read(log));
+            }
+            Uuid id = parts.stream().map(SegmentedLog::topicId).filter(each -> !each.equals(Uuid.ZERO_UUID)).findFirst().orElse(Uuid.ZERO_UUID);
+            configs.ifPresent(known -> found(id, known)); // for logs of this topic that are made later
+            found.add(new FoundTopic(topic, id, parts.stream().map(l -> l.topicPartition().partition()).sorted().toList(), configs));
+        });
+        return found;
     }
 }

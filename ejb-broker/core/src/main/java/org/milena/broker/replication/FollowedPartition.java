@@ -45,6 +45,8 @@ public final class FollowedPartition implements ReadableReplica {
     private final PartitionLog log;
     private final int leader;
     private final int leaderEpoch;
+    private final CompactedCopy copy;
+    private final boolean isBeingAdded;
     private final Waiters waiters = new Waiters();
     /** Null until a consumer has read here. */
     private volatile TopicCounters counters;
@@ -56,11 +58,13 @@ public final class FollowedPartition implements ReadableReplica {
     /** Why the last fetch brought nothing; null if it succeeded. */
     private volatile String failure;
 
-    FollowedPartition(Uuid topicId, PartitionLog log, PartitionImage state) {
+    FollowedPartition(Uuid topicId, PartitionLog log, PartitionImage state, int self) {
         this.topicId = topicId;
         this.log = log;
         this.leader = state.leader();
         this.leaderEpoch = state.leaderEpoch();
+        this.copy = new CompactedCopy(log, leader);
+        this.isBeingAdded = state.reassignment().adding().contains(self) && !state.isr().contains(self);
         this.highWatermark = log.lastHighWatermark();
         log.boundBy(this::highWatermark);
     }
@@ -193,6 +197,9 @@ public final class FollowedPartition implements ReadableReplica {
     /** No write of an earlier leader is under way any more when this returns: should this broker have been it. */
     void begin() {
         log.fence(leaderEpoch);
+        if (isBeingAdded) {
+            copy.added();
+        }
     }
 
     /** Another epoch has begun, or the partition is gone: nothing more is taken. */
@@ -220,16 +227,48 @@ public final class FollowedPartition implements ReadableReplica {
             return;
         }
         long readable = highWatermark();
+        long start = Math.max(log.logStartOffset(), answer.logStartOffset());
         if (answer.records() instanceof MemoryRecords records && records.sizeInBytes() > 0) {
+            if (!copy.admits(records, answer.highWatermark())) {
+                LOG.log(Level.INFO, "Replica {0} is copied again from the start: leader {1} has compacted records that it lacks, and may have "
+                        + "removed tombstones or transaction markers among them", topicPartition(), String.valueOf(leader));
+                restartAt(answer.logStartOffset());
+                return;
+            }
+            endBefore(records.buffer(), answer.logStartOffset());
             append(records.buffer());
+        }
+        if (log.logEndOffset() >= answer.highWatermark()) {
+            copy.caughtUp();
         }
         highWatermark = Math.max(highWatermark, answer.highWatermark());
         if (highWatermark() > readable) {
             changed();
         }
-        if (answer.logStartOffset() > log.logStartOffset()) {
-            log.advanceLogStart(Math.min(answer.logStartOffset(), highWatermark()));
+        if (start > log.logStartOffset() && !log.config().held()) {
+            log.advanceLogStart(Math.min(start, lastStableOffset()));
         }
+    }
+
+    /**
+     * Makes room for a first batch that begins before the log end offset. Leaders send whole batches, and DeleteRecords may have put a log start
+     * offset, where this log was restarted or truncated, in the middle of one.
+     */
+    private void endBefore(ByteBuffer records, long leaderStart) {
+        long base = records.remaining() < BATCH_OVERHEAD ? Long.MAX_VALUE : records.getLong(records.position());
+        if (base >= log.logEndOffset()) {
+            return;
+        }
+        if (base <= log.logStartOffset() || log.logEndOffset() <= leaderStart) {
+            restartAt(base);
+        } else {
+            log.truncateTo(base);
+        }
+    }
+
+    private void restartAt(long offset) {
+        log.restartAt(offset);
+        highWatermark = offset;
     }
 
     /** Batch by batch where all together are more than a segment may hold. */
@@ -266,8 +305,7 @@ public final class FollowedPartition implements ReadableReplica {
         }
         if (log.logEndOffset() < leadersStart) {
             LOG.log(Level.INFO, "Partition {0} begins anew at {1}: its leader has deleted everything before", topicPartition(), leadersStart);
-            log.restartAt(leadersStart);
-            highWatermark = leadersStart;
+            restartAt(leadersStart);
         } else if (log.logEndOffset() > leadersEnd) {
             truncate(new FetchResponseData.EpochEndOffset().setEpoch(log.latestEpoch().orElse(0)).setEndOffset(leadersEnd));
         }

@@ -46,7 +46,8 @@ public final class LeaderLease {
         }
     }
 
-    private boolean isFresh() {
+    /** Whether a heartbeat has reached the metadata store within the last session, so that this broker's metadata is current. */
+    boolean isFresh() {
         return clock.nanoTime() - renewedNanos <= SESSION_NANOS;
     }
 

@@ -69,6 +69,13 @@ public final class ReplicaManager implements PartitionLifecycle {
         this.metadata = metadata;
         this.context = context;
         this.fetchers = fetchers;
+        if (fetchers != null) {
+            logs.logs().forEach(log -> { // until it is led or followed, a log may end in records that were never committed
+                long checkpointed = log.lastHighWatermark();
+                log.boundBy(() -> checkpointed);
+            });
+            logs.removeTombstonesWhile(this::isFullyReplicated);
+        }
     }
 
     @Override
@@ -142,7 +149,7 @@ public final class ReplicaManager implements PartitionLifecycle {
         if (before != null) {
             leave(before);
         }
-        FollowedPartition now = new FollowedPartition(image.id(), log, state);
+        FollowedPartition now = new FollowedPartition(image.id(), log, state, context.broker());
         now.begin();
         followed.put(tp, now);
         if (log.directory().online()) {
@@ -410,6 +417,12 @@ public final class ReplicaManager implements PartitionLifecycle {
         unopened.forEach((tp, reason) -> obstacles.put(tp, new Obstacle(tp, leaderOfReplica(image, tp), -1, reason)));
         obstacles.keySet().removeIf(tp -> leaderOfReplica(image, tp) < 0); // an offline partition is reported as such
         stalled.review(obstacles.values(), now);
+    }
+
+    /** Whether all replicas of the log's partition are in the ISR, according to metadata that is current. */
+    private boolean isFullyReplicated(PartitionLog log) {
+        PartitionImage state = state(metadata.get().topic(log.topicId()), log.topicPartition().partition());
+        return state != null && state.isr().containsAll(state.replicas()) && (state.replicas().size() == 1 || context.lease().isFresh());
     }
 
     /** -1 if the partition has no leader, or no replica on this broker. */

@@ -28,6 +28,14 @@ public interface CleanableLog {
     /** The smaller of high watermark and last stable offset: nothing at or above is ever compacted. */
     long stableOffset();
 
+    /**
+     * Whether every replica has all committed records. Tombstones and transaction markers are kept while one does not: it would never learn that a
+     * key was deleted or a transaction aborted.
+     */
+    default boolean isFullyReplicated() {
+        return true;
+    }
+
     /** All segments but the active one, ascending. */
     List<? extends CleanableSegment> closedSegments();
 

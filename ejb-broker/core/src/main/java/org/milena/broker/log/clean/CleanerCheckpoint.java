@@ -5,7 +5,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 import org.milena.broker.log.Disk;
 
@@ -54,8 +53,8 @@ final class CleanerCheckpoint {
         return offsets.get(partition);
     }
 
-    Set<TopicPartition> partitions() {
-        return Set.copyOf(offsets.keySet());
+    Map<TopicPartition, Long> all() {
+        return Map.copyOf(offsets);
     }
 
     void put(TopicPartition partition, long offset) throws IOException {

@@ -129,7 +129,7 @@ final class Cleaning {
         long base = group.get(0).baseOffset();
         Map<Long, CleanableLog.LastRecord> producers = log.activeProducers();
         RetentionFilter retention = new RetentionFilter(offsets, transactions, producers, plan.firstUncleanable(), nowMs,
-            log.config().deleteRetentionMs());
+            log.config().deleteRetentionMs(), log::isFullyReplicated);
         BatchFilter filter = new BatchFilter(retention, offsets, codecBuffers, piece);
         CleanedSegmentWriter writer = new CleanedSegmentWriter(disk, log.directory(), base, log.config().indexIntervalBytes());
         CleanedSegment cleaned;

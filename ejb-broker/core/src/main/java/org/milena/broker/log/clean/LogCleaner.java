@@ -147,9 +147,9 @@ public final class LogCleaner {
         return Set.copyOf(uncleanable.keySet());
     }
 
-    /** The partitions of a directory that a cleaner has been through, ours or Kafka's: their logs may have gaps. */
-    public static Set<TopicPartition> compacted(Disk disk, Path logDirectory) throws IOException {
-        return new CleanerCheckpoint(disk, logDirectory).partitions();
+    /** The partitions of a directory that a cleaner has been through, ours or Kafka's, and up to which offset: their logs may have gaps. */
+    public static Map<TopicPartition, Long> compacted(Disk disk, Path logDirectory) throws IOException {
+        return new CleanerCheckpoint(disk, logDirectory).all();
     }
 
     /** As {@link #deleted}, while there is no cleaner. */

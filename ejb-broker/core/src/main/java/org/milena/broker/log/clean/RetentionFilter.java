@@ -1,6 +1,7 @@
 package org.milena.broker.log.clean;
 
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.errors.CorruptRecordException;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.Record;
@@ -19,16 +20,21 @@ final class RetentionFilter extends MemoryRecords.RecordFilter {
     private final CleanedTransactions transactions;
     private final Map<Long, CleanableLog.LastRecord> activeProducers;
     private final long endOfRound;
+    private final BooleanSupplier isFullyReplicated;
     private boolean discardRecords;
 
-    /** @param endOfRound the first offset that this cleaning does not read */
+    /**
+     * @param endOfRound        the first offset that this cleaning does not read
+     * @param isFullyReplicated see {@link CleanableLog#isFullyReplicated}
+     */
     RetentionFilter(OffsetMap offsets, CleanedTransactions transactions, Map<Long, CleanableLog.LastRecord> activeProducers,
-                    long endOfRound, long nowMs, long deleteRetentionMs) {
+                    long endOfRound, long nowMs, long deleteRetentionMs, BooleanSupplier isFullyReplicated) {
         super(nowMs, deleteRetentionMs);
         this.offsets = offsets;
         this.transactions = transactions;
         this.activeProducers = activeProducers;
         this.endOfRound = endOfRound;
+        this.isFullyReplicated = isFullyReplicated;
     }
 
     @Override
@@ -36,7 +42,7 @@ final class RetentionFilter extends MemoryRecords.RecordFilter {
         boolean obsoleteMarker = false;
         if (batch.isControlBatch()) {
             obsoleteMarker = transactions.isObsolete(batch);
-            discardRecords = obsoleteMarker && batch.deleteHorizonMs().isPresent() && batch.deleteHorizonMs().getAsLong() <= currentTime;
+            discardRecords = obsoleteMarker && isPastHorizon(batch);
         } else {
             discardRecords = transactions.isAborted(batch);
         }
@@ -77,8 +83,12 @@ final class RetentionFilter extends MemoryRecords.RecordFilter {
         }
         // One without a key is from before the topic was compacted: it has no key to be the last of.
         boolean newest = newestOfKey != NO_KEY && offset >= newestOfKey;
-        boolean tombstoneDue = !hasValue && batch.deleteHorizonMs().isPresent() && currentTime >= batch.deleteHorizonMs().getAsLong();
-        return newest && !tombstoneDue;
+        return newest && (hasValue || !isPastHorizon(batch));
+    }
+
+    /** Whether the batch's tombstones, or its obsolete marker, may be removed. */
+    private boolean isPastHorizon(RecordBatch batch) {
+        return batch.deleteHorizonMs().isPresent() && currentTime >= batch.deleteHorizonMs().getAsLong() && isFullyReplicated.getAsBoolean();
     }
 
     /** Compaction writes new CRCs: what is damaged must be found before, or it would be made to look sound. */

@@ -1,0 +1,48 @@
+package org.milena.broker.log;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.common.errors.KafkaStorageException;
+
+/** The cluster id in the {@code meta.properties} of a broker's log directories. */
+final class ClusterIds {
+
+    private ClusterIds() {
+    }
+
+    /** See {@link FileLogManager#clusterId}. */
+    static Optional<String> find(List<FileLogDirectory> directories, Disk disk) {
+        for (FileLogDirectory directory : directories) {
+            try {
+                Optional<String> id = directory.online() ? MetaProperties.read(disk, directory.path()).clusterId() : Optional.empty();
+                if (id.isPresent()) {
+                    return id;
+                }
+            } catch (IOException e) {
+                directory.fail("reading " + MetaProperties.NAME, e);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** See {@link FileLogManager#joinCluster}. */
+    static void join(List<FileLogDirectory> directories, Disk disk, int nodeId, String clusterId) {
+        for (FileLogDirectory directory : directories) {
+            if (!directory.online()) {
+                continue;
+            }
+            try {
+                MetaProperties meta = MetaProperties.read(disk, directory.path());
+                if (meta.clusterId().isEmpty()) {
+                    new MetaProperties(Optional.of(clusterId), Optional.of(nodeId), directory.id()).write(disk, directory.path());
+                } else if (!meta.clusterId().get().equals(clusterId)) {
+                    throw new KafkaStorageException("Log directory " + directory.path() + " belongs to cluster " + meta.clusterId().get()
+                            + " (see its " + MetaProperties.NAME + "), the metadata to cluster " + clusterId);
+                }
+            } catch (IOException e) {
+                throw directory.failed("writing " + MetaProperties.NAME, e);
+            }
+        }
+    }
+}

@@ -64,6 +64,10 @@ public final class Membership {
         default void startForgotten() {
         }
 
+        /** The running process was restored from a snapshot of its virtual machine: its logs lack records that it had acknowledged. */
+        default void rolledBack() {
+        }
+
         /** Completes normally when the other broker has answered. */
         default CompletableFuture<?> ping(int broker) {
             return CompletableFuture.completedFuture(null);
@@ -113,6 +117,7 @@ public final class Membership {
     private long presentSinceNanos;
     private long lastNanos;
     private long controllerEpoch;
+    private final HeartbeatCount sent = new HeartbeatCount();
 
     public Membership(MemberStore store, int self, long incarnation, BrokerClock clock, Part part) {
         this.store = store;
@@ -126,6 +131,7 @@ public final class Membership {
 
     /** Says how far this start of the broker is. */
     public synchronized void register(Member member) {
+        sent.attempt();
         store.register(member);
         registered = member;
     }
@@ -155,7 +161,9 @@ public final class Membership {
      */
     public void beat() {
         Set<Integer> removedBefore = Set.copyOf(removed);
+        sent.attempt();
         ClusterView view = beatOrRegister();
+        view.members().stream().filter(member -> member.id() == self && !sent.explains(member.beats())).forEach(this::fence);
         Map<Integer, Member> living = living(view);
         removed.removeAll(removedBefore);
         if (controllerEpoch != view.controllerEpoch() || view.controller() != self || controllerEpoch == part.endedEpoch()) {
@@ -175,6 +183,14 @@ public final class Membership {
         }
         List<Integer> others = living.keySet().stream().filter(id -> id != self).toList();
         standAside(reachability.isCutOff(others), view, others);
+    }
+
+    private void fence(Member own) {
+        LOG.log(Level.ERROR, "The metadata database has heartbeats of this broker that this process did not send: its virtual machine was restored "
+                + "from a snapshot, or cloned. The broker leaves the cluster. Restart it, and its replicas catch up with their leaders");
+        part.rolledBack();
+        register(new Member(self, incarnation, 0, Member.State.STOPPED, List.of(), own.rack(), own.level()));
+        throw new StaleBrokerEpochException("Broker " + self + " was restored from a snapshot while it ran");
     }
 
     /** A broker that is cut off counts as starting: others take over its partitions and the controller's part, as if it were gone. */

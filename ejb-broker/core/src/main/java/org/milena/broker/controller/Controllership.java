@@ -67,7 +67,7 @@ public final class Controllership implements Membership.Part, PartitionReports, 
      * @param held   the logs that it has open now
      * @param former what it led before
      */
-    record Start(int broker, long incarnation, LastStop lastStop, Supplier<List<HeldReplica>> held, FormerRoles former) {
+    record Start(int broker, long incarnation, LastStop lastStop, Supplier<List<HeldReplica>> held, FormerRoles former, RestoredLogs restored) {
     }
 
     private final AdminContext context;
@@ -144,6 +144,7 @@ public final class Controllership implements Membership.Part, PartitionReports, 
 
     @Override
     public void play(ClusterView view, Map<Integer, Member> living, long decideAs) {
+        start.restored.heartbeat(view);
         if (next.getAndSet(new Turn(view, living, decideAs)) == null) {
             execute(this::turn);
         }
@@ -206,6 +207,11 @@ public final class Controllership implements Membership.Part, PartitionReports, 
     @Override
     public void startForgotten() {
         context.store().newIncarnation(start.broker, start.incarnation);
+    }
+
+    @Override
+    public void rolledBack() {
+        start.restored.rolledBack();
     }
 
     @Override
@@ -280,7 +286,7 @@ public final class Controllership implements Membership.Part, PartitionReports, 
             read(turn);
             knowsAll = true;
             failover.begin();
-            context.image().underway().planned().values().forEach(partitions::start);
+            context.image().underway().planned().values().forEach(planned -> partitions.resume(planned, this::end));
             context.broker().makePlanned(context.image());
         } else if (!brokers(turn).equals(context.image().brokers())) {
             context.cache().publish(MetadataImages.withBrokers(context.image(), start.broker, brokers(turn)));
@@ -337,10 +343,11 @@ public final class Controllership implements Membership.Part, PartitionReports, 
         seen = read.changes();
         Changes now = new Changes(read.changes(), read.whole(), read.topics().stream().map(start.former::without).toList(), read.gone(),
                 read.settings(), read.deleted());
-        context.cache().publish(MetadataChanges.apply(context.image(), now, turn.view.controller(), brokers(turn)));
-        changes = read.changes();
         Set<Uuid> news = new HashSet<>(read.deleted());
         news.removeAll(deleted);
+        context.broker().removeUnseen(news);
+        context.cache().publish(MetadataChanges.apply(context.image(), now, turn.view.controller(), brokers(turn)));
+        changes = read.changes();
         deleted = read.deleted();
         if (isKnown) {
             tellDeleted(news);

@@ -1,8 +1,8 @@
 package org.milena.broker.controller;
 
 import java.util.List;
-import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
+import org.milena.broker.log.LogManager;
 import org.milena.broker.metadata.MetadataStore.PartitionRow;
 import org.milena.broker.metadata.MetadataStore.TopicRow;
 
@@ -19,13 +19,13 @@ import org.milena.broker.metadata.MetadataStore.TopicRow;
 final class FormerRoles {
 
     private final int self;
-    private final Predicate<TopicPartition> hasLog;
+    private final LogManager logs;
     private boolean areOver;
     private boolean anyHidden;
 
-    FormerRoles(int self, Predicate<TopicPartition> hasLog) {
+    FormerRoles(int self, LogManager logs) {
         this.self = self;
-        this.hasLog = hasLog;
+        this.logs = logs;
     }
 
     /**
@@ -52,6 +52,6 @@ final class FormerRoles {
 
     private boolean isFormer(TopicRow topic, PartitionRow partition) {
         boolean isElectable = partition.isr().contains(self) || partition.eligible().contains(self);
-        return partition.leader() == self || isElectable && !hasLog.test(new TopicPartition(topic.name(), partition.index()));
+        return partition.leader() == self || isElectable && !logs.holds(new TopicPartition(topic.name(), partition.index()), topic.id());
     }
 }

@@ -7,7 +7,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.KafkaStorageException;
 import org.milena.broker.metadata.MetadataStore.Snapshot;
 
@@ -48,7 +47,7 @@ final class LogDirsOfLastStart {
         for (var topic : snapshot.topics()) {
             for (var row : topic.partitions()) {
                 if (row.replicas().contains(Integer.valueOf(node))) {
-                    if (isHere(new TopicPartition(topic.name(), row.index()), topic.id())) {
+                    if (context.logs().holds(new TopicPartition(topic.name(), row.index()), topic.id())) {
                         return;
                     }
                     partitions++;
@@ -61,11 +60,6 @@ final class LogDirsOfLastStart {
                     + "to the new ones. Where their records are gone for good, start once with the earlier and the new ones in log.dirs, "
                     + "and then with the new ones alone");
         }
-    }
-
-    private boolean isHere(TopicPartition partition, Uuid topicId) {
-        return context.logs().log(partition).map(log -> log.topicId().equals(topicId) || log.topicId().equals(Uuid.ZERO_UUID))
-                .orElseGet(() -> context.logs().directory(partition).isPresent()); // one that did not open
     }
 
     /** The start has come so far that logs may be made in these directories. */

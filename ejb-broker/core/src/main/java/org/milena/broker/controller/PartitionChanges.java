@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
 import java.util.function.IntToLongFunction;
 import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;
@@ -89,6 +90,26 @@ final class PartitionChanges implements PartitionReports {
         Start start = new Start(planned);
         starts.put(planned.id(), start);
         return start.led;
+    }
+
+    /**
+     * Takes over partitions that an earlier controller planned. No client waits for them, so a log that cannot be created is awaited again.
+     *
+     * @param storeFailed called when their first election failed; the metadata store may have it or not
+     */
+    void resume(TopicImage planned, Consumer<RuntimeException> storeFailed) {
+        Start start = new Start(planned);
+        starts.put(planned.id(), start);
+        start.led.whenComplete((done, error) -> {
+            if (error == null || error instanceof LedUnseenException) {
+                return;
+            }
+            if (start.failure() != null) {
+                resume(planned, storeFailed);
+            } else {
+                storeFailed.accept(new IllegalStateException("The first leaders of topic " + planned.name() + " could not be stored", error));
+            }
+        });
     }
 
     /** The image that was to plan them could not be published. */

@@ -69,6 +69,9 @@ public final class TopicAdministration {
 
     private static final System.Logger LOG = System.getLogger(TopicAdministration.class.getName());
 
+    /** The pause before this broker tries again to open or delete a log as the metadata requires. */
+    private static final long RETRY_MS = 2_000;
+
     private final AdminContext context;
     private final BrokerClock clock;
     private final Elections elections;
@@ -158,18 +161,24 @@ public final class TopicAdministration {
             }
         }
         int self = context.config().get().nodeId();
-        FormerRoles former = new FormerRoles(self, partition -> context.logs().directory(partition).isPresent());
+        FormerRoles former = new FormerRoles(self, context.logs());
         context.logs().deleteLeftovers(snapshot.deleted());
         context.cache().publish(MetadataImages.empty(clusterId));
+        RestoredLogs restored = new RestoredLogs(context, lastStop.incarnations(), joined);
+        restored.check();
         incarnation = settings.begun(true);
+        restored.begin(incarnation);
         directories.remember();
         controllership =
-                new Controllership(context, partitions, new Controllership.Start(self, incarnation, lastStop, replicas::held, former),
+                new Controllership(context, partitions, new Controllership.Start(self, incarnation, lastStop, replicas::held, former, restored),
                 peers, timer, clock, refused -> Optional.ofNullable(replicas.led(refused.partition().topic(), refused.partition().partition()))
                         .ifPresent(partition -> partition.refused(refused.version())), look);
         leadership.beside(controllership);
         context.broker().reportTo(controllership);
-        context.broker().beside(!settings.databaseIsOlder());
+        context.broker().beside(!settings.databaseIsOlder(), retry -> timer.schedule(RETRY_MS, () -> submit(() -> {
+            retry.run();
+            return null;
+        })));
         context.cache().addFollower(controllership::tellNews); // of what clients are not shown, too
         controller = new ControllerRequests(self, context.cache()::image, peers, timer, clock, controllership::catchUp);
         return controllership;

@@ -25,12 +25,14 @@ public final class BootMark implements LastStop {
     private final Disk disk;
     private final List<Path> directories;
     private final String boot;
+    private final IncarnationMarks incarnations;
     private volatile boolean intact;
 
     private BootMark(Disk disk, List<Path> directories, String boot) {
         this.disk = disk;
         this.directories = directories;
         this.boot = boot;
+        this.incarnations = new IncarnationMarks(disk, directories, boot);
         this.intact = directories.stream().allMatch(this::isIntact);
     }
 
@@ -79,6 +81,11 @@ public final class BootMark implements LastStop {
     public void reckonedWith() {
         intact = true;
         directories.forEach(directory -> note(directory, boot));
+    }
+
+    @Override
+    public IncarnationMarks incarnations() {
+        return incarnations;
     }
 
     private void note(Path directory, String text) {

@@ -57,6 +57,11 @@ final class FileLogDirectory implements LogDirectory {
         return reserve;
     }
 
+    @Override
+    public long checkpointedRecoveryPoint(TopicPartition partition) {
+        return checkpoints.recoveryPoint(partition);
+    }
+
     LateWrites lateWrites() {
         return lateWrites;
     }

@@ -11,4 +11,7 @@ public interface LastStop {
 
     /** A controller has reckoned with what may be lost. The logs count as intact from now on, so that later controllers trust them. */
     void reckonedWith();
+
+    /** Which incarnation last used each log directory. */
+    IncarnationMarks incarnations();
 }

@@ -2,6 +2,7 @@ package org.milena.broker.log;
 
 import java.nio.file.Path;
 import java.util.Optional;
+import org.apache.kafka.common.TopicPartition;
 
 /** One of {@code log.dirs}. Fails as a whole: after a failed write or fsync it is offline until the next start. */
 public interface LogDirectory {
@@ -38,4 +39,9 @@ public interface LogDirectory {
 
     /** Group commit: fsyncs are shared by all who wait. */
     GroupCommit groupCommit();
+
+    /** The recovery point in the directory's checkpoint, or 0. A log that ends below it at the start was replaced by an older copy. No I/O. */
+    default long checkpointedRecoveryPoint(TopicPartition partition) {
+        return 0;
+    }
 }

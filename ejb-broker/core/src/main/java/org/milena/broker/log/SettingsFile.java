@@ -50,6 +50,20 @@ final class SettingsFile {
                 .map(SettingsFile::settings).orElse(Map.of());
     }
 
+    /** The incarnation of the broker that saved its settings in a directory that is not open yet; -1 if none did. */
+    static long incarnation(Disk disk, Path directory) throws IOException {
+        Path file = directory.resolve(NAME);
+        Properties properties = new Properties();
+        try {
+            if (disk.exists(file)) {
+                properties.load(new ByteArrayInputStream(disk.readAll(file)));
+            }
+            return Long.parseLong(properties.getProperty("incarnation//incarnation", "-1"));
+        } catch (IllegalArgumentException e) {
+            throw new IOException("Malformed " + file, e);
+        }
+    }
+
     /** When, or -1. */
     private static long written(FileLogDirectory directory) {
         Path file = directory.path().resolve(NAME);

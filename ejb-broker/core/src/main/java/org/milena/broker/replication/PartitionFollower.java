@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
@@ -16,6 +17,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.BrokerNotAvailableException;
@@ -24,11 +27,13 @@ import org.milena.broker.config.LogConfigs;
 import org.milena.broker.log.LogConfig;
 import org.milena.broker.log.LogDirectory;
 import org.milena.broker.log.LogManager;
+import org.milena.broker.log.PartitionLog;
 import org.milena.broker.metadata.MetadataCache;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
+import org.milena.broker.metadata.MetadataImages;
 import org.milena.broker.replication.PartitionReports.Opened;
 
 /**
@@ -44,12 +49,19 @@ public final class PartitionFollower implements MetadataCache.Listener {
     private record Share(TopicImage topic, List<PartitionImage> partitions) {
     }
 
+    /** Identifies the retry of a planned topic's logs. */
+    private record Planned(Uuid topicId) {
+    }
+
     private final Supplier<BrokerConfig> config;
     private final LogManager logs;
     private final PartitionLifecycle partitions;
     private final Function<LogDirectory, Executor> disks;
     private volatile PartitionReports controller;
     private volatile boolean leaves;
+    /** A broker without a cluster opens its logs at the start and when a client waits for it, and retries nothing. */
+    private volatile FailedSteps failures = new FailedSteps(retry -> { });
+    private volatile MetadataImage image = MetadataImages.empty("");
 
     /** @param disks for each log directory an executor that runs one task at a time, in order, and may block on that directory's disk */
     public PartitionFollower(Supplier<BrokerConfig> config, LogManager logs, PartitionLifecycle partitions, Function<LogDirectory, Executor> disks) {
@@ -68,13 +80,19 @@ public final class PartitionFollower implements MetadataCache.Listener {
      * There are brokers beside this one: it deletes the logs of partitions that were moved to them. Before the first image.
      *
      * @param trusted false: the metadata is older than the logs, and may name brokers that have nothing of a partition any more
+     * @param later   runs a retry after a pause, on the thread that publishes images
      */
-    public void beside(boolean trusted) {
+    public void beside(boolean trusted, Consumer<Runnable> later) {
         leaves = trusted;
+        failures = new FailedSteps(later);
     }
 
     @Override
     public void changed(MetadataImage before, MetadataImage after) {
+        image = after;
+        if (before.underway() != after.underway()) { // first: one image may delete a topic and create another with its name
+            added(before.underway().deleted(), after.underway().deleted()).forEach(this::remove);
+        }
         boolean otherDefaults = !before.brokerConfigs().equals(after.brokerConfigs());
         if (otherDefaults || before.topicsById() != after.topicsById()) {
             before.topicsById().forEach((id, topic) -> {
@@ -84,9 +102,10 @@ public final class PartitionFollower implements MetadataCache.Listener {
             });
             after.topicsById().forEach((id, topic) -> follow(before.topic(id), topic, otherDefaults));
         }
-        if (before.underway() != after.underway()) {
+        if (!after.underway().planned().isEmpty() && !before.brokers().equals(after.brokers())) { // the first living replica may be another
+            makePlanned(after);
+        } else if (before.underway() != after.underway()) {
             make(added(before.underway().planned(), after.underway().planned()), after.brokers());
-            added(before.underway().deleted(), after.underway().deleted()).forEach(this::remove);
         }
     }
 
@@ -98,7 +117,7 @@ public final class PartitionFollower implements MetadataCache.Listener {
 
     private void follow(TopicImage before, TopicImage after, boolean otherDefaults) {
         if (before != after) {
-            lead(before, after);
+            lead(before, after, after.partitions());
         }
         boolean otherSettings = before != null && before != after
                 && (before.configsHeld() != after.configsHeld() || !before.configs().equals(after.configs()));
@@ -110,13 +129,13 @@ public final class PartitionFollower implements MetadataCache.Listener {
         }
     }
 
-    private void lead(TopicImage before, TopicImage after) {
+    private void lead(TopicImage before, TopicImage after, List<PartitionImage> states) {
         int self = config.get().nodeId();
         List<PartitionImage> led = new ArrayList<>();
         List<PartitionImage> lost = new ArrayList<>();
         List<PartitionImage> followed = new ArrayList<>();
         List<PartitionImage> left = new ArrayList<>();
-        for (PartitionImage partition : after.partitions()) {
+        for (PartitionImage partition : states) {
             int index = partition.index();
             PartitionImage was = before == null || index >= before.partitions().size() ? null : before.partitions().get(index);
             if (partition.equals(was)) {
@@ -150,31 +169,75 @@ public final class PartitionFollower implements MetadataCache.Listener {
     private void leave(TopicImage topic, PartitionImage partition) {
         TopicPartition tp = new TopicPartition(topic.name(), partition.index());
         logs.directory(tp).ifPresent(directory -> start(directory, () -> partitions.leave(topic, partition)).whenComplete((done, error) -> {
-            if (error != null && !(cause(error) instanceof BrokerNotAvailableException)) {
-                LOG.log(WARNING, "The log of " + tp + ", which is on other brokers now, can't be deleted; the next start tries again", cause(error));
+            if (isNewFailure(tp, error, () -> reconcile(tp))) {
+                LOG.log(WARNING, "The log of " + tp + ", which is on other brokers now, cannot be deleted; this broker keeps trying", cause(error));
             }
         }));
     }
 
-    /** Opens logs, or makes them, on the threads of their directories. What fails is told and comes again with the partition's next state. */
+    /** Opens logs, or makes them, on the threads of their directories. What fails is logged and retried. */
     private void openThen(TopicImage topic, List<PartitionImage> all, Consumer<List<PartitionImage>> next) {
         for (PartitionImage partition : all) {
             TopicPartition tp = new TopicPartition(topic.name(), partition.index());
             List<PartitionImage> alone = List.of(partition);
             try {
                 start(logs.place(tp, false), () -> {
-                    partitions.open(topic, alone, logConfig(topic));
-                    next.accept(alone);
-                }).whenComplete((done, error) -> logUnopened(tp, error));
+                    if (image.topic(topic.id()) != null) { // else it was deleted while this task waited
+                        open(topic, alone);
+                        next.accept(alone);
+                    }
+                }).whenComplete((done, error) -> opened(tp, error));
             } catch (RuntimeException e) {
-                logUnopened(tp, e);
+                opened(tp, e);
             }
         }
     }
 
-    private static void logUnopened(TopicPartition partition, Throwable error) {
-        if (error != null && !(cause(error) instanceof BrokerNotAvailableException)) { // else this broker is stopping
-            LOG.log(ERROR, "Partition " + partition + " can't be opened: this broker neither leads nor follows it", cause(error));
+    /** A log directory that was restored from a backup may hold an earlier topic with this name, whose deletion the metadata has forgotten. */
+    private void open(TopicImage topic, List<PartitionImage> states) {
+        for (PartitionImage state : leaves ? states : List.<PartitionImage>of()) {
+            logs.log(new TopicPartition(topic.name(), state.index())).filter(log -> isStray(log.topicId(), topic)).ifPresent(log ->
+                    LOG.log(WARNING, "The log of {0} belongs to topic id {1}, which the metadata does not know. It was renamed to {2} to make room "
+                            + "for the current topic; delete that directory if its records are not needed", log.topicPartition(), log.topicId(),
+                            logs.keepAsStray(log)));
+        }
+        partitions.open(topic, states, logConfig(topic));
+    }
+
+    private boolean isStray(Uuid inLog, TopicImage topic) {
+        return !inLog.equals(topic.id()) && !inLog.equals(Uuid.ZERO_UUID) && !isKnown(inLog);
+    }
+
+    private boolean isKnown(Uuid topicId) {
+        MetadataImage now = image;
+        return now.topic(topicId) != null || now.underway().planned().containsKey(topicId);
+    }
+
+    private void opened(TopicPartition partition, Throwable error) {
+        if (error != null) {
+            partitions.notOpened(partition, cause(error));
+        }
+        if (isNewFailure(partition, error, () -> reconcile(partition))) {
+            LOG.log(ERROR, "Partition " + partition + " cannot be opened: this broker neither leads nor follows it until it can", cause(error));
+        }
+    }
+
+    /** Records the outcome of a step, and schedules the retry of one that has failed. */
+    private boolean isNewFailure(Object subject, Throwable error, Runnable retry) {
+        if (error == null || cause(error) instanceof BrokerNotAvailableException) { // the latter: this broker is stopping
+            failures.resolved(subject);
+            return false;
+        }
+        return failures.failed(subject, cause(error), retry);
+    }
+
+    /** Does again what the current image asks of this broker for one partition. */
+    private void reconcile(TopicPartition partition) {
+        TopicImage topic = image.topic(partition.topic());
+        if (topic == null || partition.partition() >= topic.partitions().size()) {
+            failures.resolved(partition);
+        } else {
+            lead(null, topic, List.of(topic.partitions().get(partition.partition())));
         }
     }
 
@@ -227,7 +290,7 @@ public final class PartitionFollower implements MetadataCache.Listener {
                         LogDirectory place = logs.place(new TopicPartition(topic.name(), partition.index()), true);
                         ofTopic.computeIfAbsent(place, d -> new ArrayList<>()).add(partition);
                     } catch (RuntimeException e) {
-                        controller.opened(List.of(new Opened(self, topic.id(), partition.index(), -1, e)));
+                        reportPlanned(List.of(new Opened(self, topic.id(), partition.index(), -1, e)));
                     }
                 }
             }
@@ -239,7 +302,19 @@ public final class PartitionFollower implements MetadataCache.Listener {
                 if (error != null) {
                     shares.forEach(share -> report(share, cause(error), opened));
                 }
-                controller.opened(opened);
+                reportPlanned(opened);
+            });
+        });
+    }
+
+    /** A controller with a waiting client takes back a topic whose log cannot be created. If it stays planned, its logs are tried again. */
+    private void reportPlanned(List<Opened> opened) {
+        controller.opened(opened);
+        opened.stream().filter(log -> log.failure() != null).forEach(log -> {
+            Planned subject = new Planned(log.topicId());
+            isNewFailure(subject, log.failure(), () -> {
+                failures.resolved(subject);
+                make(Stream.ofNullable(image.underway().planned().get(log.topicId())).toList(), image.brokers());
             });
         });
     }
@@ -250,7 +325,7 @@ public final class PartitionFollower implements MetadataCache.Listener {
             if (topic.partitions().get(0).index() == 0) { // a topic that grows has them there
                 logs.saveTopicConfigs(place, topic.id(), topic.configs());
             }
-            partitions.open(topic, share.partitions, logConfig(topic));
+            open(topic, share.partitions);
             report(share, null, opened);
         } catch (RuntimeException | Error e) { // whoever made the topic waits
             report(share, e, opened);
@@ -268,25 +343,41 @@ public final class PartitionFollower implements MetadataCache.Listener {
         return logs.log(new TopicPartition(topic.name(), partition.index())).map(log -> log.latestEpoch().orElse(-1)).orElse(-1);
     }
 
+    /**
+     * Removes the logs of deleted topics that no image of this broker has shown, for example because they were deleted while it started. Call it
+     * before publishing the image that was read together with these ids.
+     */
+    public void removeUnseen(Set<Uuid> deleted) {
+        if (deleted.isEmpty()) {
+            return;
+        }
+        logs.logs().stream().filter(log -> deleted.contains(log.topicId()) && !isKnown(log.topicId()))
+                .collect(Collectors.groupingBy(PartitionLog::topicId))
+                .forEach((id, left) -> remove(new TopicImage(id, left.get(0).topicPartition().topic(), false, left.stream()
+                        .map(log -> new PartitionImage(log.topicPartition().partition(), -1, -1, List.of(), List.of())).toList(), Map.of(), false)));
+    }
+
     private void remove(TopicImage topic) {
         partitions.stop(topic, topic.partitions());
         Map<LogDirectory, List<PartitionImage>> places = new LinkedHashMap<>();
         int missing = 0;
         for (PartitionImage partition : topic.partitions()) {
-            if (!partition.replicas().contains(config.get().nodeId())) {
-                continue;
-            }
             LogDirectory place = logs.directory(new TopicPartition(topic.name(), partition.index())).orElse(null);
             if (place != null) {
                 places.computeIfAbsent(place, d -> new ArrayList<>()).add(partition);
-            } else if (partition.leaderEpoch() >= 0) { // else it was not made yet
+            } else if (partition.replicas().contains(config.get().nodeId()) && partition.leaderEpoch() >= 0) { // else it was not made yet
                 missing++;
             }
         }
         boolean complete = missing == 0 && logs.directories().stream().allMatch(LogDirectory::online);
         CompletableFuture.allOf(places.entrySet().stream().map(each -> start(each.getKey(), () -> partitions.remove(topic, each.getValue())))
-                .toArray(CompletableFuture[]::new)).whenComplete((done, error) -> controller.removed(config.get().nodeId(), topic.id(), complete,
-                        cause(error)));
+                .toArray(CompletableFuture[]::new)).whenComplete((done, error) -> {
+                    if (isNewFailure(topic.id(), error, () -> remove(topic))) {
+                        LOG.log(WARNING, "Logs of the deleted topic " + topic.name() + " cannot be removed; until they are, this broker cannot "
+                                + "host a new topic with that name", cause(error));
+                    }
+                    controller.removed(config.get().nodeId(), topic.id(), complete, cause(error));
+                });
     }
 
     private CompletableFuture<Void> start(LogDirectory directory, Runnable work) {

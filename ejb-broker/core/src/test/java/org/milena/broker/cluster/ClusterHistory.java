@@ -8,6 +8,7 @@ import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 import org.milena.broker.log.PartitionLog;
 import org.milena.broker.replication.Partition;
+import org.milena.broker.replication.ReadableReplica;
 
 /** Looks into all replicas of a simulated cluster, and tells the history of each partition what it finds. */
 final class ClusterHistory {
@@ -30,6 +31,11 @@ final class ClusterHistory {
         return partitions.get(partition);
     }
 
+    /** Whether the replica's partition keeps all its records, so that its history is followed here. */
+    boolean covers(ReadableReplica replica) {
+        return partitions.containsKey(replica.topicPartition());
+    }
+
     /** Keeps the check of what a client was told until the replicas have been looked into. It must not fail inside a broker's callback. */
     void checkLater(Runnable check) {
         told.add(check);
@@ -38,7 +44,7 @@ final class ClusterHistory {
     /** Notes what a broker has committed at the moment of an answer: by the end of the step it may have lost its leadership, and nobody knows. */
     void answers(SimNode node) {
         try {
-            node.replicas.partitions().forEach(this::compare);
+            node.replicas.partitions().stream().filter(this::covers).forEach(this::compare);
         } catch (AssertionError broken) {
             checkLater(() -> {
                 throw broken;
@@ -50,8 +56,9 @@ final class ClusterHistory {
     void check() {
         for (SimNode node : cluster.nodes) {
             if (node.running()) {
-                node.replicas.followed().forEach(follower -> compare(follower.log(), follower.leaderEpoch(), follower.highWatermark()));
-                node.replicas.partitions().forEach(leader -> check(node, leader));
+                node.replicas.followed().stream().filter(this::covers)
+                        .forEach(follower -> compare(follower.log(), follower.leaderEpoch(), follower.highWatermark()));
+                node.replicas.partitions().stream().filter(this::covers).forEach(leader -> check(node, leader));
             }
         }
         told.forEach(Runnable::run);

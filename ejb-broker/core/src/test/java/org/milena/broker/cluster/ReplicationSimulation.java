@@ -41,6 +41,8 @@ final class ReplicationSimulation {
     private final ClusterHistory history;
     private final ReplacedLeaders replaced;
     private final SimWorkload workload;
+    private final SimChangelog changelog;
+    private final boolean forgets;
 
     /** @param forgets whether the metadata store may go back in time */
     ReplicationSimulation(long seed, boolean forgets) {
@@ -58,7 +60,10 @@ final class ReplicationSimulation {
         create(TOPIC, PARTITIONS.size(), Map.of("leader.replication.throttled.replicas", "*", "follower.replication.throttled.replicas", "*"));
         create(OffsetsTopic.NAME, 1, Map.of());
         create(TransactionTopic.NAME, 1, Map.of());
-        cluster.world.advance(1_000);
+        this.forgets = forgets;
+        changelog = new SimChangelog(cluster, () -> anyBrokers(REPLICAS));
+        changelog.recreate();
+        cluster.world.advance(1_500);
     }
 
     private Map<String, String> settings() {
@@ -95,10 +100,13 @@ final class ReplicationSimulation {
 
     /** What has been done, by name. */
     Map<String, Long> counts() {
-        return Map.of("records", PARTITIONS.stream().mapToLong(partition -> history.of(partition).committed().size()).sum(),
+        Map<String, Long> counts = new HashMap<>(Map.of("records", PARTITIONS.stream().mapToLong(partition -> history.of(partition).committed().size()).sum(),
                 "elections", ALL.stream().mapToLong(partition -> history.of(partition).elections()).sum(),
                 "transactions", history.transactions.commits(), "offset commits", (long) workload.commits(),
-                "bytes adopted by caches", cluster.caches.adoptedBytes());
+                "bytes adopted by caches", cluster.caches.adoptedBytes()));
+        List.of("compactions", "DeleteRecords").forEach(what -> counts.put(what, 0L));
+        counts.putAll(changelog.counts);
+        return counts;
     }
 
     void run() {
@@ -107,6 +115,12 @@ final class ReplicationSimulation {
             if (random.nextInt(15) == 0) {
                 reassign(ALL.get(random.nextInt(ALL.size())), random.nextInt(5) == 0 ? null : anyBrokers(random.nextInt(minInSync, REPLICAS + 1)));
             }
+            if (random.nextInt(40) == 0) {
+                reassign(SimChangelog.PARTITION, anyBrokers(random.nextInt(2, REPLICAS + 1)));
+            } else if (random.nextInt(150) == 0 && !forgets) {
+                changelog.recreate();
+            }
+            changelog.step();
             // The short steps let the next fault strike between a request and its answer.
             work(random.nextInt(random.nextInt(12) == 0 ? 5_000 : random.nextBoolean() ? 100 : 10));
         }
@@ -140,16 +154,19 @@ final class ReplicationSimulation {
     /** Waits for all that a cluster without faults must come to. */
     void finish() {
         await("all replicas to be in sync", cluster::isInSync);
+        await("all replicas of the changelog to catch up", changelog::settles);
+        changelog.check();
         workload.finish(this::await);
         await("all replicas to be equal", () -> cluster.isInSync() && cluster.nodes.stream().flatMap(node -> node.replicas.followed().stream())
-                .allMatch(follower -> follower.highWatermark() == follower.log().logEndOffset()
+                .filter(history::covers).allMatch(follower -> follower.highWatermark() == follower.log().logEndOffset()
                         && follower.highWatermark() == history.of(follower.topicPartition()).committed().size()));
         history.checkAll();
     }
 
     private void await(String what, BooleanSupplier condition) {
         for (long waitedMs = 0; !condition.getAsBoolean(); waitedMs += 150) {
-            Invariant.PROGRESS.check(waitedMs < PATIENCE_MS, () -> "waited in vain for " + what + ": " + cluster.store.load().topics());
+            Invariant.PROGRESS.check(waitedMs < PATIENCE_MS, () -> "waited in vain for " + what + ": " + cluster.store.load().topics()
+                    + ", stalled: " + cluster.nodes.stream().map(node -> node.replicas.stalledReplicas()).toList());
             pass(150);
         }
     }

@@ -35,7 +35,8 @@ class ReplicationSimulationTest {
         }
         System.out.println("ReplicationSimulationTest: " + count + " seeds from " + first + ", " + counts + ", faults " + struck);
         if (count >= QUICK) {
-            assertThat(struck).as("each kind of fault struck").hasSize(Fault.values().length - (FORGETS ? 0 : 1));
+            assertThat(struck).as("each kind of fault struck, but a store that goes back or else a restore")
+                    .hasSize(Fault.values().length - 1);
             assertThat(counts).allSatisfy((what, times) -> assertThat(times).as(what).isPositive());
         }
     }

@@ -1,11 +1,14 @@
 package org.milena.broker.cluster;
 
+import java.nio.file.Path;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
+import org.milena.broker.log.SimulatedDisk;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.metadata.MetadataImages;
 
@@ -15,12 +18,21 @@ final class SimFaults {
     /** What may go wrong. */
     enum Fault {
         KILL, POWER_CUT, DISK_LOST, HANG, STOP,
+        RESTORED, PARTITION_REMOVED,
         ONE_WAY_CUT, ISOLATION, DELAYS, DUPLICATES,
         STORE_UNREACHABLE, STORE_LATE, STORE_ANSWER_LOST, STORE_GOES_BACK
     }
 
     /** What a failover of the database loses, at least. */
     private static final long REPLICATION_LAG_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** A snapshot of a running broker is recognised as outdated once this many heartbeats have followed. */
+    private static final int HEARTBEATS_SINCE_SNAPSHOT = 8;
+
+    private static final Path LOGS = Path.of("/logs");
+
+    private record Backup(SimulatedDisk disk, long heartbeats) {
+    }
 
     final Map<Fault, Integer> struck = new EnumMap<>(Fault.class);
 
@@ -29,6 +41,7 @@ final class SimFaults {
     private final int minInSync;
     private final boolean forgets;
     private final LongConsumer goOn;
+    private final Map<SimNode, Backup> backups = new HashMap<>();
     /** A broker has lost records since all replicas were in sync last. */
     private boolean anyDoubtful;
     /** The metadata store as it was a moment ago. */
@@ -56,6 +69,8 @@ final class SimFaults {
             mend();
         } else if (chance == 2 && forgets) {
             strike(Fault.STORE_GOES_BACK);
+        } else if (chance == 3 && random.nextBoolean()) {
+            backups.computeIfAbsent(cluster.anyNode(), this::backUp);
         }
         if (forgets && (replica == null || cluster.world.nanoTime() - replicatedNanos > REPLICATION_LAG_NANOS && random.nextInt(3) == 0)) {
             replica = cluster.store.copy();
@@ -67,7 +82,9 @@ final class SimFaults {
         SimNode node = cluster.anyNode();
         boolean isAllowed = switch (fault) {
             case STORE_GOES_BACK -> losesChanges();
-            case POWER_CUT, DISK_LOST -> node.answers() && mayLoseRecords();
+            case POWER_CUT, DISK_LOST, PARTITION_REMOVED -> node.answers() && mayLoseRecords();
+            case RESTORED -> !forgets && backups.containsKey(node)
+                    && heartbeats(node) - backups.get(node).heartbeats > HEARTBEATS_SINCE_SNAPSHOT && mayLoseRecords();
             default -> node.answers();
         };
         if (!isAllowed) {
@@ -89,8 +106,11 @@ final class SimFaults {
             case STOP -> {
                 node.leave();
                 goOn.accept(random.nextInt(2_000));
-                node.kill();
+                node.shutDown();
+                backups.computeIfAbsent(node, this::backUp);
             }
+            case RESTORED -> restore(node, LOGS, backups.remove(node).disk);
+            case PARTITION_REMOVED -> restore(node, LOGS.resolve(ReplicationSimulation.PARTITIONS.get(0).toString()), new SimulatedDisk());
             case ONE_WAY_CUT -> cluster.cut(node.id, 1 + (node.id + random.nextInt(cluster.nodes.size() - 1)) % cluster.nodes.size());
             case ISOLATION -> cluster.isolate(node.id);
             case DELAYS -> cluster.delay(node.id);
@@ -100,6 +120,22 @@ final class SimFaults {
             case STORE_ANSWER_LOST -> node.loseNextAnswer();
             case STORE_GOES_BACK -> goBack();
         }
+    }
+
+    private Backup backUp(SimNode node) {
+        return new Backup(node.backUp(), heartbeats(node));
+    }
+
+    private long heartbeats(SimNode node) {
+        return cluster.store.view().members().stream().filter(member -> member.id() == node.id).mapToLong(Member::beats).sum();
+    }
+
+    private void restore(SimNode node, Path directory, SimulatedDisk backup) {
+        anyDoubtful = true;
+        if (node.running()) {
+            node.kill();
+        }
+        node.restore(directory, backup);
     }
 
     /** No broker fails before all is put back, but clients go on. */

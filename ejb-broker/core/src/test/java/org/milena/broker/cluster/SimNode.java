@@ -40,13 +40,16 @@ import org.milena.broker.handler.offsets.OffsetForLeaderEpochHandler;
 import org.milena.broker.handler.producer.DescribeProducersHandler;
 import org.milena.broker.log.AppendOrigin;
 import org.milena.broker.log.BootMark;
+import org.milena.broker.log.CleanShutdown;
 import org.milena.broker.log.FileLogManager;
 import org.milena.broker.log.Flushes;
+import org.milena.broker.log.IncarnationMarks;
 import org.milena.broker.log.LastStop;
 import org.milena.broker.log.LogDirectory;
 import org.milena.broker.log.LogManagerOptions;
 import org.milena.broker.log.PartitionLog;
 import org.milena.broker.log.SimulatedDisk;
+import org.milena.broker.log.clean.CleanerSettings;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.metadata.MetadataCache;
 import org.milena.broker.metadata.MetadataImage;
@@ -71,7 +74,7 @@ import org.milena.broker.replication.TopicMetrics;
 final class SimNode {
 
     private static final long COMMIT_MS = 30_000;
-    private static final List<Path> LOG_DIRS = List.of(Path.of("/logs"));
+    private static final CleanerSettings CLEANER = new CleanerSettings(1 << 14, 0.9, 1 << 12, Double.MAX_VALUE);
 
     final int id;
     private final SimCluster cluster;
@@ -149,8 +152,9 @@ final class SimNode {
         cache.addListener((before, after) -> cluster.trace(() -> "broker " + id + " sees controller " + after.controllerId() + ", topics "
                 + after.topicsByName().values().stream().map(topic -> topic.name() + topic.partitions()).toList()));
         LastStop lastStop = lastStop();
-        logs = FileLogManager.open(new LogManagerOptions(LOG_DIRS, id, disk, mine, path -> mine, Runnable::run, 100,
+        logs = FileLogManager.open(new LogManagerOptions(config.get().logDirs(), id, disk, mine, path -> mine, Runnable::run, 100,
                 86_400_000, LogConfigs.of(config.get(), Map.of(), false), cluster.caches.start(id)));
+        logs.compactWith(() -> CLEANER, ms -> { });
         String clusterId = store.clusterId(null);
         logs.joinCluster(clusterId);
         peers = new SimPeers(this, cluster);
@@ -256,6 +260,46 @@ final class SimNode {
         hasUnreportedLoss = true;
     }
 
+    /** The process ends after {@link #leave}, and leaves a clean-shutdown marker. */
+    void shutDown() {
+        kill();
+        CleanShutdown.of(logs, disk, config.get().logDirs(), id, cluster.world);
+    }
+
+    /** A snapshot of the volume if the broker runs, else a backup. */
+    SimulatedDisk backUp() {
+        return disk.copy();
+    }
+
+    /** While the broker is down: replaces a directory, or deletes it if the backup has none. */
+    void restore(Path directory, SimulatedDisk backup) {
+        disk.restore(directory, backup);
+        hasUnreportedLoss = true;
+    }
+
+    SimulatedDisk disk() {
+        return disk;
+    }
+
+    /** The machine of a broker that is down boots again, and has lost nothing. */
+    void reboot() {
+        boots++;
+    }
+
+    /** As housekeeping does every second: notices that a full disk has space again. */
+    void keepSpace() {
+        logs.directories().forEach(directory -> logs.keepSpace(directory, false));
+    }
+
+    /** One round of compaction; true if a log was due. */
+    boolean compact() {
+        try {
+            return logs.cleanOnce(logs.directories().get(0));
+        } catch (InterruptedException e) {
+            throw new AssertionError(e);
+        }
+    }
+
     /** @param refused who may not write for want of space: as housekeeping notices */
     void full(AppendOrigin... refused) {
         gate = (directory, origin) -> {
@@ -329,7 +373,7 @@ final class SimNode {
     }
 
     private LastStop lastStop() {
-        LastStop mark = BootMark.read(disk, LOG_DIRS, "boot " + boots);
+        LastStop mark = BootMark.read(disk, config.get().logDirs(), "boot " + boots);
         return new LastStop() {
             @Override
             public boolean isIntact() {
@@ -340,6 +384,11 @@ final class SimNode {
             public void reckonedWith() {
                 mark.reckonedWith();
                 hasUnreportedLoss = false;
+            }
+
+            @Override
+            public IncarnationMarks incarnations() {
+                return mark.incarnations();
             }
         };
     }

@@ -4,12 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignablePartition;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignableTopic;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableReplicaAssignment;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
+import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopicConfig;
 import org.apache.kafka.common.message.CreateTopicsResponseData;
+import org.apache.kafka.common.message.DeleteTopicsRequestData;
+import org.apache.kafka.common.message.DeleteTopicsRequestData.DeleteTopicState;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
@@ -36,7 +44,12 @@ record SimTopics(SimCluster cluster) {
     }
 
     void create(String name, Integer... replicas) {
+        create(name, Map.of(), replicas);
+    }
+
+    void create(String name, Map<String, String> configs, Integer... replicas) {
         CreatableTopic topic = new CreatableTopic().setName(name).setNumPartitions(-1).setReplicationFactor((short) -1);
+        configs.forEach((key, value) -> topic.configs().add(new CreatableTopicConfig().setName(key).setValue(value)));
         topic.assignments().add(new CreatableReplicaAssignment().setBrokerIds(List.of(replicas)));
         create(List.of(topic));
     }
@@ -49,11 +62,28 @@ record SimTopics(SimCluster cluster) {
         return cluster.node(state(topic).leader()).replicas.partition(topic, 0);
     }
 
+    void delete(String topic) {
+        controller().topics.deleteTopics(new DeleteTopicsRequestData().setTimeoutMs(10_000)
+                .setTopics(List.of(new DeleteTopicState().setName(topic))), ApiKeys.DELETE_TOPICS.latestVersion());
+        cluster.world.advance(1_000);
+        assertThat(controller().image().topic(topic)).isNull();
+    }
+
+    /** Starts the reassignment of the first partition. */
+    void reassign(String topic, Integer... replicas) {
+        controller().topics.alterPartitionReassignments(new AlterPartitionReassignmentsRequestData().setTopics(List.of(new ReassignableTopic()
+                .setName(topic).setPartitions(List.of(new ReassignablePartition().setReplicas(List.of(replicas)))))));
+    }
+
     /** Returns when the record is committed. */
     void write(String topic, String value) {
+        write(topic, new SimpleRecord(Utils.utf8(value)));
+    }
+
+    /** Returns when the batch is committed. */
+    void write(String topic, SimpleRecord... batch) {
         Partition leader = leader(topic);
-        leader.append(MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(Utils.utf8(value))).buffer(), AppendOrigin.CLIENT, -1,
-                error -> { });
+        leader.append(MemoryRecords.withRecords(Compression.NONE, batch).buffer(), AppendOrigin.CLIENT, -1, error -> { });
         cluster.world.advance(200);
         assertThat(leader.highWatermark()).isEqualTo(leader.log().logEndOffset());
     }

@@ -159,6 +159,24 @@ public final class SimulatedDisk implements Disk {
         });
     }
 
+    /** A snapshot of the volume, with everything that was written until now. */
+    public synchronized SimulatedDisk copy() {
+        SimulatedDisk copy = new SimulatedDisk();
+        copy.restore(image());
+        copy.directories.addAll(directories);
+        return copy;
+    }
+
+    /** Replaces one directory by its state in a snapshot, or deletes it if the snapshot has none. */
+    public synchronized void restore(Path directory, SimulatedDisk snapshot) {
+        Map<Path, byte[]> next = image();
+        next.keySet().removeIf(file -> file.startsWith(directory));
+        snapshot.image().forEach((file, bytes) -> next.computeIfAbsent(file, absent -> file.startsWith(directory) ? bytes : null));
+        restore(next);
+        directories.removeIf(each -> each.startsWith(directory));
+        snapshot.directories.stream().filter(each -> each.startsWith(directory)).forEach(directories::add);
+    }
+
     synchronized void flipBit(Path file, long position, int bit) {
         Inode inode = files.get(file);
         inode.now.bytes[(int) position] ^= (byte) (1 << bit);

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.ApiException;
@@ -34,6 +35,11 @@ public final class Partition implements ReadableReplica {
     /** Told whether an append is committed; {@code error} is null when it is. Any thread: must only hand over. */
     public interface CommitListener {
         void committed(Throwable error);
+
+        /** How long the append may wait for the in-sync replicas; negative for the broker's default. See {@link Partition#expireCommits}. */
+        default long timeoutMs() {
+            return -1;
+        }
     }
 
     private static final VarHandle HIGH_WATERMARK;
@@ -110,7 +116,7 @@ public final class Partition implements ReadableReplica {
     }
 
     /** No other broker has a replica of it. */
-    boolean isAlone() {
+    public boolean isAlone() {
         return commits == null;
     }
 
@@ -361,18 +367,30 @@ public final class Partition implements ReadableReplica {
     }
 
     /**
-     * Fails those who have waited too long for followers; see {@code request.timeout.ms} of producers. Where another broker may lead by now, who
-     * waits looks for it at once.
+     * Fails the appends that have waited for followers longer than their own timeout, or than {@code patienceMs} if they have none. Fails all of them
+     * if another broker may lead by now, so that their clients look for it.
      */
     public void expireCommits(long patienceMs) {
         if (commits != null) {
             reviewDeleted();
         }
         if (!isLeading()) {
-            commits.expire(0, this::cutOff);
+            commits.expire(listener -> 0, listener -> cutOff());
         } else if (commits != null) {
-            commits.expire(patienceMs, () -> new TimeoutException("The in-sync replicas did not have the records within " + patienceMs + " ms"));
+            ToLongFunction<CommitListener> timeoutMs = listener -> listener.timeoutMs() < 0 ? patienceMs : listener.timeoutMs();
+            commits.expire(timeoutMs, listener -> timedOut(timeoutMs.applyAsLong(listener)));
         }
+    }
+
+    /** Fails one append now, if it is waiting for followers: its timeout has passed. */
+    public void expireCommit(CommitListener late) {
+        if (commits != null) {
+            commits.expire(listener -> listener == late ? 0 : Long.MAX_VALUE, listener -> timedOut(late.timeoutMs()));
+        }
+    }
+
+    private static TimeoutException timedOut(long timeoutMs) {
+        return new TimeoutException("The in-sync replicas did not have the records within " + timeoutMs + " ms");
     }
 
     /** The in-sync followers that have told that they hold {@code offset}, or all before it; the one that is furthest first. */

@@ -7,8 +7,9 @@ import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
-import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.NotEnoughReplicasAfterAppendException;
 import org.apache.kafka.common.errors.NotEnoughReplicasException;
@@ -163,14 +164,15 @@ final class ReplicatedCommits {
         replicas.refused(version);
     }
 
-    /** Lets those go who have waited for {@code patienceMs}. */
-    void expire(long patienceMs, Supplier<ApiException> reason) {
+    /** Fails the listeners that have waited for their {@code timeoutMs}. */
+    void expire(ToLongFunction<CommitListener> timeoutMs, Function<CommitListener, ApiException> reason) {
         List<Awaited> late = new ArrayList<>();
         long now = context.clock().nanoTime();
         synchronized (this) {
-            awaited.removeIf(each -> now - each.sinceNanos >= TimeUnit.MILLISECONDS.toNanos(patienceMs) && late.add(each));
+            awaited.removeIf(each -> now - each.sinceNanos >= TimeUnit.MILLISECONDS.toNanos(timeoutMs.applyAsLong(each.listener))
+                    && late.add(each));
         }
-        late.forEach(each -> each.listener.committed(reason.get()));
+        late.forEach(each -> each.listener.committed(reason.apply(each.listener)));
     }
 
     /** This broker leads no longer, or not in this epoch: nobody here can say what becomes of what is not committed. */

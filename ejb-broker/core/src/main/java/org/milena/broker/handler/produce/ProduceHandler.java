@@ -82,7 +82,7 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
     }
 
     private void produce(RequestContext context, ProduceRequestData request) {
-        ProduceOperation operation = new ProduceOperation(context, request.acks(), replicas::metadata);
+        ProduceOperation operation = new ProduceOperation(context, request.acks(), request.timeoutMs(), replicas::metadata);
         if (request.transactionalId() == null) {
             if (isTransactional(request)) {
                 context.fail(new TransactionalIdAuthorizationException("Transactional records come with a transactional id"));
@@ -192,14 +192,11 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
             ByteBuffer records = records(data, operation.version());
             int bytes = records.remaining();
             answer.setLogStartOffset(partition.log().logStartOffset());
-            LogAppendInfo info = partition.append(records, AppendOrigin.CLIENT, operation.acks(), guard, error -> {
-                if (error != null) {
-                    operation.failed(answer, error);
-                }
-                operation.done();
-            });
+            PendingAppend pending = new PendingAppend(operation, answer);
+            LogAppendInfo info = partition.append(records, AppendOrigin.CLIENT, operation.acks(), guard, pending);
             answer.setBaseOffset(info.firstOffset()).setLogAppendTimeMs(info.logAppendTime()).setLogStartOffset(info.logStartOffset());
             metrics.appended(partition.counters(), bytes, info);
+            pending.startTimer(partition);
         } catch (ApiException e) {
             metrics.appendFailed(partition.counters(), e);
             operation.failed(answer, e);

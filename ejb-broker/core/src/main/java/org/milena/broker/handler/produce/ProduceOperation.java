@@ -28,19 +28,25 @@ final class ProduceOperation {
 
     private final RequestContext context;
     private final short acks;
+    private final int timeoutMs;
     private final Supplier<MetadataImage> metadata;
     private final ProduceResponseData response = new ProduceResponseData();
     private final AtomicInteger pending = new AtomicInteger(1);
     private volatile boolean anyFailed;
 
-    ProduceOperation(RequestContext context, short acks, Supplier<MetadataImage> metadata) {
+    ProduceOperation(RequestContext context, short acks, int timeoutMs, Supplier<MetadataImage> metadata) {
         this.context = context;
         this.acks = acks;
+        this.timeoutMs = Math.max(0, timeoutMs);
         this.metadata = metadata;
     }
 
     short acks() {
         return acks;
+    }
+
+    int timeoutMs() {
+        return timeoutMs;
     }
 
     short version() {

@@ -109,7 +109,8 @@ class ReassignmentToolTest {
                         + "\",\"" + directory.resolve("node-2/logs") + "\"]}]}"),
                         "Proposed partition reassignment configuration\n{\"version\":1,");
 
-        assertThat(with(MOVED, "--execute", "--throttle", "1")).contains("Save this to use as the --reassignment-json-file option during rollback",
+        String executed = with(MOVED, "--execute", "--throttle", "1");
+        assertThat(executed).contains("Save this to use as the --reassignment-json-file option during rollback",
                 "Warning: You must run --verify periodically", "The inter-broker throttle limit was set to 1 B/s",
                 "Successfully started partition reassignment for orders-0");
         assertThat(throttles()).containsEntry("orders leader.replication.throttled.replicas", "0:1,0:2")
@@ -130,5 +131,12 @@ class ReassignmentToolTest {
         assertThat(throttles()).isEmpty();
         assertThat(with(BACK, "--verify"))
                 .contains("There is no active reassignment of partition orders-0, but replica set is 1,3 rather than 1,2.");
+
+        String rollback = executed.lines().filter(line -> line.startsWith("{")).findFirst().orElseThrow();
+        assertThat(with(rollback, "--execute", "--timeout", "60000"))
+                .contains("Successfully started moving log directory to " + directory.resolve("node-2/logs"));
+        await(() -> admin.listPartitionReassignments().reassignments().get(60, TimeUnit.SECONDS).isEmpty());
+        assertThat(with(rollback, "--verify")).contains("Reassignment of partition orders-0 is completed.",
+                "Reassignment of replica orders-0-2 completed successfully.");
     }
 }

@@ -193,7 +193,11 @@ public final class BrokerKeys {
         text("replica.selector.class", null).check(ConfigDef.ValidString.in("", "org.apache.kafka.common.replica.RackAwareReplicaSelector"))
                 .add("In a cluster: Kafka's RackAwareReplicaSelector sends consumers with a client.rack to a replica in that broker.rack.");
         flag("auto.leader.rebalance.enable", true).high()
-                .add("In a cluster: gives partitions back to their preferred leaders once brokers have neither come nor gone for 30 seconds.");
+                .add("In a cluster: gives partitions back to their preferred leaders every 5 seconds, pausing for 30 seconds "
+                        + "after a broker has joined or left.");
+        flag("unclean.leader.election.enable", false).high().clusterWide()
+                .add("In a cluster: elects a replica outside the ISR as a last resort, which may lose committed records. Default of the topic key, "
+                        + "except for __transaction_state; the value on the controller counts.");
     }
 
     private static void logRetention() {

@@ -32,6 +32,11 @@ public final class LogConfigs {
         return of(broker.with(image), topic.configs(), topic.configsHeld());
     }
 
+    /** The effective value of a boolean topic key. */
+    public static boolean flag(BrokerConfig broker, Map<String, String> overrides, String name) {
+        return (Boolean) new LogConfigs(broker, overrides).value(name);
+    }
+
     /** The effective value of a topic key as text, converted to the topic key's unit. */
     static String effective(BrokerConfig broker, Map<String, String> overrides, ConfigKey key) {
         String own = overrides.get(key.name());

@@ -20,6 +20,7 @@ public final class TopicKeys {
         compaction();
         messages();
         replication();
+        InactiveTopicKeys.define(KEYS);
     }
 
     private TopicKeys() {
@@ -86,6 +87,9 @@ public final class TopicKeys {
     }
 
     private static void replication() {
+        key(TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG, Type.BOOLEAN, "unclean.leader.election.enable")
+                .add("In a cluster: if no in-sync replica is available, elects another live replica, even an empty one. "
+                        + "Committed records may be lost.");
         throttledReplicas("leader").add("In a cluster: the leaders that keep within leader.replication.throttled.rate of their broker, as "
                 + "partition:broker separated by commas, or * for all. kafka-reassign-partitions sets this, and takes it back with --verify.");
         throttledReplicas("follower").add("In a cluster: the replicas that keep within follower.replication.throttled.rate of their broker, as "

@@ -40,10 +40,12 @@ final class ConfigAlteration {
 
     private final AdminContext context;
     private final SettingsBesideLogs besideLogs;
+    private final RegisteredBrokers registered;
 
-    ConfigAlteration(AdminContext context, SettingsBesideLogs besideLogs) {
+    ConfigAlteration(AdminContext context, SettingsBesideLogs besideLogs, RegisteredBrokers registered) {
         this.context = context;
         this.besideLogs = besideLogs;
+        this.registered = registered;
     }
 
     /** One result for each alteration, in order. */
@@ -98,6 +100,7 @@ final class ConfigAlteration {
         Map<String, String> current = topic == null ? Map.of() : topic.configs();
         Map<String, String> next = next(alteration, TopicKeys.KEYS, current);
         ConfigValidation.topic(next, context.config().get());
+        NewTopicConfigs.check(ConfigChange.difference(current, next), registered);
         if (topic == null) {
             throw new UnknownTopicOrPartitionException("The topic '" + name + "' does not exist.");
         }
@@ -125,6 +128,7 @@ final class ConfigAlteration {
         Map<String, String> current = image.brokerConfigs().getOrDefault(name, Map.of());
         Map<String, String> next = next(alteration, BrokerKeys.KEYS, current);
         ConfigValidation.broker(name, next, context.config().get());
+        NewTopicConfigs.check(ConfigChange.difference(current, next), registered);
         if (validateOnly) {
             return;
         }

@@ -74,6 +74,7 @@ public final class Controllership implements Membership.Part, PartitionReports, 
     private final PartitionChanges partitions;
     private final Failover failover;
     private final LeaderChoices choices;
+    private final UncleanElections unclean;
     private final Reassignments reassignments;
     private final Upkeep upkeep;
     private final BrokerSizes sizes;
@@ -118,20 +119,26 @@ public final class Controllership implements Membership.Part, PartitionReports, 
         this.partitions = partitions;
         this.failover = new Failover(context);
         this.choices = new LeaderChoices(context, failover);
-        this.reassignments = new Reassignments(context, failover);
-        this.upkeep = new Upkeep(context, choices, reassignments, clock);
+        this.unclean = new UncleanElections(context, failover);
+        this.reassignments = new Reassignments(context, failover, partitions.registered());
+        this.upkeep = new Upkeep(context, choices, reassignments, partitions.registered(), clock);
         this.sizes = new BrokerSizes(context, peers, clock);
         this.start = start;
         this.peers = peers;
         this.look = look;
         this.channel = new ControllerChannel(start.broker, start.incarnation, peers, timer, this::change, refused);
         context.store().decideAs(NEVER);
-        partitions.beside(() -> last == null ? Set.of() : last.view.members().stream().map(Member::id).collect(Collectors.toSet()), sizes::of);
+        partitions.beside(sizes::of);
     }
 
     /** For leaders that somebody wants; to be used in {@link #decide}. */
     LeaderChoices choices() {
         return choices;
+    }
+
+    /** To be used in {@link #decide}. */
+    UncleanElections unclean() {
+        return unclean;
     }
 
     /** To be called in {@link #decide}. Leaders are looked after again, as partitions may have other preferred ones afterwards. */
@@ -152,6 +159,7 @@ public final class Controllership implements Membership.Part, PartitionReports, 
     private void turn() {
         Turn turn = next.getAndSet(null);
         last = turn;
+        partitions.registered().update(turn.view, turn.living);
         if (turn.decideAs > 0 && turn.decideAs == endedEpoch) {
             return; // the next beat begins another
         }
@@ -175,6 +183,7 @@ public final class Controllership implements Membership.Part, PartitionReports, 
                 epoch = NEVER;
             }
         }
+        failover.log().flush();
     }
 
     /**
@@ -287,6 +296,7 @@ public final class Controllership implements Membership.Part, PartitionReports, 
         }
         Map<Integer, Long> living = turn.living.values().stream().collect(Collectors.toMap(Member::id, Member::incarnation));
         failover.lives(living);
+        unclean.whereEnabled();
         upkeep.look(living);
     }
 

@@ -56,6 +56,7 @@ final class Failover {
     }
 
     private final AdminContext context;
+    private final StateChangeLog changeLog = new StateChangeLog();
     private final Map<Integer, Reported> reported = new HashMap<>();
     /** By id, with the incarnation of the start. */
     private Map<Integer, Long> living = Map.of();
@@ -151,7 +152,7 @@ final class Failover {
      */
     List<Errors> change(List<InSyncChange> wishes) {
         List<Errors> answers = new ArrayList<>();
-        StateChanges changes = new StateChanges(context, this);
+        StateChanges changes = new StateChanges(context, this, ChangeReason.REPLICATION);
         for (InSyncChange wish : wishes) {
             TopicImage topic = changes.topic(wish.topicId());
             Errors error = check(topic, wish);
@@ -188,7 +189,7 @@ final class Failover {
 
     /** @param doubtful a broker that may have lost its last records: it leaves every set that has another member; or -1 */
     private void review(int doubtful) {
-        StateChanges changes = new StateChanges(context, this);
+        StateChanges changes = new StateChanges(context, this, ChangeReason.failover(this));
         Set<TopicPartition> leaderless = new TreeSet<>((a, b) -> a.toString().compareTo(b.toString()));
         for (TopicImage topic : context.image().topicsById().values()) {
             for (PartitionImage partition : topic.partitions()) {
@@ -200,15 +201,12 @@ final class Failover {
             }
         }
         changes.store();
-        if (!leaderless.isEmpty()) {
-            LOG.log(Level.WARNING, "{0} partitions have no leader until a broker is back that has all their records: {1}",
-                    String.valueOf(leaderless.size()), leaderless);
-        }
+        changeLog.offline(leaderless);
     }
 
     private PartitionImage review(TopicImage topic, PartitionImage partition, int doubtful, StateChanges changes) {
         Replica replica = new Replica(topic.id(), partition.index());
-        if (all(partition).isEmpty() && partition.leader() < 0 || latestEpoch(replica) > partition.leaderEpoch()) {
+        if (isOlderThanLogs(topic.id(), partition)) {
             return leadByLongestLog(topic, partition, replica, changes);
         }
         Predicate<Integer> isDoubted = member -> member == doubtful || lacks(member, replica);
@@ -258,8 +256,6 @@ final class Failover {
         }
         int leader = Collections.max(logs.entrySet(), Comparator.comparingInt((Map.Entry<Integer, HeldReplica> log) -> log.getValue().latestEpoch())
                 .thenComparingLong(log -> log.getValue().logEnd())).getKey();
-        LOG.log(Level.INFO, "Partition {0}-{1} is led by broker {2}, whose log goes furthest, as the metadata was older than the logs", topic.name(),
-                partition.index(), leader);
         int epoch = Math.max(partition.leaderEpoch(), latestEpoch(replica)) + 1;
         return changes.change(topic, partition, leader, epoch, partition.replicas(), List.of(leader), List.of(leader));
     }
@@ -311,5 +307,42 @@ final class Failover {
     /** It lives, and has told that it has the partition's log. */
     boolean canLead(int broker, Uuid topic, int partition) {
         return reported.containsKey(broker) && isThere(broker, new Replica(topic, partition));
+    }
+
+    /** The broker is live and has reported that its log directories are online and have no log of the partition. */
+    boolean canCreateLog(int broker, Uuid topic, int partition) {
+        Replica replica = new Replica(topic, partition);
+        return living.containsKey(broker) && lacks(broker, replica) && !isStuck(broker, replica);
+    }
+
+    /** The broker has been elected uncleanly, and creates the log if it has none. */
+    void createsLog(int broker, Uuid topic, int partition) {
+        reported.get(broker).lacking.remove(new Replica(topic, partition));
+    }
+
+    /** The broker is live and has not reported its logs yet. */
+    boolean awaitsReport(int broker) {
+        return living.containsKey(broker) && !reported.containsKey(broker);
+    }
+
+    /** Whether the partition's ISR is unknown, because the metadata was restored. */
+    boolean isOlderThanLogs(Uuid topic, PartitionImage partition) {
+        return all(partition).isEmpty() && partition.leader() < 0 || latestEpoch(new Replica(topic, partition.index())) > partition.leaderEpoch();
+    }
+
+    /** Why a review has taken the leadership from a broker, or removed it from the ISR. */
+    String problem(int broker, Uuid topic, int partition) {
+        Replica replica = new Replica(topic, partition);
+        if (!living.containsKey(broker)) {
+            return "is offline";
+        }
+        if (isStuck(broker, replica) || isFull(broker, replica)) {
+            return isFull(broker, replica) ? "is out of disk space" : "has an offline log directory";
+        }
+        return lacks(broker, replica) ? "has lost its log" : "has restarted and may lack records";
+    }
+
+    StateChangeLog log() {
+        return changeLog;
     }
 }

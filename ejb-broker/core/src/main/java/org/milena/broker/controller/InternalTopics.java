@@ -5,7 +5,6 @@ import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopicConfig;
 import org.milena.broker.config.BrokerConfig;
-import org.milena.broker.metadata.MetadataImage;
 
 /** How topics look that the broker creates by itself: its own, and those that clients merely ask for. */
 final class InternalTopics {
@@ -13,9 +12,8 @@ final class InternalTopics {
     private InternalTopics() {
     }
 
-    /** @param image tells how many brokers there are to hold replicas */
-    static CreatableTopic creatable(String name, BrokerConfig config, MetadataImage image) {
-        Placement placement = new Placement(image);
+    /** @param placement knows how many brokers there are to hold replicas */
+    static CreatableTopic creatable(String name, BrokerConfig config, Placement placement) {
         CreatableTopic topic = new CreatableTopic().setName(name).setNumPartitions(-1).setReplicationFactor((short) -1);
         if (name.equals(Topic.GROUP_METADATA_TOPIC_NAME)) {
             topic.setNumPartitions(config.intValue("offsets.topic.num.partitions"))

@@ -49,7 +49,7 @@ final class Leadership {
         if (controllership != null) {
             LeaderChoices choices = controllership.choices();
             return CompletableFuture.completedFuture(answer(request, type, controllership.decide(() ->
-                    type == ElectionType.PREFERRED ? choices.prefer(asked(request)) : choices.leadByAnybody(asked(request)))));
+                    type == ElectionType.PREFERRED ? choices.prefer(asked(request)) : controllership.unclean().onRequest(asked(request)))));
         }
         return type == ElectionType.PREFERRED ? CompletableFuture.completedFuture(answer(request, type, Set.of()))
                 : lost.beginAnew(context.image().topicsByName().values(), asked(request)).thenApply(elected -> answer(request, type, elected));

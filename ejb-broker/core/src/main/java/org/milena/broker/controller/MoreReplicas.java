@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.metadata.MetadataImage;
+import org.milena.broker.metadata.MetadataImage.BrokerImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 
 /**
@@ -17,9 +18,13 @@ public final class MoreReplicas {
     private final Placement placement;
     private final Map<Integer, Integer> led;
 
-    /** Choices of one instance are spread over the brokers together. */
-    public MoreReplicas(MetadataImage image) {
-        placement = new Placement(image);
+    /**
+     * Choices of one instance are spread over the brokers together.
+     *
+     * @param registered brokers that are not in the image are offline; they are used as for a new topic
+     */
+    public MoreReplicas(MetadataImage image, List<BrokerImage> registered) {
+        placement = new Placement(image, registered, broker -> 0);
         led = new HashMap<>(placement.led());
     }
 

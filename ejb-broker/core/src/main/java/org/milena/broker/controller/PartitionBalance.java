@@ -2,7 +2,6 @@ package org.milena.broker.controller;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +15,7 @@ import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 
 /**
- * Chooses replicas so that partitions are spread over the brokers as if they were made now: each in one of {@link Placement}'s groups, and each
+ * Chooses replicas so that partitions are spread over the brokers as if they were made now: each in one of {@link RackLayout}'s groups, and each
  * broker the first of equally many, of every topic and of all together. Partitions count alike, whatever their size. Few replicas are copied, and
  * none where the cluster is spread so already.
  */
@@ -37,14 +36,15 @@ public final class PartitionBalance {
         }
     }
 
+    private final RackLayout layout;
     private final List<Integer> order;
     private final Set<Integer> leaving;
     /** How many partitions each group has. */
     private final int[] total;
-    private final Map<Integer, List<List<Integer>>> groupsByFactor = new HashMap<>();
 
     private PartitionBalance(MetadataImage image, Set<Integer> leaving) {
-        this.order = Placement.order(image.brokers().stream().filter(broker -> !leaving.contains(broker.id())).toList());
+        this.layout = new RackLayout(image.brokers().stream().filter(broker -> !leaving.contains(broker.id())).toList(), List.of());
+        this.order = layout.live();
         this.leaving = leaving;
         this.total = new int[order.size()];
     }
@@ -142,7 +142,6 @@ public final class PartitionBalance {
     }
 
     private List<Integer> brokers(Choice choice, int group) {
-        return groupsByFactor.computeIfAbsent(choice.replicas.size(), factor ->
-                IntStream.range(0, order.size()).mapToObj(start -> Placement.neighbours(order, start, factor)).toList()).get(group);
+        return layout.groups(choice.replicas.size()).get(group);
     }
 }

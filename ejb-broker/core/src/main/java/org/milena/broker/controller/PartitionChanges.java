@@ -13,7 +13,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.IntToLongFunction;
-import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
@@ -55,28 +54,29 @@ final class PartitionChanges implements PartitionReports {
     private final Map<Uuid, CompletableFuture<Void>> removals = new HashMap<>();
     /** By deleted topic the brokers that have told that they have nothing of it. */
     private final Map<Uuid, Set<Integer>> freeOf = new HashMap<>();
-    private Supplier<Set<Integer>> members = Set::of;
+    private final RegisteredBrokers registered;
     private IntToLongFunction bytes = broker -> 0;
     private final Queue<Opened> opened = new ConcurrentLinkedQueue<>();
     private final Queue<Removed> removed = new ConcurrentLinkedQueue<>();
 
-    PartitionChanges(AdminContext context, Elections elections) {
+    PartitionChanges(AdminContext context, Elections elections, RegisteredBrokers registered) {
         this.context = context;
         this.elections = elections;
+        this.registered = registered;
     }
 
-    /**
-     * @param all   brokers of the cluster, those that are away as well
-     * @param sizes the bytes in the logs of each
-     */
-    void beside(Supplier<Set<Integer>> all, IntToLongFunction sizes) {
-        members = all;
+    RegisteredBrokers registered() {
+        return registered;
+    }
+
+    /** @param sizes the bytes in the logs of each broker */
+    void beside(IntToLongFunction sizes) {
         bytes = sizes;
     }
 
     /** For the new partitions of one request. */
     Placement placement() {
-        return new Placement(context.image(), members.get(), bytes);
+        return new Placement(context.image(), registered.all(), bytes);
     }
 
     /**
@@ -252,7 +252,7 @@ final class PartitionChanges implements PartitionReports {
     private boolean isGone(Removed report) {
         Set<Integer> told = freeOf.computeIfAbsent(report.topicId, id -> new HashSet<>());
         told.add(report.broker);
-        return told.containsAll(members.get()) && freeOf.remove(report.topicId) != null;
+        return registered.all().stream().allMatch(broker -> told.contains(broker.id())) && freeOf.remove(report.topicId) != null;
     }
 
     /** What no directory holds any more need not be known as deleted. */

@@ -1,18 +1,14 @@
 package org.milena.broker.controller;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.IntToLongFunction;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.errors.InvalidReplicaAssignmentException;
@@ -33,29 +29,35 @@ final class Placement {
 
     private final MetadataImage image;
     private final Set<Integer> brokers;
-    private final List<Integer> away;
+    private final RackLayout layout;
     private final IntToLongFunction bytes;
     /** As {@link #led}, with what has been placed here, which no image shows yet. Null until something is. */
     private Map<Integer, Integer> leaders;
+    /** Replicas that {@link #more} has added outside the groups, by broker. */
+    private final Map<Integer, Integer> added = new HashMap<>();
 
     Placement(MetadataImage image) {
-        this(image, Set.of(), broker -> 0);
+        this(image, List.of(), broker -> 0);
     }
 
     /**
-     * @param members all brokers of the cluster: those that are away get replicas where the others are too few
-     * @param bytes   in the logs of each
+     * @param registered all brokers of the cluster, including the offline ones; see {@link RackLayout}
+     * @param bytes      in the logs of each
      */
-    Placement(MetadataImage image, Set<Integer> members, IntToLongFunction bytes) {
+    Placement(MetadataImage image, List<BrokerImage> registered, IntToLongFunction bytes) {
         this.bytes = bytes;
         this.image = image;
         this.brokers = image.brokers().stream().map(BrokerImage::id).collect(Collectors.toSet());
-        this.away = members.stream().filter(member -> !brokers.contains(member)).sorted().toList();
+        this.layout = new RackLayout(image.brokers(), registered);
     }
 
-    /** What a setting says of the number of replicas; where it does not, three, or as many as there are brokers. */
+    /** What a setting says of the number of replicas; where it does not, three, or as many as there are registered brokers. */
     int replicationFactor(BrokerConfig config, String key) {
-        return isSet(config, key) ? config.intValue(key) : Math.max(1, Math.min(USUAL_REPLICAS, brokers.size()));
+        return isSet(config, key) ? config.intValue(key) : Math.max(1, Math.min(USUAL_REPLICAS, registered()));
+    }
+
+    private int registered() {
+        return brokers.size() + layout.offline().size();
     }
 
     static boolean isSet(BrokerConfig config, String key) {
@@ -75,19 +77,17 @@ final class Placement {
      */
     List<PartitionRow> place(int first, int count, int replicationFactor) {
         checkFactor(replicationFactor);
-        List<Integer> order = order(image.brokers());
         if (leaders == null) {
-            leaders = order.size() > 1 ? led() : new HashMap<>();
+            leaders = brokers.size() > 1 ? led() : new HashMap<>();
         }
-        List<List<Integer>> groups = IntStream.range(0, order.size())
-                .mapToObj(start -> neighbours(order, start, Math.min(replicationFactor, order.size())))
+        List<List<Integer>> groups = layout.groups(replicationFactor).stream()
                 .sorted(Comparator.comparingInt((List<Integer> group) -> leaders.getOrDefault(group.get(0), 0))
                         .thenComparingLong(group -> group.stream().mapToLong(bytes::applyAsLong).sum())).toList();
         List<PartitionRow> rows = new ArrayList<>(count);
         for (int index = first; index < first + count; index++) {
             List<Integer> replicas = groups.get((index - first) % groups.size());
             leaders.merge(replicas.get(0), 1, Integer::sum);
-            rows.add(planned(index, Stream.concat(replicas.stream(), away.stream()).limit(replicationFactor).toList()));
+            rows.add(planned(index, replicas));
         }
         return rows;
     }
@@ -97,10 +97,10 @@ final class Placement {
             throw new InvalidReplicationFactorException("Unable to replicate the partition " + replicationFactor
                     + " time(s): All brokers are currently fenced.");
         }
-        if (replicationFactor > brokers.size() + away.size()) {
+        if (replicationFactor > registered()) {
             throw new InvalidReplicationFactorException("Unable to replicate the partition " + replicationFactor
                     + " time(s): The target replication factor of " + replicationFactor + " cannot be reached because only "
-                    + (brokers.size() + away.size()) + " broker(s) are registered.");
+                    + registered() + " broker(s) are registered.");
         }
     }
 
@@ -112,27 +112,9 @@ final class Placement {
      */
     List<Integer> more(List<Integer> replicas, int replicationFactor, Map<Integer, Integer> leading) {
         checkFactor(replicationFactor);
-        List<Integer> order = order(image.brokers());
-        return IntStream.range(0, order.size()).mapToObj(start -> neighbours(order, start, replicationFactor))
-                .filter(group -> group.containsAll(replicas)).min(Comparator.comparingInt(group -> leading.getOrDefault(group.get(0), 0)))
-                .orElseGet(() -> Stream.concat(replicas.stream(), neighbours(order, order.indexOf(replicas.get(0)) + 1, order.size()).stream())
-                        .distinct().limit(replicationFactor).toList());
-    }
-
-    static List<Integer> neighbours(List<Integer> order, int start, int count) {
-        return IntStream.range(start, start + count).mapToObj(at -> order.get(at % order.size())).toList();
-    }
-
-    /** Neighbours are in different racks as far as there are some: replicas are neighbours, so that there are few groups of them. */
-    static List<Integer> order(List<BrokerImage> brokers) {
-        Map<String, Deque<Integer>> racks = new TreeMap<>();
-        brokers.stream().sorted(Comparator.comparingInt(BrokerImage::id))
-                .forEach(broker -> racks.computeIfAbsent(String.valueOf(broker.rack()), rack -> new ArrayDeque<>()).add(broker.id()));
-        List<Integer> order = new ArrayList<>();
-        while (order.size() < brokers.size()) {
-            racks.values().stream().filter(rack -> !rack.isEmpty()).forEach(rack -> order.add(rack.poll()));
-        }
-        return order;
+        return layout.groups(replicationFactor).stream().filter(group -> group.containsAll(replicas))
+                .min(Comparator.comparingInt(group -> leading.getOrDefault(group.get(0), 0)))
+                .orElseGet(() -> layout.extend(replicas, replicationFactor, added));
     }
 
     /** How many partitions each broker is the first for. */
@@ -164,7 +146,7 @@ final class Placement {
      * @param replicationFactor what the other partitions have, or -1 for the first
      */
     void checkManual(List<Integer> replicas, int replicationFactor) {
-        checkManual(replicas, away);
+        checkManual(replicas, List.of());
         if (replicationFactor >= 0 && replicas.size() != replicationFactor) {
             throw new InvalidReplicaAssignmentException("The manual partition assignment includes a partition with " + replicas.size()
                     + " replica(s), but this is not consistent with previous partitions, which have " + replicationFactor
@@ -175,7 +157,7 @@ final class Placement {
     /**
      * Checks what is to become of a partition.
      *
-     * @param others may be there although they are away
+     * @param others are accepted even if they are not registered
      */
     void checkManual(List<Integer> replicas, List<Integer> others) {
         if (replicas.isEmpty()) {
@@ -183,7 +165,7 @@ final class Placement {
         }
         Set<Integer> seen = new HashSet<>();
         for (int broker : replicas.stream().sorted().toList()) {
-            if (!brokers.contains(broker) && !others.contains(broker)) {
+            if (!brokers.contains(broker) && !layout.offline().contains(broker) && !others.contains(broker)) {
                 throw new InvalidReplicaAssignmentException("The manual partition assignment includes broker " + broker
                         + ", but no such broker is registered.");
             }

@@ -40,18 +40,21 @@ final class Reassignments {
 
     private final AdminContext context;
     private final Failover failover;
+    private final RegisteredBrokers registered;
 
     /** @param failover null where this broker is alone: then there is nothing to reassign to */
-    Reassignments(AdminContext context, Failover failover) {
+    Reassignments(AdminContext context, Failover failover, RegisteredBrokers registered) {
         this.context = context;
         this.failover = failover;
+        this.registered = registered;
     }
 
     /** One result for each partition; what can be done begins in one transaction. */
     AlterPartitionReassignmentsResponseData alter(AlterPartitionReassignmentsRequestData request) {
         AlterPartitionReassignmentsResponseData response = new AlterPartitionReassignmentsResponseData().setErrorMessage(null)
                 .setAllowReplicationFactorChange(request.allowReplicationFactorChange());
-        StateChanges changes = new StateChanges(context, failover);
+        StateChanges changes = new StateChanges(context, failover, ChangeReason.REASSIGNMENT);
+        Placement placement = new Placement(context.image(), registered.all(), broker -> 0);
         Set<TopicPartition> seen = new HashSet<>();
         request.topics().forEach(topic -> {
             ReassignableTopicResponse results = new ReassignableTopicResponse().setName(topic.name());
@@ -62,7 +65,7 @@ final class Reassignments {
                         throw new InvalidRequestException("Partition " + topic.name() + "-" + partition.partitionIndex()
                                 + " is named more than once.");
                     }
-                    alter(topic.name(), partition, request.allowReplicationFactorChange(), changes);
+                    alter(topic.name(), partition, request.allowReplicationFactorChange(), placement, changes);
                 } catch (RuntimeException e) {
                     error = ApiError.fromThrowable(e);
                 }
@@ -75,7 +78,7 @@ final class Reassignments {
         return response;
     }
 
-    private void alter(String name, ReassignablePartition target, boolean mayChangeFactor, StateChanges changes) {
+    private void alter(String name, ReassignablePartition target, boolean mayChangeFactor, Placement placement, StateChanges changes) {
         TopicImage topic = context.image().topic(name);
         if (topic == null) {
             throw new UnknownTopicOrPartitionException("Unable to find a topic named " + name + ".");
@@ -88,7 +91,7 @@ final class Reassignments {
             cancel(topic, partition, changes);
             return;
         }
-        new Placement(context.image()).checkManual(target.replicas(), partition.replicas());
+        placement.checkManual(target.replicas(), partition.replicas());
         int factor = partition.reassignment().after(partition.replicas()).size();
         if (!mayChangeFactor && factor != target.replicas().size()) {
             throw new InvalidReplicationFactorException("The replication factor is changed from " + factor + " to " + target.replicas().size());
@@ -103,7 +106,7 @@ final class Reassignments {
 
     /** @param targets replicas by the partition's number */
     void reassign(TopicImage topic, Map<Integer, List<Integer>> targets) {
-        StateChanges changes = new StateChanges(context, failover);
+        StateChanges changes = new StateChanges(context, failover, ChangeReason.REASSIGNMENT);
         new TreeMap<>(targets).forEach((index, target) -> reassign(topic, topic.partitions().get(index), target, changes));
         changes.store();
     }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.NotControllerException;
 import org.milena.broker.config.LogConfigs;
@@ -24,9 +25,19 @@ final class StateChanges {
     private final Failover failover;
     private final Map<Uuid, TopicImage> topics = new HashMap<>();
     private final List<PartitionUpdate> updates = new ArrayList<>();
+    private final Level level;
+    private final ChangeReason reason;
+    private final List<StateChangeLog.Change> logged = new ArrayList<>();
 
     /** @param failover knows who can lead */
-    StateChanges(AdminContext context, Failover failover) {
+    StateChanges(AdminContext context, Failover failover, ChangeReason reason) {
+        this(context, failover, Level.INFO, reason);
+    }
+
+    /** @param level at which the changes are logged once they are stored */
+    StateChanges(AdminContext context, Failover failover, Level level, ChangeReason reason) {
+        this.level = level;
+        this.reason = reason;
         this.context = context;
         this.failover = failover;
     }
@@ -90,6 +101,7 @@ final class StateChanges {
                 decided.eligible(), now.version() + 1, decided.reassignment());
         updates.add(new PartitionUpdate(topic.id(), row, now.version()));
         PartitionImage next = MetadataImages.partition(row);
+        logged.add(new StateChangeLog.Change(new TopicPartition(topic.name(), now.index()), now, next, level, reason.of(topic.id(), now, next)));
         List<PartitionImage> all = new ArrayList<>(topic(topic.id()).partitions());
         all.set(now.index(), next);
         topics.put(topic.id(), MetadataImages.withPartitions(topic(topic.id()), all));
@@ -104,6 +116,7 @@ final class StateChanges {
         if (!context.store().updatePartitions(updates)) {
             throw new NotControllerException("The metadata store has other partitions than this controller knows");
         }
+        logged.forEach(failover.log()::add);
         context.cache().publish(MetadataImages.with(context.image(), topics.values()));
     }
 }

@@ -22,6 +22,8 @@ import org.apache.kafka.common.message.AlterConfigsRequestData;
 import org.apache.kafka.common.message.AlterConfigsResponseData;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData;
+import org.apache.kafka.common.message.AlterReplicaLogDirsRequestData;
+import org.apache.kafka.common.message.AlterReplicaLogDirsResponseData;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
 import org.apache.kafka.common.message.CreatePartitionsResponseData;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
@@ -72,6 +74,7 @@ public final class TopicAdministration {
     private final AdminContext context;
     private final BrokerClock clock;
     private final Elections elections;
+    private final RegisteredBrokers registered;
     private final PartitionChanges partitions;
     private final TopicCreation creation;
     private final PartitionCreation partitionCreation;
@@ -94,14 +97,15 @@ public final class TopicAdministration {
         this.clock = clock;
         TopicChanges changes = new TopicChanges(context.serial());
         elections = new Elections(context.store(), context.config().get().nodeId());
-        partitions = new PartitionChanges(context, elections);
+        registered = new RegisteredBrokers(context.config().get().nodeId());
+        partitions = new PartitionChanges(context, elections, registered);
         context.broker().reportTo(partitions);
         context.cache().addFollower(context.broker());
         creation = new TopicCreation(context, changes, partitions);
         partitionCreation = new PartitionCreation(context, changes, partitions);
         deletion = new TopicDeletion(context, changes, partitions);
         settings = new SettingsBesideLogs(context);
-        configs = new ConfigAlteration(context, settings);
+        configs = new ConfigAlteration(context, settings, registered);
         leadership = new Leadership(context, changes, partitions);
         records = new RecordDeletion(context);
         logDirs = new LogDirs(context);
@@ -276,8 +280,9 @@ public final class TopicAdministration {
     private CompletableFuture<CreateTopicsResponseData> createAsBefits(Collection<String> names) {
         Supplier<CreateTopicsRequestData> request = () -> {
             CreateTopicsRequestData wanted = new CreateTopicsRequestData();
+            Placement placement = new Placement(context.image(), registered.all(), broker -> 0);
             names.stream().filter(name -> context.image().topic(name) == null)
-                    .forEach(name -> wanted.topics().add(InternalTopics.creatable(name, context.config().get(), context.image())));
+                    .forEach(name -> wanted.topics().add(InternalTopics.creatable(name, context.config().get(), placement)));
             return wanted;
         };
         return controller.areHere() ? begin(0, inTime -> creation.create(request.get(), inTime))
@@ -377,12 +382,22 @@ public final class TopicAdministration {
         return logDirs.describe(request);
     }
 
+    /** Does not block. */
+    public AlterReplicaLogDirsResponseData alterReplicaLogDirs(AlterReplicaLogDirsRequestData request) {
+        return new ReplicaLogDirs(context).alter(request);
+    }
+
+    /** All brokers of the cluster, including the offline ones; empty on a standalone broker. */
+    public List<BrokerImage> registeredBrokers() {
+        return registered.all();
+    }
+
     public CompletableFuture<ElectLeadersResponseData> electLeaders(ElectLeadersRequestData request) {
         return begin(request.timeoutMs(), inTime -> leadership.elect(request));
     }
 
     public CompletableFuture<AlterPartitionReassignmentsResponseData> alterPartitionReassignments(AlterPartitionReassignmentsRequestData request) {
-        return submit(() -> controllership == null ? new Reassignments(context, null).alter(request)
+        return submit(() -> controllership == null ? new Reassignments(context, null, registered).alter(request)
                 : controllership.decide(() -> controllership.reassign(request)));
     }
 

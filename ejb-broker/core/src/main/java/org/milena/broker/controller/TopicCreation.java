@@ -108,8 +108,9 @@ final class TopicCreation {
         Map<String, String> configs = new LinkedHashMap<>();
         topic.configs().forEach(config -> configs.put(config.name(), config.value()));
         ConfigValidation.topic(configs, context.config().get());
-        List<PartitionRow> partitions = topic.assignments().isEmpty() ? automatic(topic, placement) : manual(topic, placement);
-        return new TopicRow(Uuid.randomUuid(), topic.name(), Topic.isInternal(topic.name()), false, partitions, configs);
+        NewTopicConfigs.check(configs, partitions.registered());
+        List<PartitionRow> rows = topic.assignments().isEmpty() ? automatic(topic, placement) : manual(topic, placement);
+        return new TopicRow(Uuid.randomUuid(), topic.name(), Topic.isInternal(topic.name()), false, rows, configs);
     }
 
     /** As many as are asked for; what makes no sense counts nothing, and is told later. */

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.internals.Topic;
 import org.milena.broker.config.LogConfigs;
@@ -15,14 +14,19 @@ import org.milena.broker.metadata.SingleCopies;
 import org.milena.broker.time.BrokerClock;
 
 /**
- * What the controller does of itself when brokers have neither come nor gone for a while: partitions go back to their preferred leaders, and topics
- * of the broker's own that were made when there were fewer brokers get more replicas; of others with a single one the log tells. Called on the serial
- * executor of the controller only.
+ * The controller's periodic checks: partitions return to their preferred leaders, internal topics that were created with fewer brokers get more
+ * replicas, and other topics with a single replica are logged. The checks pause after a change of the cluster, but never for longer than
+ * {@link #LONGEST_PAUSE_MS}. Called on the serial executor of the controller only.
  */
 final class Upkeep {
 
     /** A rolling restart is to be over, or each of its steps would move leaders twice. */
     static final long QUIET_MS = 30_000;
+
+    /** The default of Kafka's {@code leader.imbalance.check.interval.seconds}: a broker in a crash loop must not stop the checks for good. */
+    private static final long LONGEST_PAUSE_MS = 300_000;
+
+    private static final long INTERVAL_MS = 5_000;
 
     private static final int REPLICAS = 3;
 
@@ -31,49 +35,51 @@ final class Upkeep {
     private final AdminContext context;
     private final LeaderChoices choices;
     private final Reassignments reassignments;
+    private final RegisteredBrokers registered;
     private final BrokerClock clock;
     private Map<Integer, Long> living = Map.of();
     private long sinceNanos;
-    private boolean isDone;
+    private long checkedNanos;
     /** Topics with one copy that the log has named. */
     private Set<String> told = Set.of();
 
-    Upkeep(AdminContext context, LeaderChoices choices, Reassignments reassignments, BrokerClock clock) {
+    Upkeep(AdminContext context, LeaderChoices choices, Reassignments reassignments, RegisteredBrokers registered, BrokerClock clock) {
         this.context = context;
         this.choices = choices;
         this.reassignments = reassignments;
+        this.registered = registered;
         this.clock = clock;
+        this.sinceNanos = clock.nanoTime();
+        this.checkedNanos = sinceNanos;
     }
 
     /** @param now the brokers that live, with the incarnations of their starts */
     void look(Map<Integer, Long> now) {
         if (!now.equals(living)) {
             living = Map.copyOf(now);
-            sinceNanos = clock.nanoTime();
-            isDone = false;
-        } else if (!isDone && clock.nanoTime() - sinceNanos > TimeUnit.MILLISECONDS.toNanos(QUIET_MS)) {
-            isDone = true;
-            Set<TopicPartition> moved = context.config().get().flag("auto.leader.rebalance.enable") ? choices.prefer(partition -> true) : Set.of();
-            if (!moved.isEmpty()) {
-                LOG.log(Level.INFO, "{0} partitions have their preferred leader again", String.valueOf(moved.size()));
-            }
-            context.image().topicsByName().values().stream().filter(TopicImage::internal).forEach(this::copy);
-            tellOfSingleCopies();
-            if (isAnyMoving()) { // Its preferred leader may not be in sync yet.
-                again();
-            }
+            again();
         }
+        if (!hasPassed(checkedNanos, INTERVAL_MS) || !hasPassed(sinceNanos, QUIET_MS) && !hasPassed(checkedNanos, LONGEST_PAUSE_MS)) {
+            return;
+        }
+        checkedNanos = clock.nanoTime();
+        if (context.config().get().flag("auto.leader.rebalance.enable")) {
+            choices.prefer(partition -> true);
+        }
+        context.image().topicsByName().values().stream().filter(TopicImage::internal).forEach(this::copy);
+        tellOfSingleCopies();
     }
 
-    private boolean isAnyMoving() {
-        return context.image().topicsById().values().stream().flatMap(topic -> topic.partitions().stream())
-                .anyMatch(partition -> partition.reassignment().isUnderway());
+    private boolean hasPassed(long startNanos, long millis) {
+        return clock.nanoTime() - startNanos > TimeUnit.MILLISECONDS.toNanos(millis);
     }
 
     /** Something has changed that leaders depend on: they are looked after once it is quiet again. */
     void again() {
+        if (hasPassed(sinceNanos, QUIET_MS)) { // a new pause begins, also for a broker that has just become the controller
+            checkedNanos = clock.nanoTime();
+        }
         sinceNanos = clock.nanoTime();
-        isDone = false;
     }
 
     private void tellOfSingleCopies() {
@@ -90,7 +96,7 @@ final class Upkeep {
         if (topic.name().equals(Topic.TRANSACTION_STATE_TOPIC_NAME) && wanted > 1) { // Also where an operator has made the copies.
             raiseMinInSync(topic, InternalTopics.transactionMinInSync(context.config().get(), wanted));
         }
-        Map<Integer, List<Integer>> more = new MoreReplicas(context.image()).of(topic, wanted);
+        Map<Integer, List<Integer>> more = new MoreReplicas(context.image(), registered.all()).of(topic, wanted);
         if (!more.isEmpty()) {
             LOG.log(Level.INFO, "Topic {0} gets {1} replicas, as there are enough brokers now", topic.name(), String.valueOf(wanted));
             reassignments.reassign(context.image().topic(topic.id()), more);

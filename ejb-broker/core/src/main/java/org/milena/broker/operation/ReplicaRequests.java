@@ -11,12 +11,15 @@ import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignablePartition;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignableTopic;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData;
+import org.apache.kafka.common.message.DescribeClusterRequestData;
+import org.apache.kafka.common.message.DescribeClusterResponseData;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.TopicOperations.GrowingTopic;
 import org.milena.broker.api.operation.TopicOperations.ReplicaPlan;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.controller.MoreReplicas;
 import org.milena.broker.metadata.MetadataImage;
+import org.milena.broker.metadata.MetadataImage.BrokerImage;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 
@@ -37,11 +40,14 @@ final class ReplicaRequests {
 
     /** @param topics that the caller may see */
     CompletableFuture<ReplicaPlan> plan(Caller caller, Collection<String> topics) {
-        return plan(caller, choose(topics));
+        return choose(caller, topics).thenCompose(choice -> plan(caller, choice));
     }
 
     CompletableFuture<ReplicaPlan> add(Caller caller, Collection<String> topics) {
-        Choice choice = choose(topics);
+        return choose(caller, topics).thenCompose(choice -> add(caller, choice));
+    }
+
+    private CompletableFuture<ReplicaPlan> add(Caller caller, Choice choice) {
         AlterPartitionReassignmentsRequestData request = new AlterPartitionReassignmentsRequestData().setTimeoutMs(TopicRequests.TIMEOUT_MS);
         choice.replicas.forEach((topic, partitions) -> request.topics().add(new ReassignableTopic().setName(topic).setPartitions(
                 partitions.entrySet().stream().map(each -> new ReassignablePartition().setPartitionIndex(each.getKey()).setReplicas(each.getValue()))
@@ -55,10 +61,20 @@ final class ReplicaRequests {
                 }));
     }
 
+    /** Offline brokers and their racks count, as for a new topic. */
+    private CompletableFuture<Choice> choose(Caller caller, Collection<String> topics) {
+        return addresses.any().ask(caller, new DescribeClusterRequestData().setIncludeFencedBrokers(true), DescribeClusterResponseData.class)
+                .thenApply(cluster -> {
+                    Failures.check(cluster.errorCode(), cluster.errorMessage());
+                    return choose(topics, cluster.brokers().stream()
+                            .map(broker -> new BrokerImage(broker.brokerId(), broker.host(), broker.port(), broker.rack())).toList());
+                });
+    }
+
     /** The broker's own topics get theirs by themselves. */
-    private Choice choose(Collection<String> topics) {
+    private Choice choose(Collection<String> topics, List<BrokerImage> registered) {
         MetadataImage image = addresses.image();
-        MoreReplicas more = new MoreReplicas(image);
+        MoreReplicas more = new MoreReplicas(image, registered);
         int factor = more.usual(config.get());
         Map<String, Map<Integer, List<Integer>>> replicas = new TreeMap<>();
         topics.stream().sorted().map(image::topic).filter(topic -> topic != null && !topic.internal()).forEach(topic -> {

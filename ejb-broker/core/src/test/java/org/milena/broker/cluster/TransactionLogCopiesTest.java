@@ -14,9 +14,12 @@ import org.milena.broker.transaction.TransactionTopic;
 /** A decision that only one broker has is lost with its disk, after some of the markers are written. So in a cluster of three it takes two. */
 class TransactionLogCopiesTest {
 
-    private static SimCluster cluster(Map<String, String> settings, int away) {
+    private static SimCluster cluster(Map<String, String> settings, int joinLater) {
         SimCluster cluster = new SimCluster(new Random(1), 3, settings);
-        cluster.nodes.subList(3 - away, 3).forEach(SimNode::kill);
+        for (SimNode node : cluster.nodes.subList(3 - joinLater, 3)) {
+            node.kill();
+            assertThat(cluster.store.unregister(node.id, node.topics.incarnation())).isTrue();
+        }
         cluster.world.advance(5_000);
         cluster.node(1).topics.internalTopic(TransactionTopic.NAME);
         cluster.world.advance(1_000);

@@ -33,6 +33,8 @@ class LogConfigsTest {
                 Map.entry("message.timestamp.before.max.ms", "14"), Map.entry("message.timestamp.after.max.ms", "15"));
         Set<String> all = new HashSet<>(TopicKeys.KEYS.all().keySet());
         all.removeIf(key -> key.endsWith(".replication.throttled.replicas")); // not the log's
+        all.remove("unclean.leader.election.enable");
+        all.removeAll(InactiveTopicKeys.NAMES);
         assertThat(overrides.keySet()).as("this test names every topic key").isEqualTo(all);
         assertThat(LogConfigs.of(DEFAULTS, overrides, true)).isEqualTo(new LogConfig(2_000_000, 1, 2, 3000, 4, 5, 6, 7, 8, 9,
                 false, true, 10, 11, 12, 0.25, 13, 2, "zstd", 1, 2, -7, TimestampType.LOG_APPEND_TIME, 14, 15, true));

@@ -33,7 +33,7 @@ class PlacementTest {
 
     @Test
     void moreReplicasKeepWhatIsThereAndAreInOtherRacks() {
-        Map<Integer, List<Integer>> more = new MoreReplicas(image).of(TOPIC, 3);
+        Map<Integer, List<Integer>> more = new MoreReplicas(image, List.of()).of(TOPIC, 3);
         assertThat(more).hasSize(12);
         assertThat(more.values()).allSatisfy(replicas -> {
             assertThat(replicas).hasSize(3).doesNotHaveDuplicates().contains(1);
@@ -48,9 +48,9 @@ class PlacementTest {
     void onlyTheLackingOnesAreAdded() {
         PartitionImage partition = new PartitionImage(0, 2, 0, List.of(2, 1), List.of(2, 1)); // both in one rack: no new partition would be there
         TopicImage pairs = MetadataImages.withPartitions(TOPIC, List.of(partition, new PartitionImage(1, 1, 0, List.of(1, 3, 5), List.of(1, 3, 5))));
-        assertThat(new MoreReplicas(image).of(pairs, 3)).containsOnlyKeys(0).hasEntrySatisfying(0, replicas ->
+        assertThat(new MoreReplicas(image, List.of()).of(pairs, 3)).containsOnlyKeys(0).hasEntrySatisfying(0, replicas ->
                 assertThat(replicas).hasSize(3).startsWith(2, 1));
-        assertThat(new MoreReplicas(image).of(pairs, 2)).isEmpty();
-        assertThatThrownBy(() -> new MoreReplicas(image).of(pairs, 7)).isInstanceOf(InvalidReplicationFactorException.class);
+        assertThat(new MoreReplicas(image, List.of()).of(pairs, 2)).isEmpty();
+        assertThatThrownBy(() -> new MoreReplicas(image, List.of()).of(pairs, 7)).isInstanceOf(InvalidReplicationFactorException.class);
     }
 }

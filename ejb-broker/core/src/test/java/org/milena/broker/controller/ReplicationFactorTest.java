@@ -24,10 +24,10 @@ class ReplicationFactorTest {
     /** Of an ordinary topic, and of the broker's own. */
     private static List<Integer> factors(int brokers, Map<String, String> settings) {
         BrokerConfig config = BrokerConfig.of(settings);
-        MetadataImage image = living(brokers);
+        Placement placement = new Placement(living(brokers));
         return TOPICS.stream().map(topic -> {
-            int asked = InternalTopics.creatable(topic, config, image).replicationFactor();
-            return asked == -1 ? new Placement(image).replicationFactor(config, "default.replication.factor") : asked;
+            int asked = InternalTopics.creatable(topic, config, placement).replicationFactor();
+            return asked == -1 ? placement.replicationFactor(config, "default.replication.factor") : asked;
         }).toList();
     }
 

@@ -2,6 +2,7 @@ package org.milena.broker.handler.admin;
 
 import java.util.function.Supplier;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
+import org.apache.kafka.common.message.AlterReplicaLogDirsRequestData;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.DeleteTopicsRequestData;
@@ -27,7 +28,7 @@ public final class AdminHandlers {
         registry.register(ApiKeys.API_VERSIONS, 0, 5, new ApiVersionsHandler(registry, cache, config.get().nodeId()));
         registry.register(ApiKeys.METADATA, 0, 13, new MetadataHandler(cache, config, administration));
         registry.register(ApiKeys.DESCRIBE_TOPIC_PARTITIONS, 0, 0, new DescribeTopicPartitionsHandler(cache, config));
-        registry.register(ApiKeys.DESCRIBE_CLUSTER, 0, 2, new DescribeClusterHandler(cache));
+        registry.register(ApiKeys.DESCRIBE_CLUSTER, 0, 2, new DescribeClusterHandler(cache, administration::registeredBrokers));
         registry.register(ApiKeys.CREATE_TOPICS, 2, 7,
                 new ControllerHandler<>(controller, new CreateTopicsHandler(administration), CreateTopicsRequestData::timeoutMs));
         registry.register(ApiKeys.DELETE_TOPICS, 1, 6,
@@ -42,6 +43,8 @@ public final class AdminHandlers {
                 new ControllerHandler<>(controller, new IncrementalAlterConfigsHandler(administration), request -> ControllerRequests.PATIENCE_MS));
         registry.register(ApiKeys.LIST_CONFIG_RESOURCES, 0, 1, new ListConfigResourcesHandler(cache));
         registry.register(ApiKeys.DESCRIBE_LOG_DIRS, 1, 5, new DescribeLogDirsHandler(administration));
+        registry.<AlterReplicaLogDirsRequestData>register(ApiKeys.ALTER_REPLICA_LOG_DIRS, 1, 2,
+                (context, request) -> context.reply(administration.alterReplicaLogDirs(request)));
         registry.register(ApiKeys.ELECT_LEADERS, 0, 2,
                 new ControllerHandler<>(controller, new ElectLeadersHandler(administration), ElectLeadersRequestData::timeoutMs));
         registry.register(ApiKeys.ALTER_PARTITION_REASSIGNMENTS, 0, 1,

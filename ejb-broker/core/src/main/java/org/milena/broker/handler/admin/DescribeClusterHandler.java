@@ -1,5 +1,7 @@
 package org.milena.broker.handler.admin;
 
+import java.util.List;
+import java.util.function.Supplier;
 import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.message.DescribeClusterResponseData;
 import org.apache.kafka.common.message.DescribeClusterResponseData.DescribeClusterBroker;
@@ -8,17 +10,20 @@ import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.RequestHandler;
 import org.milena.broker.metadata.MetadataCache;
 import org.milena.broker.metadata.MetadataImage;
+import org.milena.broker.metadata.MetadataImage.BrokerImage;
 
-/** DescribeCluster (key 60, KIP-700). Brokers that are not alive are in no image, so there are no fenced ones to include. */
+/** DescribeCluster (key 60, KIP-700). A registered broker that is not in the image is reported as fenced (KIP-1073). */
 final class DescribeClusterHandler implements RequestHandler<DescribeClusterRequestData> {
 
     private static final byte BROKER = 1;
     private static final byte CONTROLLER = 2;
 
     private final MetadataCache cache;
+    private final Supplier<List<BrokerImage>> registered;
 
-    DescribeClusterHandler(MetadataCache cache) {
+    DescribeClusterHandler(MetadataCache cache, Supplier<List<BrokerImage>> registered) {
         this.cache = cache;
+        this.registered = registered;
     }
 
     @Override
@@ -39,13 +44,18 @@ final class DescribeClusterHandler implements RequestHandler<DescribeClusterRequ
     private void describe(String listener, DescribeClusterRequestData request, DescribeClusterResponseData response) {
         MetadataImage image = cache.image();
         response.setClusterId(image.clusterId()).setControllerId(image.controllerId()).setErrorMessage(null);
-        for (MetadataImage.BrokerImage broker : image.brokers()) {
-            MetadataImage.Address address = broker.at(listener);
-            response.brokers().add(new DescribeClusterBroker().setBrokerId(broker.id()).setHost(address.host()).setPort(address.port())
-                    .setRack(broker.rack()));
+        image.brokers().forEach(broker -> response.brokers().add(describe(broker, listener)));
+        if (request.includeFencedBrokers()) {
+            registered.get().stream().filter(broker -> response.brokers().find(broker.id()) == null)
+                    .forEach(broker -> response.brokers().add(describe(broker, listener).setIsFenced(true)));
         }
         if (request.includeClusterAuthorizedOperations()) {
             response.setClusterAuthorizedOperations(AuthorizedOperations.CLUSTER);
         }
+    }
+
+    private static DescribeClusterBroker describe(BrokerImage broker, String listener) {
+        MetadataImage.Address address = broker.at(listener);
+        return new DescribeClusterBroker().setBrokerId(broker.id()).setHost(address.host()).setPort(address.port()).setRack(broker.rack());
     }
 }

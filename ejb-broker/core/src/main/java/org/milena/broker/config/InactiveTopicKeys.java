@@ -1,0 +1,60 @@
+package org.milena.broker.config;
+
+import static org.milena.broker.config.ConfigKey.Unit.BYTES;
+import static org.milena.broker.config.ConfigKey.Unit.MILLISECONDS;
+
+import java.util.Set;
+import java.util.function.Predicate;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.ConfigDef.Type;
+import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.config.TopicConfig;
+import org.milena.broker.config.ConfigKey.Scope;
+
+/**
+ * Kafka's topic configs for features that Milena does not have. Tools such as MirrorMaker copy them along with the others, so they are stored and
+ * described. A value is accepted if Kafka would behave as Milena does under it; any other is refused with the cause.
+ */
+public final class InactiveTopicKeys {
+
+    public static final Set<String> NAMES = define(new ConfigKeys()).all().keySet();
+
+    private InactiveTopicKeys() {
+    }
+
+    static ConfigKeys define(ConfigKeys keys) {
+        onlyFalse(keys, TopicConfig.PREALLOCATE_CONFIG, "Milena does not preallocate segment files");
+        onlyFalse(keys, TopicConfig.REMOTE_LOG_STORAGE_ENABLE_CONFIG, "Milena has no tiered storage");
+        onlyFalse(keys, TopicConfig.ERRORS_DEADLETTERQUEUE_GROUP_ENABLE_CONFIG, "Milena has no dead-letter queues for share groups");
+
+        String tiered = "Has no effect without tiered storage, as in Kafka.";
+        key(keys, TopicConfig.LOCAL_LOG_RETENTION_MS_CONFIG, Type.LONG, "-2").atLeast(-2).in(MILLISECONDS).add(tiered);
+        key(keys, TopicConfig.LOCAL_LOG_RETENTION_BYTES_CONFIG, Type.LONG, "-2").atLeast(-2).in(BYTES).add(tiered);
+        key(keys, TopicConfig.REMOTE_COPY_LAG_MS_CONFIG, Type.LONG, "0").atLeast(-1).in(MILLISECONDS).add(tiered);
+        key(keys, TopicConfig.REMOTE_COPY_LAG_BYTES_CONFIG, Type.LONG, "-1").atLeast(-1).in(BYTES).add(tiered);
+        key(keys, TopicConfig.REMOTE_LOG_COPY_DISABLE_CONFIG, Type.BOOLEAN, "false").add(tiered);
+        key(keys, TopicConfig.REMOTE_LOG_DELETE_ON_DISABLE_CONFIG, Type.BOOLEAN, "false").add(tiered);
+
+        int largestArray = Integer.MAX_VALUE - 8;
+        String unlimited = "Milena does not limit the decompressed size of a record";
+        key(keys, TopicConfig.MAX_DECOMPRESSED_MESSAGE_BYTES_CONFIG, Type.INT, String.valueOf(largestArray)).in(BYTES)
+                .check(only(value -> (Integer) value >= largestArray, largestArray + " or more", unlimited)).add(unlimited + ".");
+        return keys;
+    }
+
+    private static ConfigKeys.Definition key(ConfigKeys keys, String name, Type type, String defaultValue) {
+        return keys.key(name, type, defaultValue, Scope.TOPIC).low();
+    }
+
+    private static void onlyFalse(ConfigKeys keys, String name, String cause) {
+        key(keys, name, Type.BOOLEAN, "false").check(only(Boolean.FALSE::equals, "false", cause)).add(cause + ".");
+    }
+
+    private static ConfigDef.Validator only(Predicate<Object> isAccepted, String accepted, String cause) {
+        return ConfigDef.LambdaValidator.with((name, value) -> {
+            if (!isAccepted.test(value)) {
+                throw new ConfigException(name, value, cause + ", so the value must be " + accepted);
+            }
+        }, () -> accepted);
+    }
+}

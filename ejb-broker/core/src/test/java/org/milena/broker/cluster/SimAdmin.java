@@ -1,0 +1,57 @@
+package org.milena.broker.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignablePartition;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignableTopic;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData;
+import org.apache.kafka.common.message.ElectLeadersRequestData;
+import org.apache.kafka.common.message.ElectLeadersResponseData;
+import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
+import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterConfigsResource;
+import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterableConfig;
+import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
+
+/** Sends Kafka's admin requests to a simulated cluster; each takes one simulated second. Partition operations concern partition 0. */
+record SimAdmin(SimCluster cluster) {
+
+    <T> T ask(int broker, ApiMessage request, Class<T> type) {
+        CompletableFuture<ApiMessage> response = cluster.node(broker).ask(request);
+        cluster.world.advance(1_000);
+        assertThat(response).isCompleted();
+        return type.cast(response.join());
+    }
+
+    private <T> T askController(ApiMessage request, Class<T> type) {
+        return ask(cluster.store.view().controller(), request, type);
+    }
+
+    void set(ConfigResource.Type type, String resource, String key, String value) {
+        AlterConfigsResource altered = new AlterConfigsResource().setResourceType(type.id()).setResourceName(resource);
+        altered.configs().add(new AlterableConfig().setName(key).setValue(value));
+        IncrementalAlterConfigsRequestData request = new IncrementalAlterConfigsRequestData();
+        request.resources().add(altered);
+        assertThat(askController(request, IncrementalAlterConfigsResponseData.class).responses().get(0).errorMessage()).isNull();
+    }
+
+    Errors reassign(String topic, Integer... replicas) {
+        AlterPartitionReassignmentsRequestData request = new AlterPartitionReassignmentsRequestData().setTopics(List.of(
+                new ReassignableTopic().setName(topic).setPartitions(List.of(new ReassignablePartition().setReplicas(List.of(replicas))))));
+        return Errors.forCode(askController(request, AlterPartitionReassignmentsResponseData.class).responses().get(0).partitions().get(0)
+                .errorCode());
+    }
+
+    Errors electUncleanly(String topic) {
+        ElectLeadersRequestData request = new ElectLeadersRequestData().setElectionType(ElectionType.UNCLEAN.value);
+        request.topicPartitions().add(new ElectLeadersRequestData.TopicPartitions().setTopic(topic).setPartitions(List.of(0)));
+        return Errors.forCode(askController(request, ElectLeadersResponseData.class).replicaElectionResults().get(0).partitionResult().get(0)
+                .errorCode());
+    }
+}

@@ -11,6 +11,8 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -18,23 +20,27 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.milena.connector.BatchListener;
 import org.milena.connector.MilenaConnection;
 import org.milena.connector.RecordDeserializer;
 import org.milena.connector.RecordListener;
 import org.milena.connector.RecordSerializer;
 
-/** Applications that were compiled against the first release, 5d2ac41, link and run: whatever its API had is there, with the same types. */
+/** Applications that were compiled against a release link and run: whatever its API had is there, with the same types. */
 class ReleasedApiTest {
 
-    @Test
-    void whatTheFirstReleaseHadIsThere() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"5d2ac41", "700cb6f2"})
+    void whatAReleaseHadIsThere(String commit) throws IOException {
         Set<String> today = new TreeSet<>();
         new ClassFileImporter().importPackagesOf(MilenaConnection.class).stream()
                 .filter(type -> type.getPackageName().equals(MilenaConnection.class.getPackageName()))
                 .map(type -> type.reflect()).filter(type -> Modifier.isPublic(type.getModifiers())).forEach(type -> describe(type, today));
+        Files.write(Files.createDirectories(Path.of("target", "release")).resolve("api.txt"), today); // the list to freeze for a new release
 
-        try (InputStream released = ReleasedApiTest.class.getResourceAsStream("/release/api-5d2ac41.txt")) {
+        try (InputStream released = ReleasedApiTest.class.getResourceAsStream("/release/api-" + commit + ".txt")) {
             assertThat(today).containsAll(new String(released.readAllBytes(), StandardCharsets.UTF_8).lines().toList());
         }
     }

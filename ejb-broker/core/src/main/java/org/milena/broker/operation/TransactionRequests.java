@@ -140,10 +140,10 @@ final class TransactionRequests implements TransactionOperations {
         return Failures.told("XA branches can't be listed", () -> branches(caller));
     }
 
+    /** Any broker returns the branches of all coordinators in the cluster. */
     private CompletableFuture<List<WaitingBranch>> branches(Caller caller) {
-        return Answers.ofAll(addresses.brokers(), broker -> ask(broker, caller, Action.LIST)).thenApply(answers ->
-                answers.stream().flatMap(List::stream).map(TransactionRequests::shown)
-                        .sorted(Comparator.comparing(WaitingBranch::preparedAt)).toList());
+        return ask(addresses.any(), caller, Action.LIST).thenApply(answers ->
+                answers.stream().map(TransactionRequests::shown).sorted(Comparator.comparing(WaitingBranch::preparedAt)).toList());
     }
 
     private static WaitingBranch shown(OperatorMessages.Answer found) {

@@ -9,6 +9,7 @@
   <properties>
     <maven.install.skip>false</maven.install.skip>
     <milena.data.dir>${project.basedir}/../data</milena.data.dir>
+    <milena.server.overwrite>true</milena.server.overwrite>
   </properties>
   <dependencies>
     <dependency><groupId>org.milena</groupId><artifactId>milena-ejb-broker</artifactId><type>ejb</type></dependency>
@@ -60,7 +61,7 @@
           <skip>false</skip>
           <provisioning-dir>${project.build.directory}/server</provisioning-dir>
           <jboss-home>${project.build.directory}/server</jboss-home>
-          <overwrite-provisioned-server>true</overwrite-provisioned-server>
+          <overwrite-provisioned-server>${milena.server.overwrite}</overwrite-provisioned-server>
           <!-- Seconds. A server that has the EAR from an earlier run starts with it, and a busy machine needs more than the default of 60. -->
           <startup-timeout>600</startup-timeout>
           <feature-packs>
@@ -104,4 +105,31 @@
       </plugin>
     </plugins>
   </build>
+  <profiles>
+    <profile>
+      <!--
+        A server that has run holds state that no build can restore: the transaction manager's log, and the data sources, drivers and deployments
+        that XA recovery needs. Neither wildfly:provision nor clean may delete it. A server that has never run is ordinary build output.
+      -->
+      <id>keep-server</id>
+      <activation><file><exists>${basedir}/target/server/standalone/data</exists></file></activation>
+      <properties><milena.server.overwrite>false</milena.server.overwrite></properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-clean-plugin</artifactId>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.directory}</directory>
+                  <excludes><exclude>server/**</exclude></excludes>
+                </fileset>
+              </filesets>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -29,7 +29,7 @@ interface ChangeReason {
     static ChangeReason failover(Failover failover) {
         return (topic, before, after) -> {
             if (failover.isOlderThanLogs(topic, before)) {
-                return "the metadata is older than the logs, so the replica with the longest log leads once all replicas have reported";
+                return "the metadata or a log was restored, so the replica with the longest log leads once all replicas have reported";
             }
             TreeSet<Integer> failed = new TreeSet<>(without(before.isr(), after.isr()));
             if (before.leader() >= 0 && before.leader() != after.leader()) {

@@ -325,7 +325,7 @@ final class Failover {
         return living.containsKey(broker) && !reported.containsKey(broker);
     }
 
-    /** Whether the partition's ISR is unknown, because the metadata was restored. */
+    /** Whether the partition's ISR is unknown, because the metadata or the logs of its last members were restored. */
     boolean isOlderThanLogs(Uuid topic, PartitionImage partition) {
         return all(partition).isEmpty() && partition.leader() < 0 || latestEpoch(new Replica(topic, partition.index())) > partition.leaderEpoch();
     }

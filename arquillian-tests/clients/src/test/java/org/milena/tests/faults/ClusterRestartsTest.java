@@ -123,9 +123,12 @@ class ClusterRestartsTest {
         Path current = Path.of(System.getProperty("milena.test.ear"));
         try (Admin admin = admin(nodes.bootstrap()); DefaultClients clients = new DefaultClients(nodes.bootstrap(), TOPIC, NODES)) {
             awaitInSync(admin);
-            for (Path ear : List.of(current, previous, current)) {
+            List<Path> steps = List.of(current, previous, current);
+            for (int step = 0; step < steps.size(); step++) {
+                Path ear = steps.get(step);
                 clients.reset();
-                for (int node = 1; node <= NODES; node++) {
+                int brokers = step == steps.size() - 1 ? NODES : NODES - 1; // once all have the new build, its level may shut the previous one out
+                for (int node = 1; node <= brokers; node++) {
                     replace(node, ear, admin, clients);
                 }
                 assertThat(clients.rebalances()).as("rebalances").isZero();

@@ -32,6 +32,9 @@ final class FetchPartition {
     }
 
     void update(FetchRequestData.FetchPartition request) {
+        if (leaderEpoch != request.currentLeaderEpoch()) { // a follower discards the response to its fetch in the earlier epoch
+            sentHighWatermark = -1;
+        }
         fetchOffset = request.fetchOffset();
         maxBytes = request.partitionMaxBytes();
         leaderEpoch = request.currentLeaderEpoch();
@@ -88,7 +91,7 @@ final class FetchPartition {
     boolean remember(PartitionResult result) {
         boolean tell = result.isUrgent() || result.bytes() > 0
                 || result.highWatermark() != sentHighWatermark || result.logStartOffset() != sentLogStart;
-        sentHighWatermark = result.failed() ? -1 : result.highWatermark();
+        sentHighWatermark = result.failed() || result.diverging() != null ? -1 : result.highWatermark(); // else the client ignores it
         sentLogStart = result.failed() ? -1 : result.logStartOffset();
         return tell;
     }

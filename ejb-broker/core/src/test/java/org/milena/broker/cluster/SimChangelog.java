@@ -1,6 +1,5 @@
 package org.milena.broker.cluster;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -147,14 +146,16 @@ final class SimChangelog {
             return false;
         }
         long end = leaders.get(0).log().logEndOffset();
-        return cluster.isInSync() && logs().stream().allMatch(log -> log.topicId().equals(id) && log.highWatermark() == end);
+        return cluster.isInSync() && replicas().stream().allMatch(node -> node.holds(PARTITION, id) && node.log(PARTITION).highWatermark() == end);
+    }
+
+    private List<SimNode> replicas() {
+        return cluster.store.load().topics().stream().filter(topic -> topic.id().equals(id))
+                .flatMap(topic -> topic.partitions().get(0).replicas().stream()).map(cluster::node).toList();
     }
 
     private List<PartitionLog> logs() {
-        List<PartitionLog> logs = new ArrayList<>();
-        cluster.nodes.get(0).image().topic(PARTITION.topic()).partitions().get(0).replicas()
-                .forEach(broker -> logs.add(cluster.node(broker).log(PARTITION)));
-        return logs;
+        return replicas().stream().map(node -> node.log(PARTITION)).toList();
     }
 
     /** After {@link #settles}. */

@@ -129,6 +129,10 @@ final class SimNode {
         return logs.log(partition).orElseThrow();
     }
 
+    boolean holds(TopicPartition partition, Uuid topicId) {
+        return logs.log(partition).filter(log -> log.topicId().equals(topicId)).isPresent();
+    }
+
     MetadataImage image() {
         return cache.image();
     }

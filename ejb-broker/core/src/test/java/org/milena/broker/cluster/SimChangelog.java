@@ -138,7 +138,7 @@ final class SimChangelog {
     boolean settles() {
         List<Partition> leaders = leaders();
         cluster.trace(() -> "the changelog is led as " + leaders + (open == null ? "" : ", and has an open transaction"));
-        if (leaders.size() != 1) {
+        if (leaders.size() != 1 || !leaders.get(0).isLeading()) {
             return false;
         }
         if (open != null) {

@@ -43,6 +43,7 @@ import org.milena.broker.handler.audit.FormerState;
 import org.milena.broker.handler.transaction.OtherNames;
 import org.milena.broker.handler.transaction.ResourceManagerNames;
 import org.milena.broker.handler.transaction.ServerNameCheck;
+import org.milena.broker.health.ClusterHealth;
 import org.milena.broker.housekeeping.Housekeeping;
 import org.milena.broker.housekeeping.Pulse;
 import org.milena.broker.housekeeping.WatchedPool;
@@ -61,6 +62,7 @@ import org.milena.broker.metadata.MetadataImages;
 import org.milena.broker.metrics.BranchesInDoubt;
 import org.milena.broker.metrics.BrokerMonitoring;
 import org.milena.broker.metrics.GroupSummaries;
+import org.milena.broker.metrics.LeaderOffsets;
 import org.milena.broker.metrics.MeasuredDisk;
 import org.milena.broker.metrics.prometheus.BrokerMetrics;
 import org.milena.broker.network.BrokerServer;
@@ -182,6 +184,7 @@ public final class Broker implements AutoCloseable {
         diskSpace = new DiskSpaceGuard(logs.directories(), () -> config.get().longValue("milena.log.dir.min.free"), LogDirectory::usableSpace);
         descriptors.observeLogFiles(() -> logs.directories().stream().mapToInt(LogDirectory::openFiles).sum());
         metrics.observe(diskSpace);
+        metrics.observe(loops, environment.clock());
     }
 
     private void startFlushers(List<Thread> flushers) {
@@ -224,9 +227,14 @@ public final class Broker implements AutoCloseable {
         started.push(() -> Closing.stop(ids, "producer-ids"));
         producerIds = new ProducerIds(environment.store().get(), ids, this::highestProducerId);
         metrics.observe(config.get().nodeId(), replicas, logs, metadata);
+        metrics.observeCluster(config.get().nodeId(), replicas, this::members, health(), cluster == null ? () -> 0 : cluster::fetchedBytes);
         metrics.gauge("kafka_server_replicamanager_partitionswithlatetransactionscount",
                 "Partitions held back by a transaction that should have ended: find it with kafka-transactions find-hanging",
                 () -> replicas.partitionsWithLateTransactions(environment.clock().millis(), config.get().intValue("transaction.max.timeout.ms")));
+    }
+
+    private ClusterHealth health() {
+        return cluster == null ? ClusterHealth.STANDALONE : cluster.health();
     }
 
     private List<Membership.Seen> members() {
@@ -253,7 +261,9 @@ public final class Broker implements AutoCloseable {
         started.push(groups::shutdown);
         observe(new CoordinatorElections(config.get().nodeId(), OffsetsTopic.NAME, groups::onElection, groups::onResignation));
         observe(groups::onMetadataChanged);
-        metrics.observe(new GroupSummaries(groups, replicas, environment.clock(), SCRAPE_PATIENCE_MS));
+        LeaderOffsets leaders = cluster == null ? LeaderOffsets.STANDALONE
+                : LeaderOffsets.of(config.get().nodeId(), metadata::image, cluster.peers());
+        metrics.observe(new GroupSummaries(groups, replicas, leaders, environment.clock(), SCRAPE_PATIENCE_MS));
     }
 
     /** Those whose transactions may be in doubt, for the group coordinator; its partitions are loaded before there is anybody to say. */
@@ -296,6 +306,7 @@ public final class Broker implements AutoCloseable {
         if (cluster != null) {
             housekeeping.everySecond("followers", () -> replicas.partitions().forEach(ClusterParts::review));
             housekeeping.everySecond("stalled replicas", replicas::reviewReplication);
+            housekeeping.everySecond("catching up", cluster.health()::catchingUp);
         }
     }
 
@@ -353,6 +364,7 @@ public final class Broker implements AutoCloseable {
             }
         }
         metrics.gauge("milena_network_direct_memory_bytes", "Direct memory of the listener's buffers", server::directMemory);
+        metrics.observe(server, now.listeners().stream().map(Endpoint::name).toList());
         monitoring = new BrokerMonitoring(new BrokerMonitoring.Parts(metadata, logs, replicas, diskSpace, descriptors, metrics.latestRequests(),
                 server), environment.clock());
         housekeeping.everySecond("monitoring", monitoring::tick);
@@ -415,7 +427,7 @@ public final class Broker implements AutoCloseable {
     }
 
     public BrokerReport report() {
-        return new BrokerReport(metadata, logs, diskSpace, server == null ? () -> 0 : server::connectionCount, pulse, self);
+        return new BrokerReport(metadata, logs, diskSpace, server == null ? () -> 0 : server::connectionCount, pulse, self, health());
     }
 
     public BrokerMetrics metrics() {

@@ -23,6 +23,8 @@ import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.handler.cluster.ControllerApis;
 import org.milena.broker.handler.cluster.TransactionPartitionApis;
 import org.milena.broker.handler.member.Members;
+import org.milena.broker.health.HeartbeatStatus;
+import org.milena.broker.health.MemberHealth;
 import org.milena.broker.log.LastStop;
 import org.milena.broker.log.LogManager;
 import org.milena.broker.metadata.MetadataCache;
@@ -72,6 +74,9 @@ final class ClusterParts implements PeerListener, AutoCloseable {
     private final CacheLink cacheLink;
     private final Semaphore look = new Semaphore(0);
     private final LeaderLease lease;
+    private final HeartbeatStatus heartbeats;
+    private MemberHealth health;
+    private ReplicationQuota followerQuota;
     private TopicAdministration topics;
     private TransactionDurability durability;
     private Controllership controllership;
@@ -94,17 +99,23 @@ final class ClusterParts implements PeerListener, AutoCloseable {
         this.cachePackets = Executors.newSingleThreadExecutor(threads.apply("cache-packets"));
         this.cacheLink = new CacheLink(config.nodeId(), peers, metadata::image, cachePackets);
         this.lease = new LeaderLease(clock);
+        this.heartbeats = new HeartbeatStatus(clock);
         this.beating = threads.apply("membership").newThread(this::beat);
     }
 
     /** @param current with its dynamic values */
     ReplicaManager replicas(LogManager logs, AppendGate gate, Supplier<BrokerConfig> current) {
+        followerQuota = ReplicationQuota.ofFollowers(current, metadata::image, clock);
         return new ReplicaManager(logs, gate, metadata::newest,
                 new LeaderContext(config.nodeId(), clock, change -> controllership.propose(change), () -> config.longValue("replica.lag.time.max.ms"),
                         new PartitionRequests(peers), lease, ReplicationQuota.ofLeaders(current, metadata::image, clock)),
                 new ReplicaFetchers(() -> new Follower(config.nodeId(), topics.incarnation()),
-                        ReplicaFetchers.Limits.of(config, ReplicationQuota.ofFollowers(current, metadata::image, clock)), peers, loops.timer(),
-                        clock));
+                        ReplicaFetchers.Limits.of(config, followerQuota), peers, loops.timer(), clock));
+    }
+
+    /** The bytes that this broker's followers have fetched. */
+    long fetchedBytes() {
+        return followerQuota.totalBytes();
     }
 
     /** Finds followers that have stopped asking, and lets those go who have waited for them too long. */
@@ -126,6 +137,7 @@ final class ClusterParts implements PeerListener, AutoCloseable {
     /** From now on this broker follows the cluster's metadata. */
     void join(String clusterId, TopicAdministration administration, ReplicaManager replicas, LastStop lastStop) {
         topics = administration;
+        health = new MemberHealth(replicas, heartbeats);
         controllership = topics.join(clusterId, store.view().members(), lastStop, replicas, peers, loops.timer(), look::release);
         membership = new Membership(store, config.nodeId(), topics.incarnation(), clock, controllership);
         register(Member.State.STARTING, List.of());
@@ -149,6 +161,11 @@ final class ClusterParts implements PeerListener, AutoCloseable {
 
     void removed(int broker) {
         membership.removed(broker);
+    }
+
+    /** From {@link #join} on. */
+    MemberHealth health() {
+        return health;
     }
 
     CacheLink cacheLink() {
@@ -220,6 +237,7 @@ final class ClusterParts implements PeerListener, AutoCloseable {
             try {
                 long sinceNanos = clock.nanoTime();
                 membership.beat();
+                heartbeats.succeeded();
                 lease.renew(sinceNanos, controllership::catchUp);
                 if (!isReachable) {
                     LOG.log(Level.INFO, "The metadata database is back");
@@ -228,6 +246,7 @@ final class ClusterParts implements PeerListener, AutoCloseable {
                 look.tryAcquire(Membership.INTERVAL_MS, TimeUnit.MILLISECONDS);
                 look.drainPermits();
             } catch (StaleBrokerEpochException e) {
+                heartbeats.superseded();
                 LOG.log(Level.ERROR, "Another start of broker {0} has taken its place in the cluster: this one leads nothing any more. "
                         + "Give each server a node.id of its own", String.valueOf(config.nodeId()));
                 return;
@@ -238,6 +257,7 @@ final class ClusterParts implements PeerListener, AutoCloseable {
                     LOG.log(Level.WARNING, "The metadata database can't be reached: leaders and in-sync replicas stay as they are until it is back. "
                             + "Partitions that this broker leads take records while a follower asks for them", e);
                 }
+                heartbeats.failed(e);
                 isReachable = false;
                 pause();
             }

@@ -42,7 +42,13 @@ public final class LostPartitions {
 
     /** In the order of the topics' names. */
     public static List<TopicPartition> in(MetadataImage image, LogManager logs) {
-        return image.topicsByName().values().stream().flatMap(topic -> in(topic, logs).stream().map(p -> new TopicPartition(topic.name(), p.index())))
+        return in(image, logs, partition -> true);
+    }
+
+    /** Only those that {@code expected} accepts: a member of a cluster is not expected to hold every partition. */
+    public static List<TopicPartition> in(MetadataImage image, LogManager logs, Predicate<PartitionImage> expected) {
+        return image.topicsByName().values().stream()
+                .flatMap(topic -> in(topic, logs).stream().filter(expected).map(p -> new TopicPartition(topic.name(), p.index())))
                 .sorted((a, b) -> a.topic().equals(b.topic()) ? Integer.compare(a.partition(), b.partition()) : a.topic().compareTo(b.topic()))
                 .toList();
     }

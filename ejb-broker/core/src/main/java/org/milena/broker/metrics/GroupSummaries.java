@@ -5,8 +5,10 @@ import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -25,7 +27,8 @@ import org.milena.broker.time.BrokerClock;
 
 /**
  * The groups for a scrape, as they are at that moment. Offsets and ends of partitions are read together, on the coordinator's thread:
- * a lag between moments would grow with the time between scrapes.
+ * a lag between moments would grow with the time between scrapes. The ends of partitions that other brokers lead are requested right
+ * afterwards, with one request per leader; if a leader does not respond in time, this scrape has no lag for its partitions.
  *
  * <p>A coordinator that takes too long to answer is neither waited for nor asked again until it has answered. Meanwhile its groups are
  * shown as it last described them; after a minute they are left out, so that nobody takes a number that stands still for one that is
@@ -41,18 +44,22 @@ public final class GroupSummaries implements GroupSource {
         private CompletableFuture<List<GroupSnapshot>> question;
         private long askedNanos;
         private List<GroupSnapshot> answer = List.of();
+        /** The answer has no lag yet for partitions that other brokers lead. */
+        private boolean isLocalOnly;
     }
 
     private final GroupCoordinator groups;
     private final ReplicaManager replicas;
+    private final LeaderOffsets leaders;
     private final BrokerClock clock;
     private final long patienceMs;
     private final Map<Integer, Shard> shards = new HashMap<>();
 
-    /** @param patienceMs for how long a scrape waits for coordinators, all of them together */
-    public GroupSummaries(GroupCoordinator groups, ReplicaManager replicas, BrokerClock clock, long patienceMs) {
+    /** @param patienceMs for how long a scrape waits for coordinators, all of them together, and then once more for the leaders */
+    public GroupSummaries(GroupCoordinator groups, ReplicaManager replicas, LeaderOffsets leaders, BrokerClock clock, long patienceMs) {
         this.groups = groups;
         this.replicas = replicas;
+        this.leaders = leaders;
         this.clock = clock;
         this.patienceMs = patienceMs;
     }
@@ -62,15 +69,41 @@ public final class GroupSummaries implements GroupSource {
         List<Integer> coordinated = groups.partitions();
         shards.keySet().retainAll(coordinated);
         await(ask(coordinated));
+        shards.values().forEach(GroupSummaries::takeAnswer);
+        addRemoteLag(shards.values().stream().filter(shard -> shard.isLocalOnly).toList());
         List<GroupSnapshot> all = new ArrayList<>();
         shards.values().forEach(shard -> {
-            takeAnswer(shard);
             if (shard.question != null && clock.nanoTime() - shard.askedNanos > LAST_ANSWER_COUNTS_NANOS) {
                 shard.answer = List.of();
             }
             all.addAll(shard.answer);
         });
         return all;
+    }
+
+    private void addRemoteLag(List<Shard> answered) {
+        Set<TopicPartition> missing = new HashSet<>();
+        answered.forEach(shard -> shard.answer.forEach(group ->
+                group.committed().keySet().stream().filter(partition -> !group.lag().containsKey(partition)).forEach(missing::add)));
+        List<CompletableFuture<Map<TopicPartition, Readable>>> responses = leaders.request(missing);
+        await(List.copyOf(responses));
+        Map<TopicPartition, Readable> remote = new HashMap<>();
+        responses.forEach(response -> remote.putAll(response.exceptionally(unreachable -> Map.of()).getNow(Map.of())));
+        for (Shard shard : answered) {
+            shard.answer = shard.answer.stream().map(group -> withLag(group, remote)).toList();
+            shard.isLocalOnly = false;
+        }
+    }
+
+    private static GroupSnapshot withLag(GroupSnapshot group, Map<TopicPartition, Readable> remote) {
+        Map<TopicPartition, Long> lag = new HashMap<>(group.lag());
+        group.committed().forEach((partition, offset) -> {
+            Readable readable = remote.get(partition);
+            if (readable != null) {
+                lag.putIfAbsent(partition, readable.from(offset));
+            }
+        });
+        return new GroupSnapshot(group.groupId(), group.state(), group.members(), group.committed(), lag);
     }
 
     /** Asks those that owe no answer, and returns the questions. */
@@ -113,7 +146,7 @@ public final class GroupSummaries implements GroupSource {
         try {
             CompletableFuture.allOf(questions.toArray(CompletableFuture[]::new)).get(patienceMs, TimeUnit.MILLISECONDS);
         } catch (TimeoutException | ExecutionException e) {
-            // takeAnswer looks at each question by itself
+            // the caller looks at each future by itself
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // the server stops
         }
@@ -125,6 +158,7 @@ public final class GroupSummaries implements GroupSource {
         }
         try {
             shard.answer = shard.question.join();
+            shard.isLocalOnly = true;
         } catch (CompletionException e) {
             LOG.log(Level.ERROR, "Metrics lack some consumer groups at this scrape: their coordinator could not describe them", e.getCause());
             shard.answer = List.of();

@@ -455,7 +455,11 @@ final class Connection extends ChannelInboundHandlerAdapter {
             }
             if (head.apiKey() != null) { // metrics know Kafka's keys only
                 long now = System.nanoTime();
-                server.metrics().requestCompleted(head.apiKey(), head.apiVersion(), now - head.receivedNanos(), head.requestBytes(), bytes);
+                if (head.isFollowerFetch()) {
+                    server.metrics().followerFetchCompleted(head.apiVersion(), now - head.receivedNanos(), head.requestBytes(), bytes);
+                } else {
+                    server.metrics().requestCompleted(head.apiKey(), head.apiVersion(), now - head.receivedNanos(), head.requestBytes(), bytes);
+                }
                 server.metrics().requestServed(head.apiKey(), head.servedNanos(now));
             }
         }

@@ -31,6 +31,8 @@ import org.milena.broker.time.Timer;
  */
 public final class EventLoops implements AutoCloseable {
 
+    private static final String CONTROL = "milena-control";
+
     private final List<Thread> made = Collections.synchronizedList(new ArrayList<>());
     private final ThreadFactory threads;
     private final EventLoopGroup control;
@@ -39,7 +41,7 @@ public final class EventLoops implements AutoCloseable {
     public EventLoops(ThreadFactory threads, int controlThreads) {
         NettyTraces.prevent();
         this.threads = threads;
-        this.control = new MultiThreadIoEventLoopGroup(controlThreads, named("milena-control"), NioIoHandler.newFactory());
+        this.control = new MultiThreadIoEventLoopGroup(controlThreads, named(CONTROL), NioIoHandler.newFactory());
         NettyTraces.removeFromThisThread();
     }
 
@@ -69,6 +71,21 @@ public final class EventLoops implements AutoCloseable {
         Map<String, Executor> loops = new LinkedHashMap<>();
         control.forEach(loop -> loops.put("control loop " + loops.size(), loop));
         return loops;
+    }
+
+    /** The threads of the control loops that have started. */
+    public List<Thread> controlThreads() {
+        return List.copyOf(made).stream().filter(thread -> thread.getName().startsWith(CONTROL)).toList();
+    }
+
+    /** The threads of all directories' data loops that have started. */
+    public List<Thread> dataThreads() {
+        return List.copyOf(made).stream().filter(thread -> !thread.getName().startsWith(CONTROL)).toList();
+    }
+
+    /** The number of data loops of all directories. */
+    public synchronized int dataLoopCount() {
+        return data.stream().mapToInt(loops -> loops.all.length).sum();
     }
 
     /** An executor that never blocks on a disk. */

@@ -6,6 +6,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.milena.broker.handler.PrivateApi;
@@ -62,6 +63,11 @@ final class Request implements RequestContext {
 
     StructMessage privateBody() {
         return privateBody;
+    }
+
+    /** Whether this is a Fetch by a replica on the broker at the other end of the connection. */
+    boolean isFollowerFetch() {
+        return member() >= 0 && body instanceof FetchRequest fetch && fetch.replicaId() == member();
     }
 
     /** For messages. */

@@ -22,6 +22,10 @@ public interface RequestListener {
     default void requestCompleted(ApiKeys key, short version, long nanos, int requestBytes, long responseBytes) {
     }
 
+    /** Called instead of {@link #requestCompleted} for a Fetch that a follower sent. */
+    default void followerFetchCompleted(short version, long nanos, int requestBytes, long responseBytes) {
+    }
+
     /** Told with {@link #requestCompleted}: so long the broker took. The client's wish to wait, and its own requests before this one, don't count. */
     default void requestServed(ApiKeys key, long nanos) {
     }

@@ -2,6 +2,7 @@ package org.milena.broker.operation;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
@@ -12,6 +13,7 @@ import org.milena.broker.api.BrokerStatus.Check;
 import org.milena.broker.api.LogManagement.Directory;
 import org.milena.broker.controller.LostPartitions;
 import org.milena.broker.controller.UnknownSettings;
+import org.milena.broker.health.ClusterHealth;
 import org.milena.broker.housekeeping.Pulse;
 import org.milena.broker.log.LogManager;
 import org.milena.broker.log.PartitionLog;
@@ -38,13 +40,21 @@ public final class BrokerReport {
     private final IntSupplier connections;
     private final Pulse pulse;
     private final List<BrokerImage> self;
+    private final ClusterHealth cluster;
+
+    /** For a standalone broker. */
+    public BrokerReport(MetadataCache metadata, LogManager logs, DiskSpaceGuard diskSpace, IntSupplier connections, Pulse pulse,
+            List<BrokerImage> self) {
+        this(metadata, logs, diskSpace, connections, pulse, self, ClusterHealth.STANDALONE);
+    }
 
     /**
      * @param connections how many clients are connected
      * @param self        this broker, which its cluster may not know yet; empty before it listens
      */
     public BrokerReport(MetadataCache metadata, LogManager logs, DiskSpaceGuard diskSpace, IntSupplier connections, Pulse pulse,
-            List<BrokerImage> self) {
+            List<BrokerImage> self, ClusterHealth cluster) {
+        this.cluster = cluster;
         this.metadata = metadata;
         this.logs = logs;
         this.diskSpace = diskSpace;
@@ -58,12 +68,13 @@ public final class BrokerReport {
         status.addReadiness(LOGS, this::logDirectories);
         status.addReadiness(DISK_SPACE, this::diskSpace);
         status.addReadiness(TOPICS, this::topics);
+        cluster.register(status);
         status.addLiveness(THREADS, pulse::check);
     }
 
     /** Before the broker is closed. */
     public void unregister(BrokerStatus status) {
-        List.of(LOGS, DISK_SPACE, TOPICS, THREADS).forEach(status::removeChecks);
+        List.of(LOGS, DISK_SPACE, TOPICS, ClusterHealth.CHECK, THREADS).forEach(status::removeChecks);
     }
 
     private Check logDirectories() {
@@ -71,7 +82,7 @@ public final class BrokerReport {
         if (!failures.isEmpty()) {
             return Check.down(String.join("; ", failures));
         }
-        List<TopicPartition> lost = LostPartitions.in(metadata.image(), logs);
+        List<TopicPartition> lost = LostPartitions.in(metadata.image(), logs, cluster::isOnlyReplica);
         return lost.isEmpty() ? Check.up(Map.of("directories", String.valueOf(logs.directories().size())))
                 : Check.down("No log directory holds " + lost + ": " + LostPartitions.ADVICE);
     }
@@ -112,6 +123,11 @@ public final class BrokerReport {
     public List<String> advertised() {
         Stream<BrokerImage> others = metadata.image().brokers().stream().filter(broker -> self.stream().noneMatch(me -> me.id() == broker.id()));
         return Stream.concat(self.stream(), others).map(broker -> broker.addresses().get(0)).map(usual -> usual.host() + ":" + usual.port()).toList();
+    }
+
+    /** Why heartbeats do not reach the metadata database; empty while they do, and on a standalone broker, which sends none. */
+    public Optional<String> heartbeatFailure() {
+        return cluster.heartbeatFailure();
     }
 
     public int connections() {

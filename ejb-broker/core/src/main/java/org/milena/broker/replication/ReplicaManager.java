@@ -435,6 +435,12 @@ public final class ReplicaManager implements PartitionLifecycle {
         return topic == null || index >= topic.partitions().size() ? null : topic.partitions().get(index);
     }
 
+    /** Whether this broker fetches the partition from its leader, and has all records that the leader has reported as committed. */
+    boolean followsWithAllCommitted(TopicPartition partition) {
+        FollowedPartition replica = followed.get(partition);
+        return replica != null && replica.keepsUp(context.clock().nanoTime()) && !replica.lacksCommitted();
+    }
+
     /** The topic's name, or null when the id is not known here. */
     public String topicName(Uuid id) {
         Topic topic = byId.get(id);

@@ -1,6 +1,7 @@
 package org.milena.broker.replication;
 
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -29,6 +30,7 @@ public final class ReplicationQuota {
     private final LongSupplier bytesPerSecond;
     private final Predicate<TopicPartition> throttled;
     private final BrokerClock clock;
+    private final LongAdder totalBytes = new LongAdder();
     /** Has to be kept to as well; or null. Set before the quota is used. */
     private ReplicationQuota further;
     /** What may be copied now. Below 0 when an answer was larger, which is waited for afterwards. */
@@ -81,6 +83,7 @@ public final class ReplicationQuota {
      * @param lacking the replica lacked committed records
      */
     void copied(TopicPartition partition, int bytes, boolean lacking) {
+        totalBytes.add(bytes);
         if (further != null) {
             further.copied(partition, bytes, lacking);
         }
@@ -91,6 +94,11 @@ public final class ReplicationQuota {
                 left = lacking ? left - bytes : Math.max(left - bytes, Math.min(left, -rate * BURST_SECONDS));
             }
         }
+    }
+
+    /** All bytes that were counted, throttled or not. */
+    public long totalBytes() {
+        return totalBytes.sum();
     }
 
     private boolean isUsedUp() {

@@ -21,6 +21,10 @@ public interface TopicMetrics {
     default void fetched(TopicCounters counters, int bytes) {
     }
 
+    /** The same for a follower's fetch. */
+    default void replicated(TopicCounters counters, int bytes) {
+    }
+
     default void fetchFailed(TopicCounters counters, short errorCode) {
     }
 

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -16,6 +17,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.DisconnectException;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,6 +40,7 @@ class GroupSummariesTest {
 
     private final AtomicLong nanos = new AtomicLong();
     private volatile CountDownLatch coordinatorMayGoOn = new CountDownLatch(0);
+    private LeaderOffsets leaders = LeaderOffsets.STANDALONE;
     private EmbeddedBroker embedded;
     private Admin admin;
     private KafkaProducer<String, String> producer;
@@ -91,7 +94,7 @@ class GroupSummariesTest {
     }
 
     private GroupSummaries summaries(long patienceMs) {
-        return new GroupSummaries(embedded.broker().groups(), embedded.broker().replicas(), new BrokerClock() {
+        return new GroupSummaries(embedded.broker().groups(), embedded.broker().replicas(), leaders, new BrokerClock() {
             @Override
             public long millis() {
                 return 0;
@@ -128,6 +131,14 @@ class GroupSummariesTest {
         assertThat(summaries.groups()).containsExactly(billing(10, 5));
         admin.deleteRecords(Map.of(ORDERS, RecordsToDelete.beforeOffset(100))).all().get();
         assertThat(summaries.groups()).containsExactly(billing(10, 0));
+    }
+
+    @Test
+    void aLeaderThatFailsOrHangsDoesNotHideTheLagOfOtherPartitions() throws Exception {
+        leaders = partitions -> List.of(new CompletableFuture<>(), CompletableFuture.failedFuture(DisconnectException.INSTANCE));
+        produce(10);
+        commit(4);
+        await(summaries(50), billing(4, 6));
     }
 
     /** Waited for each time, a thousand scrapes would take more than a minute. */

@@ -13,11 +13,9 @@ import jakarta.ejb.TransactionAttributeType;
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import jakarta.inject.Inject;
 import java.lang.System.Logger.Level;
-import java.util.Map;
 import org.milena.broker.Broker;
 import org.milena.broker.access.AccessStore;
 import org.milena.broker.api.BrokerStatus;
-import org.milena.broker.api.BrokerStatus.Check;
 import org.milena.broker.api.Metadata;
 import org.milena.broker.cluster.MemberStore;
 import org.milena.broker.metadata.MetadataStore;
@@ -56,10 +54,8 @@ public class MetadataBean implements Metadata {
             parts.put(MemberStore.class, new DatabaseMemberStore(database));
             parts.put(AccessStore.class, new DatabaseAccessStore(database));
         }, this::stop);
-        BrokerStatus.current().addReadiness("metadata", () -> {
-            database.ping();
-            return Check.up(Map.of("database", database.toString()));
-        });
+        DatabaseCheck check = parts.put(DatabaseCheck.class, new DatabaseCheck(database.toString(), database.isShared(), database::ping));
+        BrokerStatus.current().addReadiness("metadata", check);
         LOG.log(Level.INFO, "Metadata in {0}", database);
     }
 

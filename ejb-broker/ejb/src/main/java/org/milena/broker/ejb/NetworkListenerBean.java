@@ -48,6 +48,7 @@ public class NetworkListenerBean implements NetworkListener, MetricsService {
         StartPhase.run(parts, "listener", this::listen, broker::close);
         door.open(broker.inVmAccess());
         broker.report().register(BrokerStatus.current());
+        parts.get(DatabaseCheck.class).observe(broker.report()::heartbeatFailure);
         BrokerStatus.current().started();
         LOG.log(Level.INFO, "Milena is ready: listening on {0}, clients are told {1}", parts.get(BrokerConfig.class).listeners(), advertised());
         // Not the server's scheduler: a thread that a pool of the server starts on our call would keep our class loader (JDK 17) as long as it lives.

@@ -8,7 +8,7 @@ import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.Readiness;
 import org.milena.broker.api.BrokerStatus;
 
-/** The broker can serve: started, log directories writable, metadata reachable. */
+/** The broker serves clients: it has started, its log directories are writable, and in a cluster it is not fenced and has caught up. */
 @Readiness
 @ApplicationScoped
 public class ReadinessCheck implements HealthCheck {

@@ -47,7 +47,7 @@ record FetchAnswer(FetchSession session, boolean full, RequestContext context, T
                 leaders.find(key.topic(), key.topicId(), key.index(),
                         (broker, epoch) -> data.currentLeader().setLeaderId(broker).setLeaderEpoch(epoch));
             }
-            count(reads.partition(i), result);
+            count(reads.partition(i), result, reads.reader().follows());
             if (reads.reader().follows() && result.bytes() > 0 && reads.partition(i) instanceof Partition led) {
                 led.copied(want.fetchOffset(), result.bytes());
             }
@@ -63,10 +63,12 @@ record FetchAnswer(FetchSession session, boolean full, RequestContext context, T
         return context.apiVersion() >= NEW_LEADERS_SINCE && (error == Errors.NOT_LEADER_OR_FOLLOWER || error == Errors.FENCED_LEADER_EPOCH);
     }
 
-    private void count(ReadableReplica partition, PartitionResult result) {
+    private void count(ReadableReplica partition, PartitionResult result, boolean byFollower) {
         if (partition != null) {
             if (result.failed()) {
                 metrics.fetchFailed(partition.counters(), result.error().code());
+            } else if (byFollower) {
+                metrics.replicated(partition.counters(), result.bytes());
             } else {
                 metrics.fetched(partition.counters(), result.bytes());
             }

@@ -6,23 +6,33 @@ import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.List;
 import java.util.function.DoubleSupplier;
 import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.milena.broker.api.MetricsService;
 import org.milena.broker.cache.SegmentCache;
+import org.milena.broker.cluster.Membership.Seen;
 import org.milena.broker.handler.transaction.BranchListener;
+import org.milena.broker.health.ClusterHealth;
 import org.milena.broker.log.LogAppendInfo;
 import org.milena.broker.log.LogManager;
 import org.milena.broker.metadata.MetadataCache;
 import org.milena.broker.metrics.FlushListener;
+import org.milena.broker.metrics.IdleRatio;
 import org.milena.broker.metrics.LatestRequests;
+import org.milena.broker.network.BrokerServer;
+import org.milena.broker.network.ConnectedClient;
+import org.milena.broker.network.EventLoops;
 import org.milena.broker.network.RequestListener;
 import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.replication.TopicCounters;
 import org.milena.broker.replication.TopicMetrics;
 import org.milena.broker.resource.DescriptorBudget;
 import org.milena.broker.resource.DiskSpaceGuard;
+import org.milena.broker.time.BrokerClock;
 
 /**
  * The broker's metrics, under the names that the usual rules of Prometheus' JMX exporter give to Apache Kafka's.
@@ -52,6 +62,7 @@ public final class BrokerMetrics implements RequestListener, TopicMetrics, Flush
         registry.register(requests);
         registry.register(traffic);
         registry.register(branches);
+        registry.register(new ProcessMetrics());
         registry.register((MultiCollector) this::collectFlushes);
     }
 
@@ -65,6 +76,33 @@ public final class BrokerMetrics implements RequestListener, TopicMetrics, Flush
     public void observe(int brokerId, ReplicaManager replicas, LogManager logs, MetadataCache metadata) {
         traffic.observe(replicas::traffic);
         registry.register(new PartitionMetrics(brokerId, replicas, logs, metadata, maxPartitionSeries));
+        IsrChangeMetrics isrChanges = new IsrChangeMetrics(brokerId);
+        metadata.addListener(isrChanges);
+        registry.register(isrChanges);
+    }
+
+    /** @param fetchedBytes the bytes that this broker's followers have fetched */
+    public void observeCluster(int brokerId, ReplicaManager replicas, Supplier<List<Seen>> members, ClusterHealth health, LongSupplier fetchedBytes) {
+        registry.register(new ClusterMetrics(brokerId, replicas, members, health, fetchedBytes));
+    }
+
+    /** Control loops stand for Kafka's network threads, data loops for its request handlers. Call it once the log directories are open. */
+    public void observe(EventLoops loops, BrokerClock clock) {
+        gauge("kafka_network_socketserver_networkprocessoravgidle_percent", "Share of time, 0 to 1, in which the network threads used no CPU",
+                IdleRatio.of(loops.controlLoops().size(), loops::controlThreads, clock));
+        gauge("kafka_server_kafkarequesthandlerpool_requesthandleravgidle_percent", "Share of time, 0 to 1, in which the I/O threads used no CPU",
+                IdleRatio.of(loops.dataLoopCount(), loops::dataThreads, clock));
+    }
+
+    /** @param listeners their names */
+    public void observe(BrokerServer server, List<String> listeners) {
+        registry.register((MultiCollector) () -> {
+            Snapshots out = new Snapshots();
+            List<ConnectedClient> clients = server.clients();
+            listeners.forEach(name -> out.gauge("kafka_server_socket_server_metrics_connection_count", "Open connections of the listener",
+                    clients.stream().filter(client -> name.equals(client.listener())).count(), "listener", name));
+            return out.build();
+        });
     }
 
     public void observe(SegmentCache cache) {
@@ -139,6 +177,11 @@ public final class BrokerMetrics implements RequestListener, TopicMetrics, Flush
     }
 
     @Override
+    public void followerFetchCompleted(short version, long nanos, int requestBytes, long responseBytes) {
+        requests.followerFetchCompleted(version, nanos, requestBytes, responseBytes);
+    }
+
+    @Override
     public void requestServed(ApiKeys key, long nanos) {
         latest.served(key, nanos);
     }
@@ -161,6 +204,11 @@ public final class BrokerMetrics implements RequestListener, TopicMetrics, Flush
     @Override
     public void fetched(TopicCounters counters, int bytes) {
         traffic.fetched(counters, bytes);
+    }
+
+    @Override
+    public void replicated(TopicCounters counters, int bytes) {
+        traffic.replicated(counters, bytes);
     }
 
     @Override

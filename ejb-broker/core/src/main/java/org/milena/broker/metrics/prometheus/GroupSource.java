@@ -16,7 +16,7 @@ public interface GroupSource {
      *
      * @param state     as ListGroups names it: {@code Stable}, {@code Empty}, {@code PreparingRebalance}, {@code Assigning}…
      * @param committed the committed offsets
-     * @param lag       how many records there were to read after them, of the partitions that this broker leads
+     * @param lag       how many records there were to read after them, of the partitions whose leader is known and has responded
      */
     record GroupSnapshot(String groupId, String state, int members, Map<TopicPartition, Long> committed, Map<TopicPartition, Long> lag) {
     }

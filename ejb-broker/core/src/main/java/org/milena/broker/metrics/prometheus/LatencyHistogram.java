@@ -34,6 +34,14 @@ final class LatencyHistogram {
         buckets[i].increment();
     }
 
+    /** Adds the durations that {@code other} has recorded. */
+    void add(LatencyHistogram other) {
+        nanos.add(other.nanos.sum());
+        for (int i = 0; i < buckets.length; i++) {
+            buckets[i].add(other.buckets[i].sum());
+        }
+    }
+
     /** In milliseconds, as Kafka's {@code …TimeMs} metrics. */
     HistogramDataPointSnapshot snapshot(String... labels) {
         ClassicHistogramBuckets.Builder counts = ClassicHistogramBuckets.builder();

@@ -14,8 +14,9 @@ import org.milena.broker.network.RequestListener;
 final class RequestMetrics implements RequestListener, MultiCollector {
 
     private static final int MAX_REASONS = 16;
-    /** Kafka counts each Fetch twice, the second time by who sent it. With one replica of each partition that is never a follower. */
+    /** Kafka counts each Fetch twice, the second time under one of these names. */
     private static final String CONSUMER_FETCH = "FetchConsumer";
+    private static final String FOLLOWER_FETCH = "FetchFollower";
 
     /** One API in use. */
     private static final class Api {
@@ -32,9 +33,29 @@ final class RequestMetrics implements RequestListener, MultiCollector {
                 byVersion[i] = new LongAdder();
             }
         }
+
+        void record(short version, long nanos, int requestBytes, long responseBytes) {
+            if (version >= 0 && version < byVersion.length) {
+                byVersion[version].increment();
+            }
+            time.record(nanos);
+            bytesIn.add(requestBytes);
+            bytesOut.add(responseBytes);
+        }
+
+        void add(Api other) {
+            for (int i = 0; i < byVersion.length; i++) {
+                byVersion[i].add(other.byVersion[i].sum());
+            }
+            time.add(other.time);
+            bytesIn.add(other.bytesIn.sum());
+            bytesOut.add(other.bytesOut.sum());
+        }
     }
 
+    /** The entry for Fetch counts consumers only. */
     private final AtomicReferenceArray<Api> apis = new AtomicReferenceArray<>(ApiKeys.values().length);
+    private final Api followerFetches = new Api(ApiKeys.FETCH);
     private final LongAdder opened = new LongAdder();
     private final LongAdder closed = new LongAdder();
     private final Map<String, LongAdder> rejected = new ConcurrentHashMap<>();
@@ -64,12 +85,12 @@ final class RequestMetrics implements RequestListener, MultiCollector {
         if (api == null) {
             api = create(key);
         }
-        if (version >= 0 && version < api.byVersion.length) {
-            api.byVersion[version].increment();
-        }
-        api.time.record(nanos);
-        api.bytesIn.add(requestBytes);
-        api.bytesOut.add(responseBytes);
+        api.record(version, nanos, requestBytes, responseBytes);
+    }
+
+    @Override
+    public void followerFetchCompleted(short version, long nanos, int requestBytes, long responseBytes) {
+        followerFetches.record(version, nanos, requestBytes, responseBytes);
     }
 
     private Api create(ApiKeys key) {
@@ -90,15 +111,24 @@ final class RequestMetrics implements RequestListener, MultiCollector {
                 .help("Milliseconds from a request's last byte to its response being handed to the socket; waiting by the client's wish included");
         for (int i = 0; i < apis.length(); i++) {
             Api api = apis.get(i);
-            if (api != null) {
+            if (api != null && i != ApiKeys.FETCH.ordinal()) {
                 collect(api, api.name, out, times);
             }
         }
-        Api fetch = apis.get(ApiKeys.FETCH.ordinal());
-        if (fetch != null) {
-            collect(fetch, CONSUMER_FETCH, out, times);
-        }
+        collectFetches(out, times);
         return out.add(times.build()).build();
+    }
+
+    private void collectFetches(Snapshots out, HistogramSnapshot.Builder times) {
+        Api all = new Api(ApiKeys.FETCH);
+        Api consumerFetches = apis.get(ApiKeys.FETCH.ordinal());
+        if (consumerFetches != null) {
+            all.add(consumerFetches);
+            collect(consumerFetches, CONSUMER_FETCH, out, times);
+        }
+        all.add(followerFetches);
+        collect(followerFetches, FOLLOWER_FETCH, out, times);
+        collect(all, all.name, out, times);
     }
 
     private static void collect(Api api, String name, Snapshots out, HistogramSnapshot.Builder times) {

@@ -25,6 +25,7 @@ final class TopicTraffic implements TopicMetrics, MultiCollector {
     private static final String PREFIX = "kafka_server_brokertopicmetrics_";
 
     private final LongAdder waits = new LongAdder();
+    private final LongAdder replicationBytesOut = new LongAdder();
     private volatile Supplier<TrafficSnapshot> source;
 
     void observe(Supplier<TrafficSnapshot> traffic) {
@@ -52,6 +53,13 @@ final class TopicTraffic implements TopicMetrics, MultiCollector {
         counters.fetched(bytes);
     }
 
+    /** As in Kafka, a follower's fetch counts as a request of the topic, but its bytes are not bytes out. */
+    @Override
+    public void replicated(TopicCounters counters, int bytes) {
+        counters.fetched(0);
+        replicationBytesOut.add(bytes);
+    }
+
     @Override
     public void fetchFailed(TopicCounters counters, short errorCode) {
         counters.fetchFailed(switch (Errors.forCode(errorCode)) {
@@ -76,6 +84,7 @@ final class TopicTraffic implements TopicMetrics, MultiCollector {
         Snapshots out = new Snapshots();
         out.gauge("kafka_server_delayedoperationpurgatory_purgatorysize", "Requests that wait", Math.max(0, waits.sum()),
                 "delayedOperation", "Fetch");
+        out.counter(PREFIX + "replicationbytesout", "Bytes of record batches sent to followers", replicationBytesOut.sum());
         Supplier<TrafficSnapshot> traffic = source;
         if (traffic != null) {
             TrafficSnapshot now = traffic.get();

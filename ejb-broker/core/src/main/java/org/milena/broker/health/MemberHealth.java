@@ -1,0 +1,92 @@
+package org.milena.broker.health;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
+import org.milena.broker.api.BrokerStatus;
+import org.milena.broker.api.BrokerStatus.Check;
+import org.milena.broker.metadata.MetadataImage;
+import org.milena.broker.metadata.MetadataImage.PartitionImage;
+import org.milena.broker.replication.Partition;
+import org.milena.broker.replication.ReplicaManager;
+import org.milena.broker.replication.StartupCatchUp;
+
+/**
+ * The readiness of a member of a cluster. It is unready while it is fenced, while it is cut off so that it can serve none of the partitions it
+ * leads, and until it has caught up after its start. The state of other brokers, of their partitions and of the metadata database never makes it
+ * unready: an orchestrator would remove all brokers at once.
+ */
+public final class MemberHealth implements ClusterHealth {
+
+    private static final int NAMED_PARTITIONS = 10;
+
+    private final ReplicaManager replicas;
+    private final HeartbeatStatus heartbeats;
+    private final StartupCatchUp catchUp;
+
+    public MemberHealth(ReplicaManager replicas, HeartbeatStatus heartbeats) {
+        this.replicas = replicas;
+        this.heartbeats = heartbeats;
+        this.catchUp = new StartupCatchUp(replicas);
+    }
+
+    @Override
+    public void register(BrokerStatus status) {
+        status.addReadiness(CHECK, this::check);
+    }
+
+    @Override
+    public boolean isOnlyReplica(PartitionImage partition) {
+        return partition.reassignment().before(partition.replicas()).equals(List.of(replicas.broker()));
+    }
+
+    @Override
+    public Optional<String> heartbeatFailure() {
+        return heartbeats.failure();
+    }
+
+    @Override
+    public List<TopicPartition> catchingUp() {
+        return catchUp.update();
+    }
+
+    private Check check() {
+        int self = replicas.broker();
+        if (heartbeats.isSuperseded()) {
+            return Check.down("Another process has registered as broker " + self + ", so this one is fenced. "
+                    + "Give each application server its own node.id, and restart this one.");
+        }
+        MetadataImage image = replicas.metadata();
+        if (image.brokers().stream().noneMatch(broker -> broker.id() == self)) {
+            return Check.down("Broker " + self + " is fenced: it is still joining the cluster, or it reaches no other broker. "
+                    + "If this lasts, check the network between the brokers and their advertised.listeners.");
+        }
+        Collection<Partition> led = replicas.partitions();
+        if (!led.isEmpty() && led.stream().noneMatch(Partition::isLeading)) {
+            return Check.down("Broker " + self + " serves none of its partitions: its heartbeats do not reach the metadata database, and no "
+                    + "follower fetches from it. Check its connection to the database.");
+        }
+        List<TopicPartition> behind = catchingUp();
+        return behind.isEmpty() ? Check.up(details(image))
+                : Check.down("Broker " + self + " is catching up after its start. Do not stop another broker yet. Replicas not yet in the ISR: "
+                        + summary(behind));
+    }
+
+    private static Map<String, String> details(MetadataImage image) {
+        Map<String, String> details = new TreeMap<>(Map.of("active brokers", String.valueOf(image.brokers().size())));
+        long offline = image.topicsById().values().stream().flatMap(topic -> topic.partitions().stream()).filter(each -> each.leader() < 0).count();
+        if (offline > 0) {
+            details.put(Check.WARNING, "Partitions of the cluster without a leader: " + offline);
+        }
+        return details;
+    }
+
+    private static String summary(List<TopicPartition> partitions) {
+        return partitions.stream().limit(NAMED_PARTITIONS).map(TopicPartition::toString).collect(Collectors.joining(", "))
+                + (partitions.size() > NAMED_PARTITIONS ? " and " + (partitions.size() - NAMED_PARTITIONS) + " more" : "");
+    }
+}

@@ -1,0 +1,47 @@
+package org.milena.broker.metrics.prometheus;
+
+import io.prometheus.metrics.model.registry.MultiCollector;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import java.util.List;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.milena.broker.cluster.Membership.Seen;
+import org.milena.broker.health.ClusterHealth;
+import org.milena.broker.metadata.MetadataImage;
+import org.milena.broker.replication.ReplicaManager;
+
+/** The brokers of the cluster, this broker's followers and its heartbeats. A standalone broker reports the same series, as a cluster of one. */
+final class ClusterMetrics implements MultiCollector {
+
+    private final int brokerId;
+    private final ReplicaManager replicas;
+    private final Supplier<List<Seen>> members;
+    private final ClusterHealth health;
+    private final LongSupplier fetchedBytes;
+
+    ClusterMetrics(int brokerId, ReplicaManager replicas, Supplier<List<Seen>> members, ClusterHealth health, LongSupplier fetchedBytes) {
+        this.brokerId = brokerId;
+        this.replicas = replicas;
+        this.members = members;
+        this.health = health;
+        this.fetchedBytes = fetchedBytes;
+    }
+
+    @Override
+    public MetricSnapshots collect() {
+        Snapshots out = new Snapshots();
+        MetadataImage image = replicas.metadata();
+        boolean isController = image.controllerId() == brokerId;
+        long fenced = members.get().stream().filter(seen -> image.brokers().stream().noneMatch(active -> active.id() == seen.member().id())).count();
+        out.gauge("kafka_controller_kafkacontroller_activebrokercount", "Brokers that can lead and follow, on the controller",
+                isController ? image.brokers().size() : 0);
+        out.gauge("kafka_controller_kafkacontroller_fencedbrokercount", "Registered brokers that are offline or starting, on the controller",
+                isController ? fenced : 0);
+        out.counter("kafka_server_brokertopicmetrics_replicationbytesin", "Bytes of record batches fetched from leaders", fetchedBytes.getAsLong());
+        out.gauge("milena_metadata_heartbeat_failing", "1 while this broker's heartbeats do not reach the metadata database",
+                health.heartbeatFailure().isPresent() ? 1 : 0);
+        out.gauge("milena_replicas_catching_up", "Replicas that have to rejoin the ISR after this broker's start before it is ready",
+                health.catchingUp().size());
+        return out.build();
+    }
+}

@@ -26,7 +26,7 @@ import org.milena.web.page.Texts;
 public class HealthPage {
 
     /** Those that the broker has; others are shown by their own names. */
-    private static final Set<String> KNOWN = Set.of("metadata", "logs", "disk space", "topics", "threads");
+    private static final Set<String> KNOWN = Set.of("metadata", "logs", "disk space", "topics", "cluster", "threads");
     private static final String DISK_SPACE = "disk space";
     /** Parts of the start that the broker has; others are shown by their own names. */
     private static final Set<String> PHASES = Set.of("server", "configuration", "metadata", "logs", "partitions", "groups", "transactions",
@@ -37,9 +37,10 @@ public class HealthPage {
     /**
      * A check's answer.
      *
+     * @param warning it is up, and reports a problem that needs an operator
      * @param details in sentences or pairs, as the check gives them
      */
-    public record CheckRow(String name, boolean up, List<String> details) {
+    public record CheckRow(String name, boolean up, boolean warning, List<String> details) {
     }
 
     /** A part of the start; where it lies in the whole, in percent. */
@@ -66,7 +67,7 @@ public class HealthPage {
         if (checks == null) {
             checks = new ArrayList<>();
             BrokerStatus status = BrokerStatus.current();
-            checks.add(new CheckRow(Texts.of("Health", "check.started"), status.isStarted(), List.of()));
+            checks.add(new CheckRow(Texts.of("Health", "check.started"), status.isStarted(), false, List.of()));
             status.readiness().forEach((name, check) -> checks.add(row(name, check)));
             status.liveness().forEach((name, check) -> checks.add(row(name, check)));
         }
@@ -75,7 +76,7 @@ public class HealthPage {
 
     private CheckRow row(String name, Check check) {
         return new CheckRow(KNOWN.contains(name) ? Texts.of("Health", "check." + name.replace(' ', '-')) : name, check.up(),
-                check.up() && BRIEF.contains(name) ? List.of() : details(name, check));
+                check.data().containsKey(Check.WARNING), check.up() && BRIEF.contains(name) ? List.of() : details(name, check));
     }
 
     /** Why the broker isn't ready, in the reader's language as far as that can be; who isn't logged in reads it, too. */
@@ -87,7 +88,12 @@ public class HealthPage {
     private List<String> details(String name, Check check) {
         List<String> full = check.up() || !name.equals(DISK_SPACE) ? List.of() : monitoring.totals().disks().stream().filter(Disk::full)
                 .map(disk -> DiskAdvice.full(disk, me.isLoggedIn() ? reserve.of(me.caller()) : 0)).toList();
-        return full.isEmpty() ? check.data().entrySet().stream().map(each -> detail(each.getKey(), each.getValue())).sorted().toList() : full;
+        return full.isEmpty() ? check.data().entrySet().stream().map(each -> each.getKey().equals(Check.WARNING)
+                ? warning(name, each.getValue()) : detail(each.getKey(), each.getValue())).sorted().toList() : full;
+    }
+
+    private static String warning(String check, String value) {
+        return check.equals("metadata") ? Texts.of("Health", "database.unavailable", value) : value;
     }
 
     static String detail(String key, String value) {
@@ -96,7 +102,7 @@ public class HealthPage {
 
     /** Nothing is wrong. */
     public boolean isWell() {
-        return getChecks().stream().allMatch(CheckRow::up);
+        return getChecks().stream().allMatch(row -> row.up() && !row.warning());
     }
 
     public Machine getMachine() {

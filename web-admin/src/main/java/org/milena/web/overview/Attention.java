@@ -8,11 +8,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.milena.broker.api.BrokerStatus;
+import org.milena.broker.api.BrokerStatus.Check;
 import org.milena.broker.api.Monitoring;
 import org.milena.broker.api.Monitoring.Disk;
 import org.milena.broker.api.Monitoring.Totals;
 import org.milena.broker.api.WaitingBranch;
+import org.milena.broker.api.operation.BrokerOperations;
 import org.milena.broker.api.operation.GroupOperations;
 import org.milena.broker.api.operation.GroupOperations.Troubles;
 import org.milena.broker.api.operation.ListQuery;
@@ -34,6 +37,7 @@ public class Attention {
 
     /** Its own point tells more than the check, and where there is something to delete. */
     private static final String DISK_CHECK = "disk space";
+    private static final String DATABASE_CHECK = "metadata";
     /** Transactions that are older hold readers back for longer than these take to notice. */
     private static final Duration LONG = Duration.ofMinutes(1);
     /** The oldest unfinished transactions are looked at. */
@@ -52,6 +56,9 @@ public class Attention {
     private Monitoring monitoring;
 
     @EJB
+    private BrokerOperations brokers;
+
+    @EJB
     private TransactionOperations transactions;
 
     @EJB
@@ -67,6 +74,7 @@ public class Attention {
     private DiskReserve reserve;
 
     private List<Point> points;
+    private Map<String, Check> checks;
 
     public List<Point> getPoints() {
         if (points == null) {
@@ -75,17 +83,32 @@ public class Attention {
         return points;
     }
 
+    /** Why the metadata database is unavailable; null while it is available. */
+    public String getDatabaseFailure() {
+        Check check = checks().get(DATABASE_CHECK);
+        return check == null ? null : check.data().get(Check.WARNING);
+    }
+
+    private Map<String, Check> checks() {
+        if (checks == null) {
+            checks = BrokerStatus.current().readiness();
+        }
+        return checks;
+    }
+
     private List<Point> find() {
         List<Point> found = new ArrayList<>();
         Totals totals = monitoring.totals();
-        BrokerStatus.current().readiness().forEach((name, check) -> {
+        checks().forEach((name, check) -> {
             if (!check.up() && !name.equals(DISK_CHECK)) {
                 found.add(new Point(String.join(", ", check.data().values()), CurrentUrl.under("status"), true));
             }
         });
-        if (totals.offlinePartitions() > 0) {
-            found.add(new Point(Texts.of("Overview", "offline", totals.offlinePartitions()), CurrentUrl.under("topics?internal=true"), true));
+        if (getDatabaseFailure() != null) {
+            found.add(new Point(Texts.of("Health", "database.unavailable", getDatabaseFailure()), CurrentUrl.under("status"), true));
         }
+        ReplicationPoints replication = new ReplicationPoints(CurrentUrl.under("brokers"), topic -> CurrentUrl.of("topic", "name", topic));
+        attempt(found, () -> found.addAll(replication.of(Answers.of(brokers.replication(me.caller())))));
         totals.disks().forEach(disk -> addDisk(found, disk));
         attempt(found, () -> addTransactions(found));
         attempt(found, () -> addGroups(found));

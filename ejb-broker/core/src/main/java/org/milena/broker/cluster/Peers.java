@@ -26,8 +26,11 @@ public interface Peers {
     /** The private request for what a broker's segment cache holds and has served. */
     short CACHE_USE = 30_019;
 
+    /** The private request for a broker's followers that make no progress. */
+    short STALLED_FOLLOWERS = 30_120;
+
     /** Private requests that not every release of a cluster serves. Where the other broker doesn't, they fail with UnsupportedVersionException. */
-    Set<Short> OPTIONAL = Set.of(CACHE, CACHE_USE);
+    Set<Short> OPTIONAL = Set.of(CACHE, CACHE_USE, STALLED_FOLLOWERS);
 
     /**
      * Sends one of Kafka's requests, in a version that the other side serves.

@@ -13,6 +13,7 @@ import org.apache.kafka.common.message.DescribeLogDirsResponseData;
 import org.apache.kafka.common.message.DescribeLogDirsResponseData.DescribeLogDirsResult;
 import org.milena.broker.api.operation.BrokerOperations;
 import org.milena.broker.api.operation.Caller;
+import org.milena.broker.api.operation.ReplicationStatus;
 import org.milena.broker.api.operation.Setting;
 
 /** The cluster and its brokers, by DescribeCluster, DescribeLogDirs and the requests for settings and reassignments. */
@@ -21,8 +22,10 @@ final class BrokerRequests implements BrokerOperations {
     private final Addresses addresses;
     private final MoveRequests moves;
     private final MemberRequests members;
+    private final ReplicationReport replication;
 
-    BrokerRequests(Addresses addresses, MemberRequests members) {
+    BrokerRequests(Addresses addresses, MemberRequests members, ReplicationReport replication) {
+        this.replication = replication;
         this.members = members;
         this.addresses = addresses;
         this.moves = new MoveRequests(addresses);
@@ -42,6 +45,11 @@ final class BrokerRequests implements BrokerOperations {
     @Override
     public CompletionStage<List<Member>> members(Caller caller) {
         return Failures.told("The brokers can't be listed", () -> members.list(caller));
+    }
+
+    @Override
+    public CompletionStage<ReplicationStatus> replication(Caller caller) {
+        return Failures.told("The replication status is not available", () -> replication.status(caller));
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.protocol.types.Schema;
 import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.api.operation.BrokerOperations.CacheUse;
+import org.milena.broker.api.operation.ReplicationStatus.StalledFollower;
 import org.milena.broker.cluster.Peers;
 import org.milena.broker.group.GroupLag;
 import org.milena.broker.metadata.MetadataImage;
@@ -57,6 +58,12 @@ final class ClusterNumbers {
     CompletableFuture<Map<Integer, CacheUse>> caches() {
         return ask(Peers.CACHE_USE, CacheMessages.ANSWER)
                 .thenApply(answers -> answers.stream().collect(Collectors.toMap(CacheMessages::broker, CacheMessages::use)));
+    }
+
+    /** A broker of a release that does not serve the request is left out. */
+    CompletableFuture<List<StalledFollower>> stalledFollowers() {
+        return ask(Peers.STALLED_FOLLOWERS, StalledMessages.RESPONSE)
+                .thenApply(answers -> answers.stream().flatMap(answer -> StalledMessages.followers(answer).stream()).toList());
     }
 
     private CompletableFuture<List<Struct>> ask(short key, Schema answer) {

@@ -59,7 +59,8 @@ public final class Operations implements AutoCloseable {
         this.readers = new TopicReaders(numbers.groups(), numbers.replicas(), answers, here::pause, clock, others);
         Overviews overviews = new Overviews(metadata, numbers, readers);
         this.topics = new TopicRequests(addresses, overviews, new ReplicaRequests(addresses, config));
-        this.brokers = new BrokerRequests(addresses, new MemberRequests(addresses, nodeId, numbers, others));
+        this.brokers = new BrokerRequests(addresses, new MemberRequests(addresses, nodeId, numbers, others),
+                new ReplicationReport(addresses, config, numbers, others));
         this.transactions = new TransactionRequests(addresses, new Coordinators(CoordinatorType.TRANSACTION, addresses, here::pause));
         this.groups = new GroupRequests(addresses, new Coordinators(CoordinatorType.GROUP, addresses, here::pause), overviews);
         this.records = new RecordRequests(addresses, clock);
@@ -72,6 +73,8 @@ public final class Operations implements AutoCloseable {
         registry.register(api(members, NumberMessages.GROUPS, "TellGroups", () -> readers.ownGroups().thenApply(NumberMessages::groups)));
         registry.register(api(members, Peers.CACHE_USE, "TellCache", () ->
                 CompletableFuture.completedFuture(CacheMessages.answer(nodeId, numbers.cache().get()))));
+        registry.register(api(members, Peers.STALLED_FOLLOWERS, "ListStalledFollowers", () ->
+                CompletableFuture.supplyAsync(() -> StalledMessages.response(StalledMessages.local(numbers.replicas())), answers)));
     }
 
     private static PrivateApi api(Members members, short key, String name, Supplier<CompletableFuture<Struct>> answer) {

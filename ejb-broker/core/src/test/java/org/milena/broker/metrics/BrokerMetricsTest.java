@@ -7,6 +7,8 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -28,6 +30,7 @@ import org.milena.broker.metadata.MetadataCache;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
+import org.milena.broker.metadata.Reassignment;
 import org.milena.broker.metrics.prometheus.BrokerMetrics;
 import org.milena.broker.metrics.prometheus.GroupSource.GroupSnapshot;
 import org.milena.broker.replication.AppendGate;
@@ -125,6 +128,49 @@ class BrokerMetricsTest {
                     "kafka_network_requestmetrics_responsebytes_total{request=\"" + request + "\"} 50.0",
                     "kafka_network_requestmetrics_totaltimems_count{request=\"" + request + "\"} 1");
         }
+    }
+
+    @Test
+    void aFollowersFetchIsNotAConsumers() throws IOException {
+        metrics.requestCompleted(ApiKeys.FETCH, (short) 17, 1, 100, 50);
+        metrics.followerFetchCompleted((short) 17, 1, 10, 5);
+        assertThat(scrape()).contains("kafka_network_requestmetrics_requestbytes_total{request=\"Fetch\"} 110.0",
+                "kafka_network_requestmetrics_requestbytes_total{request=\"FetchConsumer\"} 100.0",
+                "kafka_network_requestmetrics_requestbytes_total{request=\"FetchFollower\"} 10.0",
+                "kafka_network_requestmetrics_totaltimems_count{request=\"Fetch\"} 2");
+    }
+
+    @Test
+    void isrChangesUncleanElectionsAndReassignments() throws IOException {
+        Uuid orders = lead("orders", 0).topicId();
+        List<Integer> all = List.of(1, 2, 3);
+        List.of(new PartitionImage(0, ME, 0, all, all),
+                new PartitionImage(0, ME, 0, all, List.of(1)),
+                new PartitionImage(0, ME, 0, all, List.of(1, 2)),
+                new PartitionImage(0, 2, 1, all, List.of(2)), // a shrink that the new leader counts
+                new PartitionImage(0, -1, 1, all, List.of(2), List.of(3), 0, Reassignment.NONE),
+                new PartitionImage(0, 3, 2, all, List.of(3)), // eligible, so the election is clean
+                new PartitionImage(0, -1, 2, all, List.of(3)),
+                new PartitionImage(0, 2, 3, all, List.of(2))).forEach(state -> publish(orders, state));
+        assertThat(scrape()).contains("kafka_server_replicamanager_isrshrinks_total 1.0", "kafka_server_replicamanager_isrexpands_total 1.0",
+                "kafka_controller_controllerstats_uncleanleaderelections_total 1.0",
+                "kafka_controller_kafkacontroller_preferredreplicaimbalancecount 1.0", "kafka_server_replicamanager_reassigningpartitions 0.0");
+
+        publish(orders, new PartitionImage(0, ME, 4, all, List.of(1, 2), List.of(), 0, new Reassignment(List.of(3), List.of())));
+        assertThat(scrape()).contains("kafka_server_replicamanager_reassigningpartitions 1.0",
+                "kafka_cluster_partition_underreplicated{partition=\"0\",topic=\"orders\"} 0.0");
+    }
+
+    private void publish(Uuid orders, PartitionImage state) {
+        metadata.publish(image(Map.of("orders", new TopicImage(orders, "orders", false, List.of(state), Map.of(), false))));
+    }
+
+    @Test
+    void theProcessAsKafkaDashboardsQueryIt() throws IOException {
+        String page = String.join("\n", scrape());
+        assertThat(page).containsPattern("jvm_memory_used_bytes\\{area=\"heap\"} [1-9]").containsPattern("jvm_threads_current [1-9]")
+                .contains("jvm_gc_collection_seconds_sum{gc=", "jvm_gc_collection_seconds_count{gc=");
+        assertThat(page.contains("kafka_server_kafkaserver_linux_disk_write_bytes ")).isEqualTo(Files.isReadable(Path.of("/proc/self/io")));
     }
 
     @Test

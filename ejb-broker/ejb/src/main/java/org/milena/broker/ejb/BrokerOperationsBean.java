@@ -16,6 +16,7 @@ import java.util.concurrent.CompletionStage;
 import org.milena.broker.Broker;
 import org.milena.broker.api.operation.BrokerOperations;
 import org.milena.broker.api.operation.Caller;
+import org.milena.broker.api.operation.ReplicationStatus;
 import org.milena.broker.api.operation.Setting;
 
 /** The cluster and its brokers, for those inside the server. */
@@ -44,6 +45,11 @@ public class BrokerOperationsBean implements BrokerOperations {
     @Override
     public CompletionStage<List<Member>> members(Caller caller) {
         return operations.members(caller);
+    }
+
+    @Override
+    public CompletionStage<ReplicationStatus> replication(Caller caller) {
+        return operations.replication(caller);
     }
 
     @Override

@@ -3,6 +3,7 @@ package org.milena.broker.api.operation;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** The cluster and its brokers. */
@@ -12,6 +13,11 @@ public interface BrokerOperations {
 
     /** All brokers that belong to the cluster, by id, also those that are away. Partitions are counted of the topics that the caller may see. */
     CompletionStage<List<Member>> members(Caller caller);
+
+    /** Offline brokers, partitions that lack in-sync replicas, and followers that make no progress. The broker overrides the default, which fails. */
+    default CompletionStage<ReplicationStatus> replication(Caller caller) {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("This implementation does not report the replication status"));
+    }
 
     /** Takes a broker out of the cluster for good. Fails while it runs or has replicas: see {@link #balance}. */
     CompletionStage<Void> unregister(Caller caller, int broker);

@@ -42,6 +42,8 @@ final class ClusterMetrics implements MultiCollector {
                 health.heartbeatFailure().isPresent() ? 1 : 0);
         out.gauge("milena_replicas_catching_up", "Replicas that have to rejoin the ISR after this broker's start before it is ready",
                 health.catchingUp().size());
+        out.gauge("milena_replicas_stalled", "Followers on this broker that make no progress; the log and the console give the reason",
+                replicas.stalledReplicas().size());
         return out.build();
     }
 }

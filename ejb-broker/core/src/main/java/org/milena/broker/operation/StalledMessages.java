@@ -1,0 +1,53 @@
+package org.milena.broker.operation;
+
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import org.apache.kafka.common.protocol.types.ArrayOf;
+import org.apache.kafka.common.protocol.types.Field;
+import org.apache.kafka.common.protocol.types.Schema;
+import org.apache.kafka.common.protocol.types.Struct;
+import org.apache.kafka.common.protocol.types.Type;
+import org.milena.broker.api.operation.ReplicationStatus.Partition;
+import org.milena.broker.api.operation.ReplicationStatus.StalledFollower;
+import org.milena.broker.replication.ReplicaManager;
+
+/** The response to private request {@value org.milena.broker.cluster.Peers#STALLED_FOLLOWERS}: a broker's followers that make no progress. */
+final class StalledMessages {
+
+    private static final Field TOPIC = new Field("topic", Type.STRING);
+    private static final Field PARTITION = new Field("partition", Type.INT32);
+    private static final Field BROKER = new Field("broker", Type.INT32);
+    private static final Field LEADER = new Field("leader", Type.INT32);
+    private static final Field REASON = new Field("reason", Type.STRING);
+    private static final Field STALLED_MS = new Field("stalled_ms", Type.INT64);
+    private static final Field FOLLOWERS = new Field("followers", new ArrayOf(new Schema(TOPIC, PARTITION, BROKER, LEADER, REASON, STALLED_MS)));
+
+    /** A reason may quote an exception, and a string on the wire holds at most 32,767 bytes. */
+    private static final int MAX_REASON_CHARS = 1_000;
+
+    static final Schema RESPONSE = new Schema(FOLLOWERS);
+
+    private StalledMessages() {
+    }
+
+    /** This broker's own. */
+    static List<StalledFollower> local(ReplicaManager replicas) {
+        return replicas.stalledReplicas().stream().map(each -> new StalledFollower(
+                new Partition(each.partition().topic(), each.partition().partition()), replicas.broker(), each.leader(),
+                each.reason().substring(0, Math.min(each.reason().length(), MAX_REASON_CHARS)), Duration.ofMillis(each.stalledMs()))).toList();
+    }
+
+    static Struct response(List<StalledFollower> followers) {
+        Struct response = new Struct(RESPONSE);
+        return response.set(FOLLOWERS.name, followers.stream().map(each -> response.instance(FOLLOWERS.name)
+                .set(TOPIC.name, each.partition().topic()).set(PARTITION.name, each.partition().index()).set(BROKER.name, each.broker())
+                .set(LEADER.name, each.leader()).set(REASON.name, each.reason()).set(STALLED_MS.name, each.duration().toMillis())).toArray());
+    }
+
+    static List<StalledFollower> followers(Struct response) {
+        return Arrays.stream(response.getArray(FOLLOWERS.name)).map(each -> (Struct) each).map(each -> new StalledFollower(
+                new Partition(each.getString(TOPIC.name), each.getInt(PARTITION.name)), each.getInt(BROKER.name), each.getInt(LEADER.name),
+                each.getString(REASON.name), Duration.ofMillis(each.getLong(STALLED_MS.name)))).toList();
+    }
+}

@@ -1,0 +1,180 @@
+package org.milena.broker.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignablePartition;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignableTopic;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.utils.Utils;
+import org.junit.jupiter.api.Test;
+import org.milena.broker.api.BrokerStatus;
+import org.milena.broker.api.BrokerStatus.Check;
+import org.milena.broker.health.ClusterHealth;
+import org.milena.broker.health.HeartbeatStatus;
+import org.milena.broker.health.MemberHealth;
+import org.milena.broker.log.AppendOrigin;
+
+/** A member of a cluster is ready when it serves clients and has caught up after its start, whatever happens to other brokers. */
+class ReadinessTest {
+
+    private static final long SETTLED_MS = 6_000;
+
+    private final SimCluster cluster = new SimCluster(new Random(1), 3, Map.of("min.insync.replicas", "2"));
+    private final SimTopics topics = new SimTopics(cluster);
+
+    /** The readiness of a broker's current incarnation. */
+    private final class Probe {
+        private final BrokerStatus status = new BrokerStatus();
+        private final HeartbeatStatus heartbeats;
+        private final MemberHealth health;
+
+        private Probe(int broker) {
+            heartbeats = new HeartbeatStatus(cluster.node(broker).threads());
+            health = new MemberHealth(cluster.node(broker).replicas, heartbeats);
+            health.register(status);
+        }
+
+        private Check check() {
+            return status.readiness().get(ClusterHealth.CHECK);
+        }
+
+        /** Probes every 10 ms, so that a moment of wrong readiness is noticed. */
+        private void assertStays(boolean ready) {
+            for (long ms = 0; ms < SETTLED_MS; ms += 10) {
+                Check check = check();
+                assertThat(check.up()).as("after %d ms: %s", ms, check).isEqualTo(ready);
+                cluster.world.advance(10);
+            }
+        }
+
+        private void assertBecomesReady() {
+            cluster.world.advance(SETTLED_MS);
+            assertStays(true);
+        }
+
+        private String reason() {
+            return check().data().get("reason");
+        }
+    }
+
+    private void kill(int... brokers) {
+        for (int broker : brokers) {
+            cluster.node(broker).kill();
+        }
+        cluster.world.advance(SETTLED_MS);
+    }
+
+    private Probe start(int broker) {
+        cluster.node(broker).start();
+        return new Probe(broker);
+    }
+
+    @Test
+    void aBrokerIsUnreadyUntilItIsBackInTheIsrAndLaterLagDoesNotCount() {
+        topics.create("orders", 1, 2, 3);
+        kill(3);
+        topics.write("orders", "Köln 5 €");
+        cluster.cut(3, 1);
+        Probe probe = start(3);
+        probe.assertStays(false);
+        assertThat(probe.reason()).contains("catching up", "orders-0");
+
+        cluster.heal();
+        probe.assertBecomesReady();
+        assertThat(topics.state("orders").isr()).contains(3);
+
+        cluster.cut(3, 1);
+        topics.leader("orders").append(MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(Utils.utf8("서울"))).buffer(),
+                AppendOrigin.CLIENT, 1, error -> { });
+        probe.assertStays(true);
+        assertThat(topics.state("orders").isr()).doesNotContain(3);
+    }
+
+    @Test
+    void anIsrEntryOfThePreviousIncarnationDoesNotCount() {
+        topics.create("orders", 1, 2, 3);
+        cluster.node(3).kill();
+        cluster.cut(3, 1);
+        start(3).assertStays(false);
+    }
+
+    @Test
+    void aReplicaThatAReassignmentAddsDoesNotCount() {
+        topics.create("orders", 1, 2);
+        topics.write("orders", "Köln");
+        cluster.cut(3, 1);
+        topics.controller().ask(new AlterPartitionReassignmentsRequestData().setTopics(List.of(new ReassignableTopic().setName("orders")
+                .setPartitions(List.of(new ReassignablePartition().setReplicas(List.of(1, 2, 3)))))));
+        cluster.world.advance(1_000);
+        kill(3);
+        start(3).assertBecomesReady();
+        assertThat(topics.state("orders").reassignment().adding()).containsExactly(3);
+    }
+
+    /** As a StatefulSet does by default. Broker 1 starts first although only broker 3 has all records. */
+    @Test
+    void aWholeClusterStartsOneReadyBrokerAfterAnother() {
+        topics.create("orders", 3, 2, 1);
+        topics.create("single", 2);
+        kill(1);
+        topics.write("orders", "Köln");
+        kill(2);
+        kill(3);
+        Probe first = start(1);
+        first.assertBecomesReady();
+        assertThat(first.check().data()).containsEntry(Check.WARNING, "Partitions of the cluster without a leader: 2");
+        start(2).assertBecomesReady();
+        start(3).assertBecomesReady();
+        assertThat(cluster.isInSync()).isTrue();
+        assertThat(first.check()).isEqualTo(Check.up(Map.of("active brokers", "3")));
+    }
+
+    @Test
+    void brokersStayReadyWithoutTheDatabaseButNotOneThatAloneHasLostIt() {
+        topics.create("orders", 1, 2, 3);
+        Probe leader = new Probe(1);
+        cluster.nodes.forEach(node -> node.cutFromStore(true));
+        leader.assertStays(true);
+        new Probe(2).assertStays(true);
+
+        cluster.node(2).cutFromStore(false);
+        cluster.node(3).cutFromStore(false);
+        cluster.world.advance(2 * SETTLED_MS);
+        assertThat(leader.reason()).contains("serves none of its partitions");
+        cluster.node(1).cutFromStore(false);
+        leader.assertBecomesReady();
+    }
+
+    @Test
+    void aFencedBrokerIsUnready() {
+        topics.create("orders", 1, 2, 3);
+        Probe isolated = new Probe(1);
+        Probe other = new Probe(2);
+        isolated.assertStays(true);
+        cluster.isolate(1);
+        cluster.world.advance(Reachability.SILENCE_MS + SETTLED_MS);
+        assertThat(isolated.reason()).contains("Broker 1 is fenced");
+        other.assertStays(true);
+        cluster.heal();
+        isolated.assertBecomesReady();
+
+        isolated.heartbeats.superseded();
+        assertThat(isolated.reason()).contains("Another process has registered as broker 1");
+    }
+
+    @Test
+    void aHeartbeatThatHangsCountsAsFailed() {
+        Probe probe = new Probe(1);
+        assertThat(probe.health.heartbeatFailure()).isEmpty();
+        cluster.world.advance(SETTLED_MS);
+        assertThat(probe.health.heartbeatFailure()).contains("No response to a heartbeat for 6 s");
+        probe.heartbeats.succeeded();
+        assertThat(probe.health.heartbeatFailure()).isEmpty();
+    }
+}

@@ -1,0 +1,48 @@
+package org.milena.web.overview;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.milena.broker.api.operation.ReplicationStatus;
+import org.milena.broker.api.operation.ReplicationStatus.Partition;
+import org.milena.broker.api.operation.ReplicationStatus.StalledFollower;
+import org.milena.web.overview.Attention.Point;
+
+/** What the overview lists of a cluster's faults. */
+class ReplicationPointsTest {
+
+    private static final Partition ORDERS = new Partition("orders", 1);
+    private static final StalledFollower STALLED = new StalledFollower(ORDERS, 2, 1, "/données is full", Duration.ofSeconds(45));
+
+    private final ReplicationPoints points = new ReplicationPoints("/brokers", topic -> "/topic/" + topic);
+
+    @Test
+    void aHealthyClusterHasNoEntries() {
+        assertThat(points.of(new ReplicationStatus(List.of(), List.of(), List.of(), List.of(), List.of()))).isEmpty();
+    }
+
+    @Test
+    void faultsThatClientsNoticeComeFirst() {
+        assertThat(points.of(new ReplicationStatus(List.of(3, 4), List.of(new Partition("single", 0)), List.of(ORDERS), List.of(ORDERS),
+                List.of(STALLED)))).containsExactly(
+                new Point("Offline partitions (1), which have no leader and cannot be read or written: single-0.", "/topic/single", true),
+                new Point("Partitions below min.insync.replicas (1), which refuse writes with acks=all: orders-1.", "/topic/orders", true),
+                new Point("Offline brokers: 3, 4. Start them, or remove them from the cluster if they are gone for good.", "/brokers", false),
+                new Point("Under-replicated partitions (1): orders-1.", "/topic/orders", false),
+                new Point("The follower of orders-1 on broker 2 has made no progress for 45 s (leader: broker 1): /données is full",
+                        "/topic/orders", false));
+    }
+
+    @Test
+    void longListsAreShortenedAndInternalTopicsDoNotHideOthers() {
+        List<Partition> many = Stream.concat(IntStream.range(0, 50).mapToObj(i -> new Partition("__consumer_offsets", i)), Stream.of(ORDERS)).toList();
+        List<Point> found = points.of(new ReplicationStatus(List.of(), List.of(), List.of(), many, Stream.generate(() -> STALLED).limit(7).toList()));
+        assertThat(found).hasSize(7);
+        assertThat(found.get(0).text()).startsWith("Under-replicated partitions (51): orders-1, __consumer_offsets-0, ").contains("-18, …");
+        assertThat(found.get(6).text()).startsWith("Further followers that make no progress: 2.");
+    }
+}

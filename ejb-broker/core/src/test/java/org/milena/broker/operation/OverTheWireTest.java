@@ -96,7 +96,7 @@ class OverTheWireTest extends OperationsFixture {
         RecordOperations records = new RecordRequests(addresses, broker.broker().environment().clock());
         GroupOperations groups = new GroupRequests(addresses, coordinators.apply(CoordinatorType.GROUP), null);
         TransactionOperations transactions = new TransactionRequests(addresses, coordinators.apply(CoordinatorType.TRANSACTION));
-        BrokerOperations brokers = new BrokerRequests(addresses, null);
+        BrokerOperations brokers = new BrokerRequests(addresses, null, null);
 
         get(topics.create(ANNA, new TopicOperations.NewTopic("orders", 1, -1, Map.of("retention.ms", "60000"))));
         get(topics.addPartitions(ANNA, "orders", 2));

@@ -45,7 +45,7 @@ class ClusterMonitoringTest {
 
     @BeforeEach
     void start() throws Exception {
-        brokers = new Brokers(dir, id -> Map.of("offsets.topic.num.partitions", "1"));
+        brokers = new Brokers(dir, id -> Map.of("offsets.topic.num.partitions", "1", "milena.segment.cache.bytes", "0"));
         brokers.create("orders");
         try (Admin admin = Admin.create(brokers.properties())) {
             admin.createTopics(List.of(new NewTopic("single", Map.of(0, List.of(3))), new NewTopic("pair", Map.of(0, List.of(1, 3))))).all().get();

@@ -169,6 +169,15 @@ class ReadinessTest {
     }
 
     @Test
+    void aMissingLogCountsOnlyWhereNoOtherBrokerCanServeThePartition() {
+        topics.create("orders", 1, 2);
+        topics.create("single", 1);
+        assertThat(new Probe(1).health.isOnlyReplica(topics.state("single"))).isTrue();
+        assertThat(new Probe(1).health.isOnlyReplica(topics.state("orders"))).isFalse();
+        assertThat(new Probe(2).health.isOnlyReplica(topics.state("single"))).isFalse();
+    }
+
+    @Test
     void aHeartbeatThatHangsCountsAsFailed() {
         Probe probe = new Probe(1);
         assertThat(probe.health.heartbeatFailure()).isEmpty();

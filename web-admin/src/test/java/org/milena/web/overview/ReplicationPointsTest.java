@@ -39,7 +39,8 @@ class ReplicationPointsTest {
 
     @Test
     void longListsAreShortenedAndInternalTopicsDoNotHideOthers() {
-        List<Partition> many = Stream.concat(IntStream.range(0, 50).mapToObj(i -> new Partition("__consumer_offsets", i)), Stream.of(ORDERS)).toList();
+        List<Partition> many = Stream.concat(IntStream.range(0, 50).mapToObj(i -> new Partition("__consumer_offsets", i)), Stream.of(ORDERS))
+                .toList();
         List<Point> found = points.of(new ReplicationStatus(List.of(), List.of(), List.of(), many, Stream.generate(() -> STALLED).limit(7).toList()));
         assertThat(found).hasSize(7);
         assertThat(found.get(0).text()).startsWith("Under-replicated partitions (51): orders-1, __consumer_offsets-0, ").contains("-18, …");

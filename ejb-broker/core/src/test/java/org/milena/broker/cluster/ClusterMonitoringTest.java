@@ -50,7 +50,8 @@ class ClusterMonitoringTest {
         try (Admin admin = Admin.create(brokers.properties())) {
             admin.createTopics(List.of(new NewTopic("single", Map.of(0, List.of(3))), new NewTopic("pair", Map.of(0, List.of(1, 3))))).all().get();
         }
-        await("all brokers know the topics", () -> brokers.all().stream().allMatch(each -> each.broker().metadata().image().topicsById().size() == 3));
+        await("all brokers know the topics",
+                () -> brokers.all().stream().allMatch(each -> each.broker().metadata().image().topicsById().size() == 3));
         brokers.awaitInSync();
     }
 
@@ -128,7 +129,8 @@ class ClusterMonitoringTest {
     }
 
     private void theLossOfTheDatabaseIsVisibleAndLeavesBrokersReady() throws Exception {
-        List<InMemoryMetadataStore> stores = brokers.all().stream().map(each -> (InMemoryMetadataStore) each.broker().environment().store().get()).toList();
+        List<InMemoryMetadataStore> stores = brokers.all().stream()
+                .map(each -> (InMemoryMetadataStore) each.broker().environment().store().get()).toList();
         stores.forEach(store -> store.failWith(new IllegalStateException("Verbindung zurückgesetzt")));
         await("all heartbeats fail", () -> sum("milena_metadata_heartbeat_failing ") == 3);
         await("the cause is known", () -> broker(1).report().heartbeatFailure().orElse("").equals("Verbindung zurückgesetzt"));

@@ -15,7 +15,8 @@ class StalledMessagesTest {
 
     @Test
     void anotherBrokerReadsWhatWasWritten() {
-        List<StalledFollower> followers = List.of(new StalledFollower(new Partition("orders", 7), 3, 1, "/données/로그 is offline", Duration.ofMillis(12_345)));
+        List<StalledFollower> followers = List.of(
+                new StalledFollower(new Partition("orders", 7), 3, 1, "/données/로그 is offline", Duration.ofMillis(12_345)));
         Struct response = StalledMessages.response(followers);
         ByteBuffer bytes = ByteBuffer.allocate(response.sizeOf());
         response.writeTo(bytes);

@@ -17,7 +17,8 @@ class DatabaseCheckTest {
     @Test
     void aStandaloneBrokerReportsAFailedQueryAsAWarning() {
         assertThat(new DatabaseCheck("H2", false, () -> { }).get()).isEqualTo(Check.up(Map.of("database", "H2")));
-        assertThat(new DatabaseCheck("H2", false, FAILING_PING).get()).isEqualTo(Check.up(Map.of("database", "H2", Check.WARNING, "Datei beschädigt")));
+        assertThat(new DatabaseCheck("H2", false, FAILING_PING).get())
+                .isEqualTo(Check.up(Map.of("database", "H2", Check.WARNING, "Datei beschädigt")));
     }
 
     @Test

@@ -8,8 +8,11 @@ import javax.net.ssl.SSLException;
 /** Tells a database that can't be reached yet, which is worth waiting for, from one that has answered and will not change its mind. */
 final class ConnectionFailure {
 
-    /** SQL states of drivers that got no answer, and PostgreSQL's while it starts. Others of class 08 are answers, such as 08P01. */
-    private static final Set<String> NOT_THERE_YET = Set.of("08000", "08001", "08003", "08006", "08007", "57P03");
+    /**
+     * SQL states of drivers that got no answer, and PostgreSQL's while it starts or is a standby that may be promoted. Others of class 08 are
+     * answers, such as 08P01.
+     */
+    private static final Set<String> NOT_THERE_YET = Set.of("08000", "08001", "08003", "08006", "08007", "57P03", "25006");
 
     /** PgBouncer passes on in words, with a state of its own, what happened between it and the database. */
     private static final Pattern PASSED_ON =

@@ -1,43 +1,47 @@
 package org.milena.persistence;
 
-import java.io.PrintWriter;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.SQLFeatureNotSupportedException;
 import java.sql.Statement;
 import java.util.Properties;
-import java.util.logging.Logger;
-import javax.sql.DataSource;
 
 /**
- * Connections to a database of our own. To PostgreSQL there is one per transaction and no pool: metadata changes are rare, a connection
- * that is new can't be stale, and there is no thread to stop. Whoever needs a pool configures a data source of the server.
+ * Connections to a database of our own. {@linkplain KeptConnections A few} to PostgreSQL are kept open, because an idle broker polls it all the
+ * time; {@link ConnectionGuard} validates them before each use.
  *
  * <p>An H2 database is opened by its first connection and closed with its last; one is therefore kept until {@link #close()}, and
  * {@linkplain KeptConnections a few more} for use.
  *
  * <p>Thread-safe.
  */
-final class Connections implements DataSource, AutoCloseable {
+final class Connections implements PlainDataSource, AutoCloseable {
 
     private static final System.Logger LOG = System.getLogger(Connections.class.getName());
+
+    /** The changes of topics, the producer ids and the health check may want one each at the same time. */
+    private static final int KEPT_TO_H2 = 3;
+    /** For the heartbeat and one other caller. All brokers of a cluster count towards max_connections. */
+    private static final int KEPT_TO_POSTGRESQL = 2;
 
     private final java.sql.Driver driver;
     private final String url;
     private final Properties properties = new Properties();
     private final boolean h2;
+    /** Null for H2. */
+    private final PostgreSqlUrl postgreSql;
     /** To H2, until it is closed; guarded by this. */
     private Connection keptOpen;
-    /** To the same open H2 database; guarded by this. */
-    private KeptConnections kept;
+    /** To PostgreSQL, or to the same open H2 database; replaced only while holding this. */
+    private volatile KeptConnections kept;
     /** Of the same; null where it is another process's. Guarded by this. */
     private H2File file;
 
     Connections(DatabaseSettings settings) throws SQLException {
         h2 = settings.url().startsWith("jdbc:h2:");
+        postgreSql = h2 ? null : new PostgreSqlUrl(settings);
         // Without a delay every commit is written before it returns; H2's own default loses the last half second of a
         // halted process. The shutdown hook is ours to avoid: it would hold our class loader until the server ends.
-        url = h2 ? WholeChunks.url(settings.url()) + ";WRITE_DELAY=0;DB_CLOSE_ON_EXIT=FALSE;TRACE_LEVEL_FILE=0" : settings.url();
+        url = h2 ? WholeChunks.url(settings.url()) + ";WRITE_DELAY=0;DB_CLOSE_ON_EXIT=FALSE;TRACE_LEVEL_FILE=0" : postgreSql.url();
         driver = h2 ? org.h2.Driver.load() : new org.postgresql.Driver();
         if (h2) {
             unregisterH2();
@@ -51,11 +55,8 @@ final class Connections implements DataSource, AutoCloseable {
             properties.setProperty("password", settings.password());
         }
         if (!h2) {
-            properties.setProperty("ApplicationName", "milena");
-            // No statement outlives its transaction: behind PgBouncer the next one may be in another session.
-            properties.setProperty("prepareThreshold", "0");
-            properties.setProperty("connectTimeout", "10");
-            properties.setProperty("socketTimeout", "60");
+            properties.putAll(postgreSql.properties());
+            kept = new KeptConnections(this::connectToPostgreSql, KEPT_TO_POSTGRESQL);
         }
         try {
             if (h2) {
@@ -69,20 +70,28 @@ final class Connections implements DataSource, AutoCloseable {
 
     @Override
     public Connection getConnection() throws SQLException {
-        return h2 ? connectToH2() : connect();
+        return h2 ? connectToH2() : kept.take();
+    }
+
+    private Connection connectToPostgreSql() throws SQLException {
+        Connection connection = connect();
+        if (!postgreSql.setsSocketTimeout()) {
+            connection.setNetworkTimeout(Runnable::run, 0); // each loan sets its own
+        }
+        return connection;
     }
 
     private Connection connect() throws SQLException {
         Connection connection = driver.connect(url, properties);
         if (connection == null) {
-            throw new SQLException("no driver for " + url);
+            throw new SQLException("no driver for " + Redaction.of(url));
         }
         return connection;
     }
 
     private void openH2() throws SQLException {
         keptOpen = connect();
-        kept = new KeptConnections(this::connect);
+        kept = new KeptConnections(this::connect, KEPT_TO_H2);
         file = H2File.of(keptOpen);
     }
 
@@ -98,7 +107,7 @@ final class Connections implements DataSource, AutoCloseable {
             execute("SELECT 1");
             return kept.take();
         } catch (SQLException e) {
-            LOG.log(System.Logger.Level.WARNING, "Opening the metadata database again: " + e.getMessage());
+            LOG.log(System.Logger.Level.WARNING, "Opening the metadata database again: " + Redaction.of(e).getMessage());
             letGo();
             openH2();
             return kept.take();
@@ -139,9 +148,11 @@ final class Connections implements DataSource, AutoCloseable {
             if (keptOpen != null) {
                 kept.end();
                 execute("SHUTDOWN");
+            } else if (!h2) {
+                kept.close();
             }
         } catch (SQLException e) {
-            LOG.log(System.Logger.Level.WARNING, "Closing the metadata database: " + e.getMessage());
+            LOG.log(System.Logger.Level.WARNING, "Closing the metadata database: " + Redaction.of(e).getMessage());
         } finally {
             keptOpen = null;
             unregisterDrivers();
@@ -169,45 +180,5 @@ final class Connections implements DataSource, AutoCloseable {
         } catch (SQLException e) {
             throw new IllegalStateException(e);
         }
-    }
-
-    @Override
-    public Connection getConnection(String user, String password) throws SQLException {
-        throw new SQLFeatureNotSupportedException();
-    }
-
-    @Override
-    public PrintWriter getLogWriter() {
-        return null;
-    }
-
-    @Override
-    public void setLogWriter(PrintWriter out) {
-        // the driver's own logging is enough
-    }
-
-    @Override
-    public void setLoginTimeout(int seconds) {
-        // would be the whole server's: connectTimeout is ours
-    }
-
-    @Override
-    public int getLoginTimeout() {
-        return 0;
-    }
-
-    @Override
-    public Logger getParentLogger() throws SQLFeatureNotSupportedException {
-        throw new SQLFeatureNotSupportedException();
-    }
-
-    @Override
-    public <T> T unwrap(Class<T> type) throws SQLException {
-        throw new SQLException("wraps nothing");
-    }
-
-    @Override
-    public boolean isWrapperFor(Class<?> type) {
-        return false;
     }
 }

@@ -11,6 +11,8 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -19,7 +21,8 @@ import javax.naming.NamingException;
 import javax.sql.DataSource;
 
 /**
- * The metadata database, open. Threads may share it; every call blocks, and commits a transaction of its own.
+ * The metadata database, open. Threads may share it; every call blocks, and commits a transaction of its own. On PostgreSQL every
+ * call has {@linkplain Deadlines a deadline}, and runs only on a writable server.
  *
  * <p>With a data source of the server, call it on a thread that has no JTA transaction: the server would enlist the connection.
  */
@@ -38,33 +41,58 @@ public final class Database implements AutoCloseable {
         + "set_config('idle_in_transaction_session_timeout', '5s', true)";
 
     private final DatabaseSettings settings;
+    /** Milena's own connections, or the data source of the server. */
+    private final DataSource pool;
+    private final ConnectionGuard guard;
     private final DataSource dataSource;
+    /** For heartbeats and health checks. */
+    private final DataSource probes;
     private final EntityManagerFactory factory;
     /** Held for writing while H2's file is rewritten. */
     private final ReadWriteLock atWork = new ReentrantReadWriteLock();
     private final boolean h2;
     private final Heartbeat heartbeat;
 
-    private Database(DatabaseSettings settings, DataSource dataSource) throws SQLException {
+    private Database(DatabaseSettings settings, DataSource pool, Deadlines deadlines, ThreadFactory threads) throws SQLException {
         this.settings = settings;
-        this.dataSource = dataSource;
-        PersistenceUnit.Product product = product();
-        h2 = product.name().equals("H2");
-        Migrations.run(dataSource, Database.class.getClassLoader());
-        factory = PersistenceUnit.createFactory(dataSource, product);
-        heartbeat = new Heartbeat(dataSource, dataSource instanceof Connections);
+        this.pool = pool;
+        guard = new ConnectionGuard(pool, toString(), deadlines, threads);
+        try {
+            boolean ownH2 = settings.url() != null && settings.url().startsWith("jdbc:h2:");
+            PersistenceUnit.Product product = product(ownH2 ? pool : guard.forUse(Deadlines.Use.TRANSACTION));
+            h2 = product.name().equals("H2");
+            dataSource = sourceFor(Deadlines.Use.TRANSACTION);
+            probes = sourceFor(Deadlines.Use.PROBE);
+            Migrations.run(dataSource, sourceFor(Deadlines.Use.MIGRATION), Database.class.getClassLoader());
+            factory = PersistenceUnit.createFactory(dataSource, product);
+        } catch (SQLException | RuntimeException | Error e) {
+            guard.close();
+            throw e;
+        }
+        heartbeat = new Heartbeat(probes);
+    }
+
+    /** H2 is a file in this process: it has no standby and no socket. */
+    private DataSource sourceFor(Deadlines.Use use) {
+        return h2 ? pool : guard.forUse(use);
+    }
+
+    /** As {@link #open(DatabaseSettings, ThreadFactory)}, outside an application server. */
+    public static Database open(DatabaseSettings settings) {
+        return open(settings, Executors.defaultThreadFactory());
     }
 
     /**
      * Opens the database, creates or migrates its schema. One that can't be reached yet, or is just starting, is waited for.
      *
+     * @param threads creates the threads that wait for connections to PostgreSQL; they end with {@link #close}
      * @throws DatabaseException the message names the database and the cause
      */
-    public static Database open(DatabaseSettings settings) {
+    public static Database open(DatabaseSettings settings, ThreadFactory threads) {
         long began = System.nanoTime();
         for (boolean said = false; ; said = true) {
             try {
-                return openNow(settings);
+                return openNow(settings, threads);
             } catch (DatabaseException e) {
                 if (!ConnectionFailure.mayPass(e) || System.nanoTime() - began > TimeUnit.MILLISECONDS.toNanos(PATIENCE_MS)) {
                     throw e;
@@ -77,16 +105,28 @@ public final class Database implements AutoCloseable {
         }
     }
 
-    private static Database openNow(DatabaseSettings settings) {
-        DataSource source = null;
+    /** One attempt. */
+    static Database openNow(DatabaseSettings settings, ThreadFactory threads) {
         try {
-            source = settings.jndiName() == null ? new Connections(settings) : ServerDataSource.lookup(settings.jndiName(), PATIENCE_MS);
-            return new Database(settings, source);
+            return openOn(settings.jndiName() == null ? new Connections(settings) : ServerDataSource.lookup(settings.jndiName(), PATIENCE_MS),
+                settings, Deadlines.DEFAULT, threads);
         } catch (NamingException e) {
             throw new DatabaseException("No data source is bound to " + settings.jndiName() + " on this server", e);
+        } catch (DatabaseException e) {
+            throw e;
         } catch (SQLException | RuntimeException | Error e) { // an Error too: libraries meet other versions of themselves on a server
-            closeOwned(source);
-            throw new DatabaseException("The metadata database (" + settings + ") can't be opened: " + rootMessage(e) + wayOut(e), e);
+            throw new DatabaseException("The metadata database (" + describe(settings) + ") can't be opened: " + Redaction.of(rootMessage(e))
+                + wayOut(e), Redaction.of(e));
+        }
+    }
+
+    /** Closes {@code pool} if it is Milena's own and the database cannot be opened. */
+    static Database openOn(DataSource pool, DatabaseSettings settings, Deadlines deadlines, ThreadFactory threads) throws SQLException {
+        try {
+            return new Database(settings, pool, deadlines, threads);
+        } catch (SQLException | RuntimeException | Error e) {
+            closeOwned(pool);
+            throw e;
         }
     }
 
@@ -109,8 +149,12 @@ public final class Database implements AutoCloseable {
                 transaction.commit();
                 return result;
             } catch (RuntimeException | Error e) {
-                if (transaction.isActive()) {
-                    transaction.rollback();
+                try {
+                    if (transaction.isActive()) {
+                        transaction.rollback();
+                    }
+                } catch (RuntimeException connectionLost) {
+                    e.addSuppressed(connectionLost);
                 }
                 throw e;
             }
@@ -127,7 +171,7 @@ public final class Database implements AutoCloseable {
             atWork.readLock().lock();
             try {
                 result = transaction(work);
-                execute("CHECKPOINT SYNC");
+                execute(dataSource, "CHECKPOINT SYNC");
             } finally {
                 atWork.readLock().unlock();
             }
@@ -142,7 +186,7 @@ public final class Database implements AutoCloseable {
 
     /** H2 may trip over a commit while it moves what is in its file. Where somebody is at work the next change sees to it. */
     private void cleanFile() {
-        if (dataSource instanceof Connections own && atWork.writeLock().tryLock()) {
+        if (pool instanceof Connections own && atWork.writeLock().tryLock()) {
             try {
                 own.cleanFile();
             } finally {
@@ -201,28 +245,32 @@ public final class Database implements AutoCloseable {
         }
     }
 
-    /** @throws DatabaseException the database does not answer */
+    /** @throws DatabaseException the database does not respond in time, or is a read-only PostgreSQL */
     public void ping() {
-        execute("SELECT 1");
+        execute(probes, "SELECT 1");
     }
 
     @Override
     public void close() {
         try {
-            heartbeat.close();
             PersistenceUnit.close(factory);
         } finally {
-            closeOwned(dataSource);
+            guard.close();
+            closeOwned(pool);
         }
     }
 
     @Override
     public String toString() {
-        return settings.toString();
+        return describe(settings);
     }
 
-    private void execute(String sql) {
-        try (Connection connection = dataSource.getConnection(); Statement statement = connection.createStatement()) {
+    private static String describe(DatabaseSettings settings) {
+        return (settings.url() == null ? settings : DatabaseSettings.url(Redaction.of(settings.url()), null, null)).toString();
+    }
+
+    private void execute(DataSource source, String sql) {
+        try (Connection connection = source.getConnection(); Statement statement = connection.createStatement()) {
             statement.execute(sql);
         } catch (SQLException e) {
             throw failed(e);
@@ -230,11 +278,11 @@ public final class Database implements AutoCloseable {
     }
 
     private DatabaseException failed(SQLException e) {
-        return new DatabaseException("The metadata database (" + settings + ") failed: " + e.getMessage(), e);
+        return new DatabaseException("The metadata database (" + this + ") failed: " + Redaction.of(e).getMessage() + noPrimary(e), Redaction.of(e));
     }
 
-    private PersistenceUnit.Product product() throws SQLException {
-        try (Connection connection = dataSource.getConnection(); Statement statement = connection.createStatement()) {
+    private PersistenceUnit.Product product(DataSource source) throws SQLException {
+        try (Connection connection = source.getConnection(); Statement statement = connection.createStatement()) {
             DatabaseMetaData about = connection.getMetaData();
             String name = about.getDatabaseProductName();
             if (name.equals("H2")) {
@@ -254,7 +302,7 @@ public final class Database implements AutoCloseable {
         try (var statement = connection.createStatement(); var rows = statement.executeQuery("SHOW fsync")) {
             if (rows.next() && rows.getString(1).equals("off")) {
                 LOG.log(System.Logger.Level.WARNING, "The metadata database ({0}) runs with fsync=off: after a power cut it may forget what "
-                    + "the broker relies on. Set fsync=on", settings);
+                    + "the broker relies on. Set fsync=on", this);
             }
         }
         connection.commit();
@@ -266,7 +314,13 @@ public final class Database implements AutoCloseable {
         if (message.contains("corrupt")) { // an H2 file that was copied while it was in use, say
             return ". Move the file away: topics and settings are then taken from the log directories, which must all be there";
         }
-        return message.contains("statement pooling") ? ". Milena needs transactions: set PgBouncer's pool_mode to transaction or session" : "";
+        return message.contains("statement pooling") ? ". Milena needs transactions: set PgBouncer's pool_mode to transaction or session"
+            : noPrimary(error);
+    }
+
+    private static String noPrimary(Throwable error) {
+        return rootMessage(error).endsWith("targetServerType: primary") ? ". Every server that responds is read-only. "
+            + "Promote a standby or turn off default_transaction_read_only" : "";
     }
 
     private static void closeOwned(DataSource source) {

@@ -11,14 +11,11 @@ import javax.sql.DataSource;
 
 /**
  * Says to a PostgreSQL that a member lives, and reads how the others are: all in one statement, as each does so all the time. Its transaction
- * is not waited for until it is on disk. A connection of our own is kept for the next time; one of the server's is given back to its pool.
+ * is not waited for until it is on disk.
  *
  * <p>Thread-safe.
  */
-final class Heartbeat implements AutoCloseable {
-
-    /** Long for such a statement; whoever waits longer on a connection that is dead in silence is missed by the others. */
-    private static final int PATIENCE_MS = 3_000;
+final class Heartbeat {
 
     private static final String BEAT = """
         with beaten as (update milena_member set beats = beats + 1 where id = ? and incarnation = ? returning id)
@@ -28,36 +25,15 @@ final class Heartbeat implements AutoCloseable {
         from milena_controller c cross join milena_member m where exists (select 1 from beaten) order by m.id""";
 
     private final DataSource source;
-    private final boolean own;
-    private Connection kept;
 
-    /** @param own whether the connections are nobody else's */
-    Heartbeat(DataSource source, boolean own) {
+    Heartbeat(DataSource source) {
         this.source = source;
-        this.own = own;
     }
 
     /** Empty: this start of the broker is not registered any more. */
     synchronized Optional<ClusterState> beat(int broker, long incarnation) throws SQLException {
-        if (kept != null) {
-            try {
-                return beat(kept, broker, incarnation);
-            } catch (SQLException e) { // the database may have started again since the last time: a new connection will tell
-                close();
-            }
-        }
-        if (!own) {
-            try (Connection lent = source.getConnection()) {
-                return beat(lent, broker, incarnation);
-            }
-        }
-        kept = source.getConnection();
-        try {
-            kept.setNetworkTimeout(Runnable::run, PATIENCE_MS);
-            return beat(kept, broker, incarnation);
-        } catch (SQLException e) {
-            close();
-            throw e;
+        try (Connection connection = source.getConnection()) {
+            return beat(connection, broker, incarnation);
         }
     }
 
@@ -77,15 +53,6 @@ final class Heartbeat implements AutoCloseable {
                 }
                 return Optional.ofNullable(state);
             }
-        }
-    }
-
-    @Override
-    public synchronized void close() {
-        try (Connection closing = kept) {
-            kept = null;
-        } catch (SQLException e) {
-            // it was broken already
         }
     }
 }

@@ -7,17 +7,16 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 
 /**
  * Connections to one open H2 database, kept after use for whoever comes next. Hibernate asks each new one for its query timeout, and H2
- * answers that by reading the state of the whole file, which takes longer the more has been written.
+ * answers that by reading the state of the whole file, which takes longer the more has been written. Connections to PostgreSQL are kept in the
+ * same way, as each new one costs the database a process.
  *
  * <p>Thread-safe.
  */
 final class KeptConnections {
-
-    /** The changes of topics, the producer ids and the health check may want one each at the same time. */
-    private static final int MOST_KEPT = 3;
 
     /** Opens a connection to the database. */
     interface Opener {
@@ -25,11 +24,13 @@ final class KeptConnections {
     }
 
     private final Opener opener;
+    private final int mostKept;
     private final Deque<Connection> unused = new ArrayDeque<>();
     private boolean ended;
 
-    KeptConnections(Opener opener) {
+    KeptConnections(Opener opener, int mostKept) {
         this.opener = opener;
+        this.mostKept = mostKept;
     }
 
     /** A connection in auto-commit mode; closing it gives it back. */
@@ -49,13 +50,37 @@ final class KeptConnections {
         unused.clear();
     }
 
+    /** As {@link #end}, for a database that stays open: the unused connections are closed. */
+    void close() {
+        closeUnused(true);
+    }
+
+    private void closeUnused(boolean end) {
+        List<Connection> closing;
+        synchronized (this) {
+            ended |= end;
+            closing = List.copyOf(unused);
+            unused.clear();
+        }
+        for (Connection connection : closing) {
+            try {
+                connection.close();
+            } catch (SQLException e) {
+                // it was broken already
+            }
+        }
+    }
+
     private void giveBack(Connection connection) throws SQLException {
         boolean usable = isReset(connection);
         synchronized (this) {
-            if (usable && !ended && unused.size() < MOST_KEPT) {
+            if (usable && !ended && unused.size() < mostKept) {
                 unused.push(connection);
                 return;
             }
+        }
+        if (!usable) { // the others lead to the same server, and each could take a timeout to find out
+            closeUnused(false);
         }
         connection.close();
     }

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
 import java.sql.Statement;
 import java.util.Collection;
 import java.util.HashSet;
@@ -39,13 +40,17 @@ final class Migrations {
     private Migrations() {
     }
 
-    static void run(DataSource dataSource, ClassLoader loader) throws SQLException {
-        if (isCurrent(dataSource)) {
+    /**
+     * @param ordinary   for finding out whether there is anything to migrate
+     * @param dataSource for the migration, whose statements may take long
+     */
+    static void run(DataSource ordinary, DataSource dataSource, ClassLoader loader) throws SQLException {
+        if (isCurrent(ordinary)) {
             return;
         }
         try (Connection connection = dataSource.getConnection()) {
             if ("PostgreSQL".equals(connection.getMetaData().getDatabaseProductName())) {
-                alone(connection, () -> migrate(dataSource, loader));
+                alone(connection, dataSource, loader);
             } else {
                 migrate(dataSource, loader);
             }
@@ -56,11 +61,11 @@ final class Migrations {
      * Servers that start at once on an empty database would fail at each other's half-made tables. The lock is the transaction's, since a pooler may
      * give each transaction another session.
      */
-    private static void alone(Connection connection, Runnable migration) throws SQLException {
+    private static void alone(Connection connection, DataSource dataSource, ClassLoader loader) throws SQLException {
         connection.setAutoCommit(false);
         try (Statement statement = connection.createStatement()) {
             statement.execute("select pg_advisory_xact_lock(" + LOCK + ")");
-            migration.run();
+            migrate(dataSource, loader);
         } finally {
             connection.rollback();
             connection.setAutoCommit(true);
@@ -68,7 +73,7 @@ final class Migrations {
     }
 
     /** The rule at nearly every start; loading Flyway to find it out takes longer than all the rest of the start. */
-    private static boolean isCurrent(DataSource dataSource) {
+    private static boolean isCurrent(DataSource dataSource) throws SQLException {
         try (Connection connection = dataSource.getConnection(); Statement statement = connection.createStatement();
              ResultSet rows = statement.executeQuery("select \"script\", \"success\" from \"" + HISTORY + "\" where \"version\" <> '0'")) {
             Set<String> done = new HashSet<>();
@@ -79,12 +84,14 @@ final class Migrations {
                 done.add(rows.getString(1));
             }
             return done.equals(Set.copyOf(SCRIPTS));
+        } catch (SQLTimeoutException e) {
+            throw e;
         } catch (SQLException noSuchTable) {
             return false; // what else it may be, Flyway will meet and tell
         }
     }
 
-    private static void migrate(DataSource dataSource, ClassLoader loader) {
+    private static void migrate(DataSource dataSource, ClassLoader loader) throws SQLException {
         if (isCurrent(dataSource)) { // another server did it meanwhile
             return;
         }

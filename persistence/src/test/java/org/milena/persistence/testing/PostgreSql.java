@@ -22,14 +22,20 @@ public final class PostgreSql implements AutoCloseable {
     private final Path dir;
     private final int port;
 
-    private PostgreSql(Path bin) throws IOException, InterruptedException {
+    /** @param primary null for a new database */
+    private PostgreSql(Path bin, PostgreSql primary) throws IOException, InterruptedException {
         this.bin = bin;
         dir = Files.createTempDirectory("milena-postgresql");
         port = freePort();
         if (root()) {
             run(List.of("chown", "postgres", dir.toString()));
         }
-        run(asOwner("initdb", "-D", data(), "-U", "milena", "-A", "trust", "-E", "UTF8", "--locale=C"));
+        if (primary == null) {
+            run(asOwner("initdb", "-D", data(), "-U", "milena", "-A", "trust", "-E", "UTF8", "--locale=C"));
+        } else {
+            run(asOwner("pg_basebackup", "-D", data(), "-h", "127.0.0.1", "-p", String.valueOf(primary.port), "-U", "milena", "--write-recovery-conf",
+                "--checkpoint=fast", "--no-sync"));
+        }
         run(asOwner("pg_ctl", "-D", data(), "-w", "-l", dir.resolve("log").toString(),
             "-o", "-p " + port + " -c max_prepared_transactions=64 -c listen_addresses=127.0.0.1 -c unix_socket_directories=" + dir, "start"));
     }
@@ -53,7 +59,17 @@ public final class PostgreSql implements AutoCloseable {
             System.out.println(skipped);
             Assumptions.abort(skipped);
         }
-        return new PostgreSql(bin.orElseThrow());
+        return new PostgreSql(bin.orElseThrow(), null);
+    }
+
+    /** Starts a hot standby that replicates this server. */
+    public PostgreSql startStandby() throws IOException, InterruptedException {
+        return new PostgreSql(bin, this);
+    }
+
+    /** Returns when this standby has become a primary. */
+    public void promote() throws IOException, InterruptedException {
+        run(asOwner("pg_ctl", "-D", data(), "-w", "promote"));
     }
 
     public int port() {

@@ -60,7 +60,7 @@ final class ConnectionGuard implements AutoCloseable {
     private Connection borrow(Deadlines.Use use) throws SQLException {
         long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(deadlines.connectMs(use));
         int attemptMs = deadlines.probeMs();
-        int rejected = 0;
+        int rejectionsLeft = warnings.isReadOnly() ? 1 : MAX_REJECTED;
         while (true) {
             Loan loan = start();
             boolean connected = false;
@@ -76,7 +76,7 @@ final class ConnectionGuard implements AutoCloseable {
                     throw new SQLTimeoutException("No working connection within " + deadlines.connectMs(use) + " ms", Loan.CONNECTION_FAILURE, e);
                 }
             } catch (SQLException e) {
-                if (!connected || ++rejected == MAX_REJECTED || millisUntil(end) <= 0) {
+                if (!connected || --rejectionsLeft == 0 || millisUntil(end) <= 0) {
                     throw e;
                 }
             }

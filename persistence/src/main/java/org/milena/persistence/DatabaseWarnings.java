@@ -31,6 +31,11 @@ final class DatabaseWarnings {
             + "Heartbeats and metadata changes fail until a writable server is reached. {1}", database, READ_ONLY_REMEDY);
     }
 
+    /** Whether a connection was read-only and none has passed validation since. */
+    boolean isReadOnly() {
+        return readOnly.get();
+    }
+
     /** A connection has passed validation, so the next failure is a new outage. */
     void recovered() {
         timedOut.set(false);

@@ -100,7 +100,9 @@ class PostgreSqlFaultsTest {
         try (Database database = open(source, Deadlines.DEFAULT)) {
             try (AutoCloseable demoted = readOnly()) {
                 assertThatThrownBy(database::ping).isInstanceOf(DatabaseException.class).hasMessageContaining("read-only");
+                int connections = relay.accepted();
                 assertThatThrownBy(() -> database.beat(BROKER, 1)).isInstanceOf(DatabaseException.class).hasMessageContaining("read-only");
+                assertThat(relay.accepted()).as("one attempt for each call from now on").isEqualTo(connections + 1);
                 assertThat(warnings.messages()).singleElement().asString().contains("is read-only and is dropped");
             }
             database.ping();

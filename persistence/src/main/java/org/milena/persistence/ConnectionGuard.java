@@ -37,17 +37,16 @@ final class ConnectionGuard implements AutoCloseable {
         this.pool = pool;
         this.deadlines = deadlines;
         warnings = new DatabaseWarnings(database);
-        executor = new ThreadPoolExecutor(IDLE_THREADS, MAX_THREADS, 1, TimeUnit.MINUTES, new SynchronousQueue<>(), task -> newThread(threads, task));
+        executor = new ThreadPoolExecutor(IDLE_THREADS, MAX_THREADS, 1, TimeUnit.MINUTES, new SynchronousQueue<>(), threads);
     }
 
-    private static Thread newThread(ThreadFactory threads, Runnable task) {
-        Thread thread;
-        try {
-            thread = threads.newThread(task);
-        } catch (IllegalStateException e) { // the application server is stopping, and the broker still has to record its shutdown
-            thread = new Thread(task);
-        }
-        thread.setName("milena-database");
+    /**
+     * Not a managed thread: any caller may need a new one, and Payara gives a managed thread the context of its creator. One that is created
+     * during a request to /health ends without running. This one inherits neither thread locals nor the context class loader.
+     */
+    static Thread newThread(Runnable task) {
+        Thread thread = new Thread(null, task, "milena-database", 0, false);
+        thread.setContextClassLoader(ConnectionGuard.class.getClassLoader());
         thread.setDaemon(true);
         return thread;
     }

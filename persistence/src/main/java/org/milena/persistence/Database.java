@@ -11,7 +11,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReadWriteLock;
@@ -77,22 +76,16 @@ public final class Database implements AutoCloseable {
         return h2 ? pool : guard.forUse(use);
     }
 
-    /** As {@link #open(DatabaseSettings, ThreadFactory)}, outside an application server. */
-    public static Database open(DatabaseSettings settings) {
-        return open(settings, Executors.defaultThreadFactory());
-    }
-
     /**
      * Opens the database, creates or migrates its schema. One that can't be reached yet, or is just starting, is waited for.
      *
-     * @param threads creates the threads that wait for connections to PostgreSQL; they end with {@link #close}
      * @throws DatabaseException the message names the database and the cause
      */
-    public static Database open(DatabaseSettings settings, ThreadFactory threads) {
+    public static Database open(DatabaseSettings settings) {
         long began = System.nanoTime();
         for (boolean said = false; ; said = true) {
             try {
-                return openNow(settings, threads);
+                return openNow(settings, ConnectionGuard::newThread);
             } catch (DatabaseException e) {
                 if (!ConnectionFailure.mayPass(e) || System.nanoTime() - began > TimeUnit.MILLISECONDS.toNanos(PATIENCE_MS)) {
                     throw e;

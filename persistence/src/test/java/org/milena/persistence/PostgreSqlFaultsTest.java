@@ -238,8 +238,8 @@ class PostgreSqlFaultsTest {
     void anInterruptedCallerIsServedAndClosingEndsTheThreads() throws Exception {
         List<Thread> threads = new CopyOnWriteArrayList<>();
         DatabaseSettings settings = settings(server.url());
-        try (Database database = Database.open(settings, task -> {
-            Thread thread = new Thread(task);
+        try (Database database = Database.openNow(settings, task -> {
+            Thread thread = ConnectionGuard.newThread(task);
             threads.add(thread);
             return thread;
         })) {

@@ -1,12 +1,12 @@
 package org.milena.broker.log;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Properties;
 import org.apache.kafka.common.Uuid;
+import org.milena.broker.text.PropertiesFiles;
 
 /**
  * Kafka's {@code meta.properties} (version 1): whose directory this is. A missing file is a new directory.
@@ -22,8 +22,7 @@ record MetaProperties(Optional<String> clusterId, Optional<Integer> nodeId, Uuid
         if (!disk.exists(file)) {
             return new MetaProperties(Optional.empty(), Optional.empty(), Uuid.ZERO_UUID);
         }
-        Properties p = new Properties();
-        p.load(new ByteArrayInputStream(disk.readAll(file)));
+        Properties p = PropertiesFiles.parse(disk.readAll(file));
         try {
             String node = p.getProperty("node.id", p.getProperty("broker.id"));
             String id = p.getProperty("directory.id");

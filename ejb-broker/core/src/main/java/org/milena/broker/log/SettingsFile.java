@@ -1,6 +1,5 @@
 package org.milena.broker.log;
 
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,6 +11,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.errors.KafkaStorageException;
+import org.milena.broker.text.PropertiesFiles;
 
 /**
  * {@code milena-settings.properties} in each log directory: the dynamic settings of brokers and groups, as {@code type/name/key=value};
@@ -79,15 +79,11 @@ final class SettingsFile {
 
     private static Properties read(FileLogDirectory directory) throws IOException {
         Path file = directory.path().resolve(NAME);
-        Properties properties = new Properties();
-        if (directory.disk().exists(file)) {
-            try {
-                properties.load(new ByteArrayInputStream(directory.disk().readAll(file)));
-            } catch (IllegalArgumentException e) {
-                throw malformed(directory, e);
-            }
+        try {
+            return directory.disk().exists(file) ? PropertiesFiles.parse(directory.disk().readAll(file)) : new Properties();
+        } catch (IllegalArgumentException e) {
+            throw malformed(directory, e);
         }
-        return properties;
     }
 
     private static KafkaStorageException malformed(FileLogDirectory directory, IllegalArgumentException why) {

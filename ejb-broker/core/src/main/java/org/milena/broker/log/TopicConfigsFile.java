@@ -1,6 +1,5 @@
 package org.milena.broker.log;
 
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -8,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
+import org.milena.broker.text.PropertiesFiles;
 
 /**
  * {@code milena-topic.properties} in each partition directory: the topic's configs beside its records, so that whoever finds the
@@ -26,8 +26,7 @@ final class TopicConfigsFile {
         if (!disk.exists(file)) {
             return Optional.empty();
         }
-        Properties properties = new Properties();
-        properties.load(new ByteArrayInputStream(disk.readAll(file)));
+        Properties properties = PropertiesFiles.parse(disk.readAll(file));
         Map<String, String> configs = new TreeMap<>();
         properties.forEach((key, value) -> configs.put((String) key, (String) value));
         return Optional.of(configs);

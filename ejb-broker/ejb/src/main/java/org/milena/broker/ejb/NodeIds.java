@@ -1,7 +1,6 @@
 package org.milena.broker.ejb;
 
 import java.io.IOException;
-import java.io.Reader;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,6 +22,7 @@ import org.milena.broker.cluster.MemberStore;
 import org.milena.broker.cluster.Membership;
 import org.milena.broker.metadata.MetadataStore;
 import org.milena.broker.metadata.MetadataStore.Snapshot;
+import org.milena.broker.text.PropertiesFiles;
 
 /**
  * Which broker of the cluster this server is. Without a {@code node.id} it takes the next free one at its first start, and keeps it in its
@@ -172,15 +172,14 @@ final class NodeIds {
         for (Path directory : Stream.concat(logDirectories.stream(), Stream.of(dataDirectory)).toList()) {
             Path file = directory.resolve(FILE);
             if (Files.exists(file)) {
-                try (Reader reader = Files.newBufferedReader(file)) {
-                    Properties values = new Properties();
-                    values.load(reader);
+                try {
+                    Properties values = PropertiesFiles.parse(Files.readAllBytes(file));
                     String id = values.getProperty("node.id", values.getProperty("broker.id"));
                     found.add(new Identity(file, Optional.ofNullable(values.getProperty("cluster.id")),
                         id == null ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(id.trim()))));
                 } catch (IOException | IllegalArgumentException e) {
                     // A disk that fails takes one log directory offline, and not the broker: the others say the same.
-                    LOG.log(System.Logger.Level.WARNING, "Whose directory it is can't be read from {0}: {1}", file, e);
+                    LOG.log(System.Logger.Level.WARNING, "Whose directory it is can''t be read from {0}: {1}", file, e);
                 }
             }
         }

@@ -1,7 +1,6 @@
 package org.milena.broker.ejb;
 
 import java.io.IOException;
-import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -18,6 +17,7 @@ import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.BrokerKeys;
 import org.milena.broker.config.KeyFamilies;
 import org.milena.broker.config.KeysWithoutEffect;
+import org.milena.broker.text.PropertiesFiles;
 import org.milena.persistence.DatabaseSettings;
 
 /**
@@ -48,8 +48,8 @@ final class Settings {
         dataDirectory = usable(dataDirectory(serversData));
         Path path = dataDirectory.resolve(FILE);
         if (Files.exists(path)) {
-            try (Reader reader = Files.newBufferedReader(path)) {
-                file.load(reader);
+            try {
+                file.putAll(PropertiesFiles.parseStrictly(Files.readAllBytes(path)));
             } catch (IOException | IllegalArgumentException e) {
                 throw new ConfigException("The settings in " + path + " can't be read: " + e.getMessage());
             }

@@ -61,7 +61,7 @@ final class Coordinators {
         return addresses.any().ask(caller, request, FindCoordinatorResponseData.class).thenApply(response -> {
             FindCoordinatorResponseData.Coordinator found = response.coordinators().get(0);
             Failures.check(found.errorCode(), found.errorMessage());
-            return addresses.broker(found.nodeId());
+            return new TopicLimitGuard(addresses.broker(found.nodeId()), addresses);
         });
     }
 }

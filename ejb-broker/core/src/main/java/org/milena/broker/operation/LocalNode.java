@@ -7,6 +7,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
@@ -49,6 +50,12 @@ final class LocalNode implements Node, AutoCloseable {
     @Override
     public <R extends ApiMessage> CompletableFuture<R> ask(Caller caller, ApiMessage message, Class<R> response) {
         return ask(caller, message, response, null);
+    }
+
+    /** Checks the caller's role first, and records the refusal in the audit. */
+    @Override
+    public <R extends ApiMessage> CompletableFuture<R> refuse(Caller caller, ApiMessage request, Class<R> response, ApiException reason) {
+        return ask(caller, request, response, (context, refused) -> context.fail(reason));
     }
 
     /** @param elsewhere serves the request in place of this broker's handler; null for that one */

@@ -2,7 +2,10 @@ package org.milena.broker.access;
 
 import io.netty.util.NetUtil;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Addresses that begin with the same bits: {@code 10.1.0.0/16}, or a single one.
@@ -13,6 +16,11 @@ record AddressRange(byte[] address, int bits) {
 
     private static final int IPV6_BYTES = 16;
     private static final int[] IPV4_IN_IPV6 = {10, 11};
+    private static final int MAPPED_PREFIX_BITS = 96;
+    private static final String LITERAL = "([0-9a-fA-F:.]+)(?:%[\\w.-]*)?";
+    private static final Pattern ADDRESS = Pattern.compile(LITERAL + "|\\[" + LITERAL + "]");
+    /** RFC 7239 allows an obfuscated port, which begins with an underscore. */
+    private static final Pattern WITH_PORT = Pattern.compile("(\\[.*]|[0-9.]+):[\\w.-]*");
 
     /** None for what is neither an address in digits nor a range of such. */
     static Optional<AddressRange> parse(String text) {
@@ -22,14 +30,33 @@ record AddressRange(byte[] address, int bits) {
             return Optional.empty();
         }
         int bits = parts.length == 2 ? Integer.parseInt(parts[1]) : address.length * 8;
+        if (address.length < IPV6_BYTES && parts[0].contains(":") && bits >= MAPPED_PREFIX_BITS) {
+            bits -= MAPPED_PREFIX_BITS;
+        }
         return bits > address.length * 8 ? Optional.empty() : Optional.of(new AddressRange(address, bits));
     }
 
     /** Null for what is no address. IPv4 is IPv4, also where a server writes it as IPv6. */
     static byte[] bytes(String address) {
-        String plain = address.indexOf('%') < 0 ? address : address.substring(0, address.indexOf('%'));
-        byte[] bytes = NetUtil.createByteArrayFromIpAddressString(plain);
+        Matcher literal = ADDRESS.matcher(address);
+        byte[] bytes = literal.matches() ? parseLiteral(literal.group(literal.group(1) == null ? 2 : 1)) : null;
         return bytes != null && isMapped(bytes) ? Arrays.copyOfRange(bytes, 12, IPV6_BYTES) : bytes;
+    }
+
+    /** Netty accepts a dotted tail only in IPv4-mapped addresses, although any IPv6 address may have one. */
+    private static byte[] parseLiteral(String literal) {
+        int tail = literal.lastIndexOf(':') + 1;
+        if (tail == 0 || !NetUtil.isValidIpV4Address(literal.substring(tail))) {
+            return NetUtil.createByteArrayFromIpAddressString(literal);
+        }
+        String hex = HexFormat.of().formatHex(NetUtil.createByteArrayFromIpAddressString(literal.substring(tail)));
+        return NetUtil.createByteArrayFromIpAddressString(literal.substring(0, tail) + hex.substring(0, 4) + ":" + hex.substring(4));
+    }
+
+    /** Like {@link #bytes}, for an address that may be followed by a port, as in forwarding headers. */
+    static byte[] host(String endpoint) {
+        Matcher withPort = WITH_PORT.matcher(endpoint);
+        return bytes(withPort.matches() ? withPort.group(1) : endpoint);
     }
 
     private static boolean isMapped(byte[] bytes) {

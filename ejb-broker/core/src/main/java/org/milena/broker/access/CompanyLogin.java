@@ -13,6 +13,7 @@ import org.apache.kafka.common.config.ConfigException;
 import org.milena.broker.api.access.LoginRefusedException;
 import org.milena.broker.api.access.Role;
 import org.milena.broker.config.BrokerConfig;
+import org.milena.broker.text.Utf8;
 
 /**
  * Login by a proxy that has asked the company's directory: it writes the user's name, and the names of his groups, into headers. Those count only
@@ -27,8 +28,6 @@ final class CompanyLogin {
 
     /** Whatever the groups. */
     private static final String EVERYBODY = "*";
-    /** A server that takes the peer's address from one of these can be told any. */
-    private static final List<String> FORWARDED = List.of("X-Forwarded-For", "Forwarded", "Proxy-ip");
 
     private final String userHeader;
     private final String groupsHeader;
@@ -83,26 +82,22 @@ final class CompanyLogin {
         if (names.size() > 1) {
             throw refused("The request has several headers " + userHeader + ": the proxy must replace that of its client");
         }
-        if (FORWARDED.stream().flatMap(header -> headers.apply(header).stream()).anyMatch(value -> names(value, address))) {
+        if (ForwardedHeaders.mayHaveSet(headers, address)) {
             throw refused("This server may have taken the address " + address + " from a header of the request, so it can't be trusted. Turn off "
                     + "proxy-address-forwarding, or have the proxy leave out X-Forwarded-For for its own address");
         }
         Set<String> groups = new HashSet<>();
         if (groupsHeader != null) {
-            headers.apply(groupsHeader).forEach(value -> Stream.of(value.split(",")).map(String::trim).filter(group -> !group.isEmpty())
-                    .forEach(groups::add));
+            headers.apply(groupsHeader).forEach(value -> Stream.of(Utf8.ofHeader(value).split(",")).map(String::trim)
+                    .filter(group -> !group.isEmpty()).forEach(groups::add));
         }
-        return Optional.of(new Identity(names.get(0).trim(), groups));
+        return Optional.of(new Identity(Utf8.ofHeader(names.get(0)).trim(), groups));
     }
 
-    private static boolean names(String forwarded, String address) {
-        return Stream.of(forwarded.split("[,;]")).map(part -> part.trim().replaceFirst("(?i)^for=", "").replaceAll("[\"\\[\\]]", ""))
-                .anyMatch(address::equals);
-    }
-
-    /** The highest that a group gives. */
+    /** The highest that a group gives. A configuration may spell a group as earlier releases misread it from the header. */
     Role role(String name, Collection<String> groups) throws LoginRefusedException {
-        return Stream.concat(groups.stream(), Stream.of(EVERYBODY)).map(roles::get).filter(role -> role != null).max(Role::compareTo)
+        return Stream.concat(groups.stream().flatMap(group -> Stream.of(group, Utf8.asLatin1(group))), Stream.of(EVERYBODY))
+                .map(roles::get).filter(role -> role != null).max(Role::compareTo)
                 .orElseThrow(() -> refused("None of the groups of " + name
                         + " has a role here. An administrator of the server gives them some by " + ROLES));
     }

@@ -2,6 +2,7 @@ package org.milena.broker.access;
 
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.milena.broker.time.BrokerClock;
 
@@ -55,11 +56,22 @@ final class LoginThrottle {
                 - clock.monotonicMillis());
     }
 
-    synchronized void failed(String name, String address) {
+    void failed(String name, String address) {
+        failed(List.of(name), address);
+    }
+
+    /** Counts one attempt that was checked against several user names: once for each name, and once for the address. */
+    synchronized void failed(List<String> names, String address) {
         String network = network(address);
-        for (Who who : new Who[] {new Who(name, network), new Who(name, null), new Who(null, network)}) {
-            failures.put(who, new Failures(recent(who).count + 1, clock.monotonicMillis()));
+        for (String name : names) {
+            count(new Who(name, network));
+            count(new Who(name, null));
         }
+        count(new Who(null, network));
+    }
+
+    private void count(Who who) {
+        failures.put(who, new Failures(recent(who).count + 1, clock.monotonicMillis()));
     }
 
     /** The failures of an address at other names stay: who has an account could else guess on between two logins. */
@@ -79,7 +91,7 @@ final class LoginThrottle {
 
     /** Of IPv6 one customer has all addresses that begin with the same half. */
     private static String network(String address) {
-        byte[] bytes = address == null ? null : AddressRange.bytes(address);
+        byte[] bytes = address == null ? null : AddressRange.host(address);
         return bytes == null ? "" : Arrays.toString(bytes.length == 4 ? bytes : Arrays.copyOf(bytes, IPV6_NETWORK_BYTES));
     }
 }

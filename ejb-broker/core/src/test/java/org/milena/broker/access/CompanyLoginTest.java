@@ -60,6 +60,51 @@ class CompanyLoginTest {
         }
     }
 
+    private static Optional<Identity> identifyForwarded(String peer, String header, String value) throws LoginRefusedException {
+        return identify(company(), peer, Map.of("X-User", List.of("anna"), header, List.of(value)));
+    }
+
+    @Test
+    void everySpellingOfThePeerInAForwardingHeaderIsRefused() {
+        Map<String, List<String>> spellings = Map.of(
+                PROXY, List.of("::ffff:10.1.2.3", "::FFFF:a01:203", "0:0:0:0:0:ffff:0a01:0203", "[::ffff:10.1.2.3]:443", "10.1.2.3:443", "10.01.2.3"),
+                "2001:db8:0:0:0:0:0:1", List.of("2001:DB8::1", "[2001:db8::1]", "[2001:db8::1]:_port", "2001:db8::1%eth0", "[2001:db8::1%25eth0]:1",
+                        "2001:db8::0.0.0.1"));
+        spellings.forEach((peer, all) -> all.forEach(spelling -> Map.of("X-Forwarded-For", spelling + " , 192.0.2.1", "Proxy-ip", spelling,
+                "Forwarded", "for=192.0.2.1, proto=http;For=\"" + spelling + "\"").forEach((header, value) ->
+                        assertThatThrownBy(() -> identifyForwarded(peer, header, value), "%s: %s", header, value)
+                                .isInstanceOf(LoginRefusedException.class))));
+        assertThatThrownBy(() -> identifyForwarded(PROXY, "Forwarded", "for=proxy.invalid")).isInstanceOf(LoginRefusedException.class);
+    }
+
+    @Test
+    void forwardingHeadersThatNameOtherClientsAreAccepted() throws Exception {
+        for (String value : List.of("10.1.2.30, 110.1.2.3:80", "unknown", "client.invalid", "")) {
+            assertThat(identifyForwarded(PROXY, "X-Forwarded-For", value)).as(value).isPresent();
+        }
+        for (String value : List.of("for=192.0.2.1;by=" + PROXY, "for=\"[2001:db8::1]:80\"", "for=unknown, for=_hidden")) {
+            assertThat(identifyForwarded(PROXY, "Forwarded", value)).as(value).isPresent();
+        }
+    }
+
+    @Test
+    void aRangeOfProxiesMayBeWrittenAsMappedAddresses() throws Exception {
+        CompanyLogin login = company("milena.login.proxies", "::ffff:10.1.0.0/112");
+        assertThat(identify(login, PROXY, Map.of("X-User", List.of("anna")))).isPresent();
+        assertThat(identify(login, "10.2.0.1", Map.of("X-User", List.of("anna")))).isEmpty();
+    }
+
+    /** UTF-8 with one character per byte, the same with sign extension, and text that needs no decoding. */
+    @Test
+    void headersAreUtf8() throws Exception {
+        for (String value : List.of("JÃ¼rgen", "J\uffc3\uffbcrgen", "Jürgen")) {
+            assertThat(identify(company(), PROXY, Map.of("X-User", List.of(value)))).contains(new Identity("Jürgen", Set.of()));
+        }
+        assertThat(identify(company(), PROXY, Map.of("X-User", List.of("김"), "X-Groups", List.of("PrÃ¼fer, ê¹\u0080"))))
+                .contains(new Identity("김", Set.of("Prüfer", "김")));
+        assertThat(company("milena.login.roles", "PrÃ¼fer:reader").role("김", Set.of("Prüfer"))).isEqualTo(Role.READER);
+    }
+
     @Test
     void theHighestRoleCounts() throws Exception {
         assertThat(company().role("anna", Set.of("staff", "ops", "night"))).isEqualTo(Role.OPERATOR);

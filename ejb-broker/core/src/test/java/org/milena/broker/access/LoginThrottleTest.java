@@ -69,4 +69,14 @@ class LoginThrottleTest {
         throttle.succeeded("admin", HOME);
         assertThat(throttle.waitMs("admin", HOME)).isZero();
     }
+
+    @Test
+    void spellingsOfAnAddressShareOnePause() {
+        LoginThrottle spelled = new LoginThrottle(new Ticking());
+        for (int i = 0; i < LoginThrottle.FREE; i++) {
+            spelled.failed("Jürgen", i % 2 == 0 ? "192.0.2.1:5000" + i : "[::ffff:192.0.2.1]:5000" + i);
+        }
+        assertThat(spelled.waitMs("Jürgen", "192.0.2.1")).isPositive();
+        assertThat(spelled.waitMs("Jürgen", "192.0.2.2:50000")).isZero();
+    }
 }

@@ -1,6 +1,8 @@
 package org.milena.web.login;
 
 import jakarta.servlet.http.HttpServletRequest;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
@@ -9,6 +11,7 @@ import java.util.Optional;
 import org.milena.broker.api.access.LoginRefusedException;
 import org.milena.broker.api.access.User;
 import org.milena.broker.api.access.Users;
+import org.milena.broker.api.access.Users.Login;
 
 /** What a program sends in {@code Authorization}: a token, or a name and a password. */
 record Credentials(String scheme, String value) {
@@ -23,11 +26,11 @@ record Credentials(String scheme, String value) {
     }
 
     /** None when the request carries nothing. */
-    Optional<User> login(Users users, String address) throws LoginRefusedException {
+    Optional<Login> login(Users users, String address) throws LoginRefusedException {
         return switch (scheme) {
             case "" -> Optional.empty();
-            case "bearer" -> Optional.of(users.loginByToken(value, address));
-            case "basic" -> Optional.of(byPassword(users, address));
+            case "bearer" -> Optional.of(users.authenticateToken(value, address));
+            case "basic" -> Optional.of(new Login(byPassword(users, address), null));
             default -> throw new LoginRefusedException("Authorization is by Basic, with a name and a password, or by Bearer, with a token.",
                     Duration.ZERO);
         };
@@ -36,7 +39,7 @@ record Credentials(String scheme, String value) {
     private User byPassword(Users users, String address) throws LoginRefusedException {
         String pair;
         try {
-            pair = new String(Base64.getDecoder().decode(value), StandardCharsets.UTF_8);
+            pair = text(Base64.getDecoder().decode(value));
         } catch (IllegalArgumentException e) {
             pair = "";
         }
@@ -45,5 +48,14 @@ record Credentials(String scheme, String value) {
             throw new LoginRefusedException("After Basic comes name:password in Base64.", Duration.ZERO);
         }
         return users.login(pair.substring(0, colon), pair.substring(colon + 1), address);
+    }
+
+    /** The challenge asks for UTF-8, but some clients send ISO-8859-1. */
+    private static String text(byte[] bytes) {
+        try {
+            return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+        } catch (CharacterCodingException e) {
+            return new String(bytes, StandardCharsets.ISO_8859_1);
+        }
     }
 }

@@ -4,6 +4,7 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import jakarta.servlet.http.HttpServletRequest;
+import java.time.Instant;
 import org.milena.broker.api.access.Role;
 import org.milena.broker.api.access.User;
 import org.milena.broker.api.operation.Caller;
@@ -13,6 +14,9 @@ import org.milena.broker.api.operation.NameLimits;
 @Named("me")
 @RequestScoped
 public class CurrentUser {
+
+    /** The request attribute that holds {@link #loginExpiry}. */
+    static final String LOGIN_EXPIRY = CurrentUser.class.getName() + ".loginExpiry";
 
     @Inject
     private HttpServletRequest request;
@@ -53,6 +57,11 @@ public class CurrentUser {
     public void stayLoggedIn() {
         request.changeSessionId();
         request.getSession().setAttribute(LoginSession.ATTRIBUTE, new LoginSession(getName()));
+    }
+
+    /** When the token of this request expires; null for a permanent token and for other credentials. */
+    public Instant loginExpiry() {
+        return (Instant) request.getAttribute(LOGIN_EXPIRY);
     }
 
     /** For the broker's operations. */

@@ -17,6 +17,7 @@ import org.milena.broker.api.Configuration;
 import org.milena.broker.api.access.LoginRefusedException;
 import org.milena.broker.api.access.User;
 import org.milena.broker.api.access.Users;
+import org.milena.broker.api.access.Users.Login;
 import org.omnifaces.util.Servlets;
 
 /**
@@ -57,15 +58,16 @@ public class LoginFilter extends HttpFilter {
             Refusal.NO_PAGE.send(response, false);
             return;
         }
-        Optional<User> user;
+        Optional<Login> login;
         try {
-            user = user(request, api);
+            login = login(request, api);
         } catch (LoginRefusedException e) {
             Refusal.of(e).send(response, api);
             return;
         }
-        if (user.isPresent()) {
-            chain.doFilter(new UserRequest(request, user.get()), response);
+        if (login.isPresent()) {
+            request.setAttribute(CurrentUser.LOGIN_EXPIRY, login.get().expiry());
+            chain.doFilter(new UserRequest(request, login.get().user()), response);
         } else if (isOpen(path)) {
             chain.doFilter(request, response);
         } else if (api || request.getHeader(REFRESH) != null) {
@@ -96,13 +98,13 @@ public class LoginFilter extends HttpFilter {
     }
 
     /** By a trusted proxy's headers, then for programs by what the request carries, then by the session. */
-    private Optional<User> user(HttpServletRequest request, boolean api) throws LoginRefusedException {
+    private Optional<Login> login(HttpServletRequest request, boolean api) throws LoginRefusedException {
         Optional<User> company = users.loginByHeaders(name -> Collections.list(request.getHeaders(name)), request.getRemoteAddr());
         if (company.isPresent()) {
-            return company;
+            return Optional.of(new Login(company.get(), null));
         }
-        Optional<User> program = api ? Credentials.of(request).login(users, request.getRemoteAddr()) : Optional.empty();
-        return program.isPresent() ? program : bySession(request);
+        Optional<Login> program = api ? Credentials.of(request).login(users, request.getRemoteAddr()) : Optional.empty();
+        return program.isPresent() ? program : bySession(request).map(user -> new Login(user, null));
     }
 
     private Optional<User> bySession(HttpServletRequest request) {

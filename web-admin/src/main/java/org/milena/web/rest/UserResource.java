@@ -16,12 +16,11 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
-import org.milena.broker.api.access.User;
 import org.milena.broker.api.access.Users;
 import org.milena.web.login.CurrentUser;
+import org.milena.web.rest.view.CreatedTokenView;
 import org.milena.web.rest.view.Listed;
 import org.milena.web.rest.view.NewTokenInput;
-import org.milena.web.rest.view.CreatedTokenView;
 import org.milena.web.rest.view.PasswordInput;
 import org.milena.web.rest.view.TokenView;
 import org.milena.web.rest.view.UserUpdateInput;
@@ -59,23 +58,8 @@ public class UserResource {
     @Path("{name}")
     public Response save(@PathParam("name") String name, UserUpdateInput wanted) {
         boolean known = users.find(name).isPresent();
-        users.save(me.caller(), new User(name, wanted.role(), wanted.topics(), wanted.groups(), false));
-        if (wanted.password() != null) {
-            setPassword(name, wanted.password(), !known);
-        }
+        users.update(me.caller(), new Users.Update(name, wanted.role(), wanted.topics(), wanted.groups(), wanted.password()), me.loginExpiry());
         return Response.status(known ? Response.Status.OK : Response.Status.CREATED).entity(get(name)).build();
-    }
-
-    /** @param isNew the user goes again when the password is refused */
-    private void setPassword(String name, String password, boolean isNew) {
-        try {
-            users.setPassword(me.caller(), name, password);
-        } catch (RuntimeException e) {
-            if (isNew) {
-                users.delete(me.caller(), name);
-            }
-            throw e;
-        }
     }
 
     @DELETE
@@ -87,7 +71,7 @@ public class UserResource {
     @PUT
     @Path("{name}/password")
     public void setPassword(@PathParam("name") String name, PasswordInput wanted) {
-        users.setPassword(me.caller(), name, wanted.password());
+        users.setPassword(me.caller(), name, wanted.password(), me.loginExpiry());
     }
 
     @GET
@@ -99,7 +83,7 @@ public class UserResource {
     @POST
     @Path("{name}/tokens")
     public Response createToken(@PathParam("name") String name, NewTokenInput wanted, @Context UriInfo address) {
-        String secret = users.createToken(me.caller(), name, wanted.name(), wanted.expiresAt());
+        String secret = users.createToken(me.caller(), name, wanted.name(), wanted.expiresAt(), me.loginExpiry());
         return Response.status(Response.Status.CREATED).header(HttpHeaders.LOCATION, Links.below(address, wanted.name()))
                 .entity(new CreatedTokenView(wanted.name(), secret, wanted.expiresAt())).build();
     }

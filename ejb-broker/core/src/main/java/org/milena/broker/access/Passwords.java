@@ -52,17 +52,21 @@ final class Passwords {
     /** @param hash null when there is no such user, or none with a password: that takes as long to find out */
     boolean matches(String password, String hash) {
         String asked = hash == null ? nobodys : hash;
-        byte[] quick = quick(password, asked);
-        byte[] before = shown.get(asked);
-        if (before != null && MessageDigest.isEqual(before, quick)) {
+        if (matchedBefore(password, asked)) {
             return true;
         }
         String[] parts = asked.split(":");
         boolean right = MessageDigest.isEqual(derive(password, bytes(parts[2]), Integer.parseInt(parts[1])), bytes(parts[3]));
         if (right) {
-            shown.put(asked, quick);
+            shown.put(asked, quick(password, asked));
         }
         return right;
+    }
+
+    /** Whether {@link #matches} has already accepted this password for this hash, which may be null. Computes only the quick hash. */
+    boolean matchedBefore(String password, String hash) {
+        String asked = hash == null ? nobodys : hash;
+        return MessageDigest.isEqual(quick(password, asked), shown.get(asked));
     }
 
     /** The hash is nobody's any more. */

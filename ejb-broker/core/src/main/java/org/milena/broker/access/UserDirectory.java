@@ -12,8 +12,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.access.AccessStore.StoredToken;
 import org.milena.broker.access.AccessStore.StoredUser;
@@ -24,6 +26,7 @@ import org.milena.broker.api.access.Users;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.OperationException;
 import org.milena.broker.handler.audit.AuditLog;
+import org.milena.broker.text.Utf8;
 import org.milena.broker.time.BrokerClock;
 
 /** All users and tokens, in memory; a change goes to the store first. Thread-safe. */
@@ -86,29 +89,58 @@ final class UserDirectory implements Users {
 
     // ---- logins
 
+    /**
+     * The console of earlier releases stored non-ASCII names and passwords as their UTF-8 bytes read as ISO-8859-1, so both spellings are tried.
+     * They are not rewritten, because brokers of those releases may share the store. A wrong password counts against both names.
+     */
     @Override
     public User login(String name, String password, String address) throws LoginRefusedException {
-        synchronized (turns[Math.floorMod(name.hashCode(), turns.length)]) {
-            long wait = throttle.waitMs(name, address);
+        List<String> names = spellings(name);
+        int turn = name.chars().filter(each -> each < 0x80).reduce(0, (hash, each) -> 31 * hash + each); // the same for all spellings
+        synchronized (turns[Math.floorMod(turn, turns.length)]) {
+            long wait = names.stream().mapToLong(each -> throttle.waitMs(each, address)).max().orElseThrow();
             if (wait > 0) {
                 throw new LoginRefusedException("There were too many wrong passwords. Try again in " + (wait + 999) / 1000 + " s",
                         Duration.ofMillis(wait));
             }
-            StoredUser known = users.get(name);
-            boolean possible = !password.isEmpty() && password.length() <= LONGEST_PASSWORD;
-            if (passwords.matches(possible ? password : " ", known == null || !possible ? null : known.password())) {
-                throttle.succeeded(name, address);
-                return known.user();
+            Optional<User> user = match(names, password, passwords::matchedBefore).or(() -> match(names, password, passwords::matches));
+            if (user.isPresent()) {
+                names.stream().filter(each -> each.equals(user.get().name()) || !users.containsKey(each))
+                        .forEach(each -> throttle.succeeded(each, address));
+                return user.get();
             }
-            throttle.failed(name, address);
-            LOG.log(Level.WARNING, "A login as {0} from {1} was refused: wrong password", known == null ? "a user that is not there" : name,
-                    String.valueOf(address));
+            throttle.failed(names, address);
+            LOG.log(Level.WARNING, "A login as {0} from {1} was refused: wrong password",
+                    names.stream().anyMatch(users::containsKey) ? name : "a user that is not there", String.valueOf(address));
             throw new LoginRefusedException("The name or the password is wrong", Duration.ZERO);
         }
     }
 
+    private static List<String> spellings(String text) {
+        return Stream.of(text, Utf8.asLatin1(text)).distinct().toList();
+    }
+
+    /** A failure costs the same number of comparisons whether or not the users exist. */
+    private Optional<User> match(List<String> names, String password, BiPredicate<String, String> matches) {
+        boolean possible = !password.isEmpty() && password.length() <= LONGEST_PASSWORD;
+        for (String name : names) {
+            StoredUser known = possible ? users.get(name) : null;
+            for (String spelling : spellings(possible ? password : " ")) {
+                if (matches.test(spelling, known == null ? null : known.password())) {
+                    return Optional.of(known.user());
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
     @Override
     public User loginByToken(String token, String address) throws LoginRefusedException {
+        return authenticateToken(token, address).user();
+    }
+
+    @Override
+    public Login authenticateToken(String token, String address) throws LoginRefusedException {
         Instant now = now();
         StoredToken known = tokens.get(Secrets.hash(token));
         StoredUser owner = known == null ? null : users.get(known.user());
@@ -120,7 +152,7 @@ final class UserDirectory implements Users {
             tokens.computeIfPresent(known.hash(), (hash, still) -> new StoredToken(still.user(), hash,
                     new Token(still.token().name(), still.token().createdAt(), still.token().expiresAt(), now)));
         }
-        return owner.user();
+        return new Login(owner.user(), known.token().expiresAt());
     }
 
     @Override
@@ -132,11 +164,13 @@ final class UserDirectory implements Users {
     @Override
     public User loginByProxy(String name, Set<String> groups, String address) throws LoginRefusedException {
         Role role = company.role(name, groups);
-        StoredUser known = users.get(name);
-        if (known != null && known.user().company() && known.user().role() == role) {
-            return known.user();
+        // A user that an earlier release stored under a garbled name must keep its limits and tokens.
+        Optional<User> known = Stream.of(name, Utf8.asLatin1(name), Utf8.asSignExtended(name)).map(this::find).flatMap(Optional::stream)
+                .filter(User::company).findFirst();
+        if (known.isPresent() && known.get().role() == role) {
+            return known.get();
         }
-        return enter(name, role, address);
+        return enter(known.map(User::name).orElse(name), role, address);
     }
 
     private synchronized User enter(String name, Role role, String address) throws LoginRefusedException {
@@ -184,17 +218,59 @@ final class UserDirectory implements Users {
     }
 
     @Override
-    public synchronized void setPassword(Caller caller, String user, String password) {
+    public synchronized void update(Caller caller, Update update, Instant loginExpiry) {
+        if (find(caller.name()).filter(user -> user.role() == Role.ADMINISTRATOR).isPresent()) {
+            refreshBeforeChange();
+        }
+        String name = update.name();
+        User before = find(name).orElse(new User(name, update.role(), List.of(), List.of(), false));
+        User next = new User(name, update.role(), Objects.requireNonNullElse(update.topics(), before.topics()),
+                Objects.requireNonNullElse(update.groups(), before.groups()), before.company());
+        if (update.password() == null) {
+            save(caller, next);
+            return;
+        }
+        precheck(caller, "SetPassword", name, () -> {
+            checkAdministrator(caller);
+            checkPassword(next, update.password(), loginExpiry);
+        });
+        save(caller, next);
+        setPassword(caller, name, update.password(), loginExpiry);
+    }
+
+    /** The limits that an update keeps may have been set on another broker a moment ago. */
+    private void refreshBeforeChange() {
+        try {
+            refresh();
+        } catch (RuntimeException e) {
+            throw databaseFailure("Reading the users", e);
+        }
+    }
+
+    private static void checkPassword(User user, String password, Instant loginExpiry) {
+        if (loginExpiry != null) {
+            throw Refusals.refused(Errors.CLUSTER_AUTHORIZATION_FAILED,
+                    "A token that expires cannot set a password. Log in with a password, or use a token that does not expire");
+        }
+        if (user.company()) {
+            throw Refusals.invalid(user.name() + " logs in by the company's proxy, and has no password here");
+        }
+        if (password.length() < SHORTEST_PASSWORD || password.length() > LONGEST_PASSWORD) {
+            throw Refusals.refused(Errors.UNACCEPTABLE_CREDENTIAL, "A password has " + SHORTEST_PASSWORD + " to " + LONGEST_PASSWORD + " characters");
+        }
+    }
+
+    @Override
+    public void setPassword(Caller caller, String user, String password) {
+        setPassword(caller, user, password, null);
+    }
+
+    @Override
+    public synchronized void setPassword(Caller caller, String user, String password, Instant loginExpiry) {
         change(caller, "SetPassword", user, null, null, () -> {
             checkSelfOrAdministrator(caller, user);
             StoredUser known = known(user);
-            if (known.user().company()) {
-                throw Refusals.invalid(user + " logs in by the company's proxy, and has no password here");
-            }
-            if (password.length() < SHORTEST_PASSWORD || password.length() > LONGEST_PASSWORD) {
-                throw Refusals.refused(Errors.UNACCEPTABLE_CREDENTIAL, "A password has " + SHORTEST_PASSWORD + " to " + LONGEST_PASSWORD
-                        + " characters");
-            }
+            checkPassword(known.user(), password, loginExpiry);
             put(new StoredUser(known.user(), passwords.hash(password), now()));
             passwords.forget(known.password());
         });
@@ -258,10 +334,19 @@ final class UserDirectory implements Users {
     }
 
     @Override
-    public synchronized String createToken(Caller caller, String user, String name, Instant expiresAt) {
+    public String createToken(Caller caller, String user, String name, Instant expiresAt) {
+        return createToken(caller, user, name, expiresAt, null);
+    }
+
+    @Override
+    public synchronized String createToken(Caller caller, String user, String name, Instant expiresAt, Instant loginExpiry) {
         String secret = Secrets.newToken();
         change(caller, "CreateToken", name + " of " + user, null, expiresAt == null ? null : "expires=" + expiresAt, () -> {
             checkSelfOrAdministrator(caller, user);
+            if (loginExpiry != null && (expiresAt == null || expiresAt.isAfter(loginExpiry))) {
+                throw Refusals.refused(Errors.CLUSTER_AUTHORIZATION_FAILED,
+                        "A token cannot create a token that outlives it. Set expiresAt to " + loginExpiry + " or earlier");
+            }
             known(user);
             checkName(name);
             List<Token> others = tokens(caller, user);
@@ -312,12 +397,26 @@ final class UserDirectory implements Users {
             throw e;
         } catch (RuntimeException e) {
             result = Errors.UNKNOWN_SERVER_ERROR.name();
-            LOG.log(Level.ERROR, operation + " of " + subject + " failed", e);
-            throw Refusals.refused(Errors.UNKNOWN_SERVER_ERROR,
-                    "The metadata database failed, and nothing was changed. Try again: the server's log has more");
+            throw databaseFailure(operation + " of " + subject, e);
         } finally {
             audit.record(caller, operation, subject, before, after, result);
         }
+    }
+
+    /** Runs the checks of a change ahead of it, and records only a refusal. */
+    private void precheck(Caller caller, String operation, String subject, Runnable checks) {
+        try {
+            checks.run();
+        } catch (OperationException e) {
+            audit.record(caller, operation, subject, null, null, e.error());
+            throw e;
+        }
+    }
+
+    private static OperationException databaseFailure(String action, RuntimeException cause) {
+        LOG.log(Level.ERROR, action + " failed", cause);
+        return Refusals.refused(Errors.UNKNOWN_SERVER_ERROR,
+                "The metadata database failed, and nothing was changed. Try again: the server's log has more");
     }
 
     private void checkAdministrator(Caller caller) {

@@ -52,6 +52,11 @@ public class UsersBean implements Users {
     }
 
     @Override
+    public Login authenticateToken(String token, String address) throws LoginRefusedException {
+        return users.authenticateToken(token, address);
+    }
+
+    @Override
     public User loginByProxy(String name, Set<String> groups, String address) throws LoginRefusedException {
         return users.loginByProxy(name, groups, address);
     }
@@ -77,8 +82,18 @@ public class UsersBean implements Users {
     }
 
     @Override
+    public void update(Caller caller, Update update, Instant loginExpiry) {
+        users.update(caller, update, loginExpiry);
+    }
+
+    @Override
     public void setPassword(Caller caller, String user, String password) {
         users.setPassword(caller, user, password);
+    }
+
+    @Override
+    public void setPassword(Caller caller, String user, String password, Instant loginExpiry) {
+        users.setPassword(caller, user, password, loginExpiry);
     }
 
     @Override
@@ -99,6 +114,11 @@ public class UsersBean implements Users {
     @Override
     public String createToken(Caller caller, String user, String name, Instant expiresAt) {
         return users.createToken(caller, user, name, expiresAt);
+    }
+
+    @Override
+    public String createToken(Caller caller, String user, String name, Instant expiresAt, Instant loginExpiry) {
+        return users.createToken(caller, user, name, expiresAt, loginExpiry);
     }
 
     @Override

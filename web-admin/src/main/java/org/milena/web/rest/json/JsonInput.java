@@ -24,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,6 +38,7 @@ import java.util.stream.Collectors;
  */
 public final class JsonInput {
 
+    private static final byte[] BYTE_ORDER_MARK = "\ufeff".getBytes(StandardCharsets.UTF_8);
     private static final JsonProvider PROVIDER = JsonProvider.provider();
     private static final JsonParserFactory PARSERS = PROVIDER.createParserFactory(Map.of());
     private static final JsonBuilderFactory BUILDERS = PROVIDER.createBuilderFactory(Map.of());
@@ -49,13 +51,21 @@ public final class JsonInput {
      * @throws InvalidFieldException a member is not as it should be
      */
     public static <T> T read(byte[] json, Class<T> type) {
-        if (json.length == 0) {
+        byte[] body = withoutByteOrderMark(json);
+        if (body.length == 0) {
             throw new InvalidBodyException("The body is empty. It must be a JSON object, {…}");
         }
-        if (!(parse(json) instanceof JsonObject object)) {
+        if (!(parse(body) instanceof JsonObject object)) {
             throw new InvalidBodyException("The body must be a JSON object, {…}");
         }
         return type.cast(record("", object, type));
+    }
+
+    /** Windows editors begin a UTF-8 file with the mark, and RFC 8259 allows a parser to ignore it. */
+    private static byte[] withoutByteOrderMark(byte[] json) {
+        int length = BYTE_ORDER_MARK.length;
+        return json.length >= length && Arrays.equals(json, 0, length, BYTE_ORDER_MARK, 0, length) ? Arrays.copyOfRange(json, length, json.length)
+                : json;
     }
 
     /**

@@ -7,7 +7,7 @@ import org.milena.web.rest.json.InvalidFieldException;
 /**
  * What a user is to be.
  *
- * @param topics   only topics whose names begin with one of these; all when there is none
+ * @param topics   only topics whose names begin with one of these; all when it is empty; null to leave the limit as it is
  * @param groups   likewise for consumer groups
  * @param password null to leave it as it is
  */
@@ -17,7 +17,5 @@ public record UserUpdateInput(Role role, List<String> topics, List<String> group
         if (role == null) {
             throw new InvalidFieldException("role", "is missing");
         }
-        topics = topics == null ? List.of() : topics;
-        groups = groups == null ? List.of() : groups;
     }
 }

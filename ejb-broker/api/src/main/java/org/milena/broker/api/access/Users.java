@@ -19,6 +19,11 @@ public interface Users {
     /** The user whose token this is. */
     User loginByToken(String token, String address) throws LoginRefusedException;
 
+    /** Like {@link #loginByToken}, and also returns the token's expiry, which limits the credentials that its bearer may create. */
+    default Login authenticateToken(String token, String address) throws LoginRefusedException {
+        throw new UnsupportedOperationException("authenticateToken");
+    }
+
     /**
      * A user whom a trusted proxy has logged in.
      *
@@ -48,9 +53,27 @@ public interface Users {
     void save(Caller caller, User user);
 
     /**
+     * Creates a user, or alters the given parts of one. If the password is refused, nothing is changed.
+     *
+     * @param loginExpiry the caller's {@link Login#expiry}; a password is refused unless it is null
+     */
+    default void update(Caller caller, Update update, Instant loginExpiry) {
+        throw new UnsupportedOperationException("update");
+    }
+
+    /**
      * Ends the user's sessions, too: those that asked for it before {@link #passwordChangedAt}. Users may set their own, administrators everybody's.
      */
     void setPassword(Caller caller, String user, String password);
+
+    /**
+     * Sets a password for a caller who may have logged in with a token.
+     *
+     * @param loginExpiry the caller's {@link Login#expiry}; the request is refused unless it is null
+     */
+    default void setPassword(Caller caller, String user, String password, Instant loginExpiry) {
+        throw new UnsupportedOperationException("setPassword");
+    }
 
     /** When the password of a user was set; sessions that began before are over. */
     Instant passwordChangedAt(String user);
@@ -69,8 +92,41 @@ public interface Users {
      */
     String createToken(Caller caller, String user, String name, Instant expiresAt);
 
+    /**
+     * Creates a token for a caller who may have logged in with a token.
+     *
+     * @param loginExpiry the caller's {@link Login#expiry}; a token that would outlive it is refused
+     */
+    default String createToken(Caller caller, String user, String name, Instant expiresAt, Instant loginExpiry) {
+        throw new UnsupportedOperationException("createToken");
+    }
+
     /** The token is refused from now on. */
     void revokeToken(Caller caller, String user, String name);
+
+    /**
+     * An authenticated user.
+     *
+     * @param expiry when the token that was presented expires; null for a permanent token and for other credentials
+     */
+    record Login(User user, Instant expiry) {
+    }
+
+    /**
+     * A change of a user.
+     *
+     * @param topics   topic prefixes; null keeps the current ones, and an empty list removes the limit
+     * @param groups   group prefixes, likewise
+     * @param password null keeps the current one
+     */
+    record Update(String name, Role role, List<String> topics, List<String> groups, String password) {
+
+        /** Omits the password. */
+        @Override
+        public String toString() {
+            return "Update[name=" + name + ", role=" + role + ", topics=" + topics + ", groups=" + groups + "]";
+        }
+    }
 
     /**
      * A token without its secret.

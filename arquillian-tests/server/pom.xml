@@ -17,7 +17,7 @@
     <milena.test.first-run.kafka.port>20592</milena.test.first-run.kafka.port>
     <milena.test.first-run.offset>12400</milena.test.first-run.offset>
     <milena.test.redeploys>3</milena.test.redeploys>
-    <milena.test.password>a password for tests</milena.test.password>
+    <milena.test.password>Passwort für Tests 하늘</milena.test.password>
     <milena.clients.required>${env.CI}</milena.clients.required>
     <wildfly.home>${project.build.directory}/wildfly-${version.wildfly}</wildfly.home>
     <payara.home>${project.build.directory}/payara6</payara.home>
@@ -110,7 +110,6 @@
             <PAYARA_ADMIN>${milena.test.payara.admin}</PAYARA_ADMIN>
             <PAYARA_PORTBASE>${milena.test.payara.portbase}</PAYARA_PORTBASE>
             <PAYARA_KAFKA_PORT>${milena.test.payara.kafka.port}</PAYARA_KAFKA_PORT>
-            <ADMIN_PASSWORD>${milena.test.password}</ADMIN_PASSWORD>
             <AS_JAVA>${java.home}</AS_JAVA>
           </environmentVariables>
         </configuration>

@@ -26,7 +26,9 @@ import org.apache.kafka.common.serialization.StringSerializer;
 /** Consumer groups. */
 final class GroupPages {
 
-    private static final String POISON = "poison";
+    private static final String POISON = "ungültig";
+    /** A group is named after its topic, with this suffix. */
+    private static final String GROUP = "-Käufer-독자";
     private static final long LONG_AGO_MS = Duration.ofHours(1).toMillis();
     /** Members take some seconds to come back, and the page to see it. */
     private static final long PATIENCE_MS = 30_000;
@@ -41,7 +43,7 @@ final class GroupPages {
         }
         try (KafkaProducer<String, String> producer = new KafkaProducer<>(Map.of("bootstrap.servers", console.bootstrap()), new StringSerializer(),
                 new StringSerializer())) {
-            for (String value : List.of("first", POISON, "last")) {
+            for (String value : List.of("첫째", POISON, "마지막")) {
                 producer.send(new ProducerRecord<>(topic, 0, System.currentTimeMillis() - LONG_AGO_MS, null, value));
             }
         }
@@ -50,7 +52,7 @@ final class GroupPages {
     /** An ordinary consumer: what it can't process it tries again. */
     private static Thread worker(Console console, String topic, AtomicBoolean over) {
         Thread worker = new Thread(() -> {
-            Map<String, Object> properties = Map.of("bootstrap.servers", console.bootstrap(), "group.id", topic, "client.id", "worker",
+            Map<String, Object> properties = Map.of("bootstrap.servers", console.bootstrap(), "group.id", topic + GROUP, "client.id", "worker",
                     "auto.offset.reset", "earliest", "enable.auto.commit", "false", "heartbeat.interval.ms", "200");
             try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(properties, new StringDeserializer(), new StringDeserializer())) {
                 consumer.subscribe(List.of(topic));
@@ -83,7 +85,7 @@ final class GroupPages {
             OffsetAndMetadata offset = null;
             long deadline = System.nanoTime() + Duration.ofMillis(PATIENCE_MS).toNanos();
             while ((offset == null || offset.offset() != 1) && System.nanoTime() < deadline) {
-                offset = admin.listConsumerGroupOffsets(name).partitionsToOffsetAndMetadata().get().get(new TopicPartition(name, 0));
+                offset = admin.listConsumerGroupOffsets(name + GROUP).partitionsToOffsetAndMetadata().get().get(new TopicPartition(name, 0));
             }
         }
     }
@@ -120,7 +122,7 @@ final class GroupPages {
         produce(console, name);
         Page page = console.admin();
         page.navigate(console.url() + "/new-group");
-        page.fill("[id$=name]", name);
+        page.fill("[id$=name]", name + GROUP);
         page.fill("[id$=read]", name);
         page.click("[id$=create]");
         assertThat(page.locator("#partitions tbody tr td").nth(3)).hasText("3");
@@ -140,10 +142,10 @@ final class GroupPages {
         assertThat(page.locator("#partitions tbody tr td").nth(3)).hasText("1");
         page.click(".tabs a:has-text('Remove')");
         console.looksRight(page);
-        page.fill("[id$=confirmation]", name);
+        page.fill("[id$=confirmation]", name + GROUP);
         page.click("[id$=delete]");
         assertThat(page).hasURL(Pattern.compile(".*/groups"));
-        assertThat(page.locator(".notice")).containsText(name);
+        assertThat(page.locator(".notice")).containsText(name + GROUP);
         page.context().close();
     }
 }

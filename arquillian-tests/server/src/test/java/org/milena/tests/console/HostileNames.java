@@ -3,6 +3,7 @@ package org.milena.tests.console;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
 import com.microsoft.playwright.Page;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +19,7 @@ import org.assertj.core.api.Assertions;
 /** What clients may write anywhere stays text in the console. */
 final class HostileNames {
 
-    private static final String EVIL = "<img src=x onerror=alert(1)>&amp;'\"#{1+1}?x=1&y";
+    private static final String EVIL = "<img src=x onerror=alert(1)>&amp;'\"#{1+1}?x=1&y=Köln하늘";
 
     private HostileNames() {
     }
@@ -37,7 +38,7 @@ final class HostileNames {
                 KafkaConsumer<String, String> consumer = new KafkaConsumer<>(Map.of("bootstrap.servers", console.bootstrap(), "group.id", group,
                         "client.id", EVIL, "auto.offset.reset", "earliest"), new StringDeserializer(), new StringDeserializer())) {
             ProducerRecord<String, String> record = new ProducerRecord<>(topic, EVIL, EVIL);
-            record.headers().add(EVIL, EVIL.getBytes());
+            record.headers().add(EVIL, EVIL.getBytes(StandardCharsets.UTF_8));
             producer.send(record).get();
             consumer.subscribe(List.of(topic));
             while (consumer.poll(Duration.ofMillis(100)).isEmpty()) {

@@ -23,7 +23,7 @@ final class LoginPages {
         assertThat(page.locator("main")).containsText(console.bootstrap());
         console.looksRight(page);
         page.fill("#name", "admin");
-        page.fill("#password", "wrong");
+        page.fill("#password", "ungültig");
         page.click("#enter");
         assertThat(page.locator("[role=alert]")).containsText("wrong");
         page.context().close();
@@ -35,11 +35,11 @@ final class LoginPages {
 
     static void aPageAsksForALoginAndComesBack(Console console) {
         Page page = console.stranger();
-        page.navigate(console.url() + "/topics?q=some");
+        page.navigate(console.url() + "/topics?q=K%C3%B6ln");
         page.fill("#name", "admin");
         page.fill("#password", console.password());
         page.click("#enter");
-        page.waitForURL(console.url() + "/topics?q=some");
+        page.waitForURL(console.url() + "/topics?q=K%C3%B6ln");
         page.context().close();
     }
 

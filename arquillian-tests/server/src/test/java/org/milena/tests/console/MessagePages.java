@@ -16,7 +16,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 /** Messages. */
 final class MessagePages {
 
-    private static final String MARKUP = "<b onclick=\"x\">&amp;</b>";
+    private static final String MARKUP = "<b onclick=\"x\">&amp;Köln 하늘</b>";
 
     private MessagePages() {
     }
@@ -74,18 +74,18 @@ final class MessagePages {
     static void newMessagesAppearByThemselves(Console console) throws Exception {
         String topic = "live-" + Uuid.randomUuid();
         try (KafkaProducer<String, String> producer = producer(console)) {
-            producer.send(new ProducerRecord<>(topic, "k", "before")).get();
+            producer.send(new ProducerRecord<>(topic, "키", "früher")).get();
             Page page = console.admin();
             page.navigate(console.url() + "/messages?from=live&topic=" + topic);
-            assertThat(page.locator("#found")).containsText("before");
-            producer.send(new ProducerRecord<>(topic, "k", "the first to come")).get();
-            assertThat(page.locator("#found")).containsText("the first to come");
+            assertThat(page.locator("#found")).containsText("früher");
+            producer.send(new ProducerRecord<>(topic, "키", "die Nächste")).get();
+            assertThat(page.locator("#found")).containsText("die Nächste");
 
             page.click("text=Pause");
-            producer.send(new ProducerRecord<>(topic, "k", "while it was paused")).get();
+            producer.send(new ProducerRecord<>(topic, "키", "während der Pause")).get();
             assertThat(page.locator("#found")).not().hasAttribute("data-live", "");
             page.click("text=Go on");
-            assertThat(page.locator("#found")).containsText("while it was paused");
+            assertThat(page.locator("#found")).containsText("während der Pause");
             page.context().close();
         }
     }

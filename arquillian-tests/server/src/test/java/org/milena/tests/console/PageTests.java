@@ -22,6 +22,10 @@ public final class PageTests {
         tests.put("a stranger sees the front page, and logs in", LoginPages::aStrangerLogsIn);
         tests.put("a topic is made and found", TopicPages::aTopicIsMadeAndFound);
         tests.put("REST: a job lives by its token", RestApi::aJobLivesByItsToken);
+        tests.put("forms and query parameters keep non-ASCII text", NonAsciiText::formsKeepText);
+        tests.put("non-ASCII and garbled credentials log in", NonAsciiText::credentialsLogIn);
+        tests.put("proxy login headers are UTF-8", NonAsciiText::proxyHeadersAreUtf8);
+        tests.put("REST: an expiring token creates no lasting credentials", RestApi::anExpiringTokenCreatesNoLastingCredentials);
         tests.put("REST: the server tells no paths to strangers", RestApi::theServerTellsNoPathsToStrangers);
         return tests;
     }
@@ -43,6 +47,7 @@ public final class PageTests {
         tests.put("health shows what the broker does", BrokerPages::healthShowsWhatTheBrokerDoes);
         tests.put("REST: bad input is told with what is right", RestApi::badInputIsToldWithWhatIsRight);
         tests.put("REST: each role may do what it says", RestApi::eachRoleMayDoWhatItSays);
+        tests.put("REST: omitted limits of a user stay", RestApi::omittedLimitsStay);
         tests.put("REST: the page has commands to copy", RestApi::thePageHasCommandsToCopy);
         tests.put("records that vanish too early lead to the topic's retention",
                 OverviewPages::recordsThatVanishTooEarlyLeadToTheTopicsRetention);

@@ -6,12 +6,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.microsoft.playwright.Page;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.Uuid;
 
 /** The REST interface, as scripts use it. */
 final class RestApi {
 
+    private static final String PASSWORD = "Kennwort für 하늘";
     private static final List<String> ROLES = List.of("viewer", "reader", "operator", "administrator");
 
     private RestApi() {
@@ -19,7 +24,7 @@ final class RestApi {
 
     static void aJobLivesByItsToken(Console console) throws Exception {
         String topic = "job-" + Uuid.randomUuid();
-        String group = topic + "-readers";
+        String group = topic + "-Käufer-독자";
         RestClient admin = RestClient.byPassword(console, "admin", console.password());
         RestClient job = RestClient.byToken(console,
                 admin.call("POST", "/users/admin/tokens", "{\"name\": \"" + topic + "\"}", 201).get("token").getAsString());
@@ -28,7 +33,7 @@ final class RestApi {
                 .hasValue("/milena/api/v1/topics/" + topic);
         JsonObject sent = job.call("POST", "/topics/" + topic + "/records?format=json", """
             {"records": [{"partition": 1, "key": "하늘", "value": {"id": 9223372036854775807, "price": 1.10}}, {"partition": 1, "value": null},
-             {"partition": 1, "valueBase64": "/wAB", "headers": [{"name": "a", "value": "b"}]}]}""", 200);
+             {"partition": 1, "valueBase64": "/wAB", "headers": [{"name": "Größe", "value": "5 €"}]}]}""", 200);
         assertThat(sent.getAsJsonArray("items").get(2)).hasToString("{\"partition\":1,\"offset\":2}");
 
         JsonObject page = job.call("GET", "/topics/" + topic + "/records?format=json&partition=1&offset=0&limit=2", null, 200);
@@ -39,6 +44,7 @@ final class RestApi {
         JsonObject rest = job.call("GET", page.get("next").getAsString(), null, 200);
         assertThat(rest.getAsJsonArray("items")).hasSize(1);
         assertThat(rest.getAsJsonArray("items").get(0).getAsJsonObject().get("valueBase64").getAsString()).isEqualTo("/wAB");
+        assertThat(rest.getAsJsonArray("items").get(0).getAsJsonObject().get("headers").toString()).contains("Größe", "5 €");
         assertThat(rest.get("end").getAsBoolean()).isTrue();
         assertThat(job.call("GET", "/topics/" + topic + "/records?last=1", null, 200).getAsJsonArray("items")).hasSize(1);
 
@@ -47,12 +53,42 @@ final class RestApi {
         job.call("GET", "/groups/" + group, null, 404);
         job.call("PATCH", "/groups/" + group + "/offsets", target, 200);
         assertThat(job.call("GET", "/groups/" + group, null, 200).get("lag").getAsInt()).isEqualTo(3);
+        try (Admin kafka = console.kafka()) {
+            assertThat(kafka.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata().get()).as("the id as clients spell it").hasSize(2);
+        }
         job.call("DELETE", "/groups/" + group, null, 204);
 
         job.call("DELETE", "/topics/" + topic, null, 204);
         assertThat(job.call("GET", "/topics/" + topic, null, 404).get("error").getAsString()).isEqualTo("UNKNOWN_TOPIC_OR_PARTITION");
         admin.call("DELETE", "/users/admin/tokens/" + topic, null, 204);
         job.call("GET", "/topics", null, 401);
+    }
+
+    static void anExpiringTokenCreatesNoLastingCredentials(Console console) throws Exception {
+        String user = "/users/Jürgen-" + Uuid.randomUuid();
+        Instant expiry = Instant.now().plus(Duration.ofDays(1)).truncatedTo(ChronoUnit.SECONDS);
+        String token = "{\"name\": \"%s\", \"expiresAt\": \"%s\"}";
+        RestClient admin = RestClient.byPassword(console, "admin", console.password());
+        admin.call("PUT", user, "{\"role\": \"administrator\"}", 201);
+        RestClient job = RestClient.byToken(console,
+                admin.call("POST", user + "/tokens", token.formatted("täglich", expiry), 201).get("token").getAsString());
+
+        job.call("PUT", user + "/password", "{\"password\": \"" + PASSWORD + "\"}", 403);
+        job.call("PUT", user + "-neu", "{\"role\": \"viewer\", \"password\": \"" + PASSWORD + "\"}", 403);
+        job.call("GET", user + "-neu", null, 404);
+        job.call("POST", "/users/admin/tokens", "{\"name\": \"für immer\"}", 403);
+        job.call("POST", user + "/tokens", token.formatted("länger", expiry.plusSeconds(1)), 403);
+        job.call("POST", user + "/tokens", token.formatted("ebenso", expiry), 201);
+        admin.call("DELETE", user, null, 204);
+    }
+
+    static void omittedLimitsStay(Console console) throws Exception {
+        String user = "/users/Jürgen-" + Uuid.randomUuid();
+        RestClient admin = RestClient.byPassword(console, "admin", console.password());
+        admin.call("PUT", user, "\ufeff{\"role\": \"viewer\", \"topics\": [\"orders.\"], \"groups\": [\"주문.\"]}", 201);
+        assertThat(admin.call("PUT", user, "{\"role\": \"operator\"}", 200).toString()).contains("[\"orders.\"]", "[\"주문.\"]");
+        assertThat(admin.call("PUT", user, "{\"role\": \"operator\", \"topics\": []}", 200).toString()).contains("주문.").doesNotContain("orders.");
+        admin.call("DELETE", user, null, 204);
     }
 
     /** Some servers describe by themselves what they find in applications, and to anybody. */
@@ -87,12 +123,12 @@ final class RestApi {
         RestClient admin = RestClient.byPassword(console, "admin", console.password());
         admin.call("POST", "/topics", "{\"name\": \"" + topic + "\"}", 201);
         for (String role : ROLES) {
-            String user = role + "-" + topic;
-            admin.call("PUT", "/users/" + user, "{\"role\": \"" + role + "\", \"password\": \"" + topic + "\"}", 201);
-            RestClient caller = RestClient.byPassword(console, user, topic);
+            String user = role + "-Jürgen-김-" + topic;
+            admin.call("PUT", "/users/" + user, "{\"role\": \"" + role + "\", \"password\": \"" + PASSWORD + "\"}", 201);
+            RestClient caller = RestClient.byPassword(console, user, PASSWORD);
             check(caller, role, "viewer", "GET", "/topics/" + topic, null);
             check(caller, role, "reader", "GET", "/topics/" + topic + "/records", null);
-            check(caller, role, "operator", "POST", "/topics/" + topic + "/records", "{\"records\": [{\"value\": \"x\"}]}");
+            check(caller, role, "operator", "POST", "/topics/" + topic + "/records", "{\"records\": [{\"value\": \"Köln\"}]}");
             check(caller, role, "administrator", "GET", "/audit?size=1", null);
             admin.call("DELETE", "/users/" + user, null, 204);
         }

@@ -11,6 +11,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
@@ -30,7 +31,11 @@ final class RestClient {
     }
 
     static RestClient byPassword(Console console, String user, String password) {
-        return new RestClient(console, "Basic " + Base64.getEncoder().encodeToString((user + ":" + password).getBytes(StandardCharsets.UTF_8)));
+        return byPassword(console, user, password, StandardCharsets.UTF_8);
+    }
+
+    static RestClient byPassword(Console console, String user, String password, Charset charset) {
+        return new RestClient(console, "Basic " + Base64.getEncoder().encodeToString((user + ":" + password).getBytes(charset)));
     }
 
     static RestClient byToken(Console console, String token) {
@@ -59,7 +64,7 @@ final class RestClient {
     /** @param path as for {@link #call}, or that of a description */
     HttpResponse<String> send(String method, String path, String body, String... headers) throws IOException, InterruptedException {
         URI address = URI.create(root + (path.matches(".*(/api/v1/|/openapi).*") ? path : "/milena/api/v1" + path));
-        HttpRequest.Builder request = HttpRequest.newBuilder(address)
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(address.toASCIIString()))
                 .timeout(Duration.ofSeconds(60)).method(method, body == null ? BodyPublishers.noBody() : BodyPublishers.ofString(body));
         if (body != null) {
             request.header("Content-Type", "application/json");

@@ -75,7 +75,7 @@ final class TopicPages {
         Map<String, Object> settings = Map.of("bootstrap.servers", console.bootstrap());
         try (KafkaProducer<String, String> producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
             for (int i = 0; i < records; i++) {
-                producer.send(new ProducerRecord<>(name, 0, System.currentTimeMillis() - 60_000, "key", "value " + i));
+                producer.send(new ProducerRecord<>(name, 0, System.currentTimeMillis() - 60_000, "키", "Größe " + i));
             }
         }
         return name;

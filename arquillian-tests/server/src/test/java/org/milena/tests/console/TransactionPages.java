@@ -26,7 +26,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 /** Transactions that hold readers back, and dead letters. */
 final class TransactionPages {
 
-    private static final String MARKUP = "<i>&amp;</i>";
+    private static final String MARKUP = "<i>&amp;Köln 하늘</i>";
 
     private TransactionPages() {
     }
@@ -35,13 +35,13 @@ final class TransactionPages {
     static void whatHoldsReadersBackIsEnded(Console console) throws Exception {
         String name = "held-" + Uuid.randomUuid();
         Page page = console.admin();
-        Map<String, Object> transactional = Map.of("transactional.id", name, "transaction.timeout.ms", 600_000);
+        Map<String, Object> transactional = Map.of("transactional.id", name + "-거래", "transaction.timeout.ms", 600_000);
         try (Admin admin = console.kafka(); KafkaProducer<String, String> producer = producer(console, transactional)) {
             admin.createTopics(List.of(new NewTopic(name, 1, (short) 1))).all().get();
             producer.initTransactions();
             producer.beginTransaction();
-            producer.send(new ProducerRecord<>(name, "first")).get();
-            producer.send(new ProducerRecord<>(name, "second")).get();
+            producer.send(new ProducerRecord<>(name, "첫째")).get();
+            producer.send(new ProducerRecord<>(name, "둘째")).get();
             XaBranches.leaveInDoubt(console.bootstrap(), name + "-server", name);
 
             page.navigate(console.url() + "/transactions?q=" + name);
@@ -82,10 +82,10 @@ final class TransactionPages {
         Page page = console.admin();
         try (Admin admin = console.kafka(); KafkaProducer<String, String> producer = producer(console, Map.of())) {
             admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1), new NewTopic(letters, 1, (short) 1))).all().get();
-            admin.alterConsumerGroupOffsets(topic + "-audit", Map.of(new TopicPartition(topic, 0), new OffsetAndMetadata(0))).all().get();
+            admin.alterConsumerGroupOffsets(topic + "-Prüfung", Map.of(new TopicPartition(topic, 0), new OffsetAndMetadata(0))).all().get();
             for (int i = 0; i < 3; i++) {
-                ProducerRecord<String, String> letter = new ProducerRecord<>(letters, "k", "v" + i);
-                Map.of("topic", topic, "partition", "0", "offset", "4" + i, "group", topic + "-shop", "attempts", "10",
+                ProducerRecord<String, String> letter = new ProducerRecord<>(letters, "키", "Größe " + i);
+                Map.of("topic", topic, "partition", "0", "offset", "4" + i, "group", topic + "-가게", "attempts", "10",
                         "cause", "java.lang.Exception", "cause.message", MARKUP + i).forEach((header, value) ->
                                 letter.headers().add("milena.dead-letter." + header, value.getBytes(StandardCharsets.UTF_8)));
                 producer.send(letter).get();
@@ -98,8 +98,8 @@ final class TransactionPages {
             for (int i = 0; i < 100 && page.locator(".warning").count() == 0; i++) {
                 page.reload(); // which groups read a topic is looked up every two seconds, and this one is new
             }
-            assertThat(page.locator(".warning")).containsText(topic + "-audit");
-            assertThat(page.locator(".warning")).not().containsText(topic + "-shop");
+            assertThat(page.locator(".warning")).containsText(topic + "-Prüfung");
+            assertThat(page.locator(".warning")).not().containsText(topic + "-가게");
             console.looksRight(page);
 
             page.click("[id$=chosen]");

@@ -20,11 +20,11 @@ final class UserPages {
 
     /** From an administrator's idea to the end of the user; and the audit has it all. */
     static void aUserComesAndGoes(Console console) throws Exception {
-        String name = "kim-" + Uuid.randomUuid();
+        String name = "김-Jürgen-" + Uuid.randomUuid();
         Page admin = console.admin();
         create(console, admin, name);
 
-        Page kim = console.login(name, "kim's first one");
+        Page kim = console.login(name, "Jürgens erstes 암호");
         assertThat(kim.locator("#menu")).containsText("Topics");
         assertThat(kim.locator("#menu")).not().containsText("Users");
         kim.navigate(console.url() + "/users");
@@ -51,7 +51,7 @@ final class UserPages {
         console.looksRight(admin);
         admin.click("text=Create user");
         admin.fill("[id='user:name']", name);
-        admin.fill("[id='user:password']", "kim's first one");
+        admin.fill("[id='user:password']", "Jürgens erstes 암호");
         admin.fill("[id='user:topics']", "orders.\nbills.");
         admin.click("[id='user:create']");
         assertThat(admin.locator("[role=status]")).containsText("User " + name + " is there.");
@@ -62,13 +62,13 @@ final class UserPages {
     private static void changePassword(Console console, Page page) {
         page.navigate(console.url() + "/account");
         page.fill("[id='secret:old']", "a guess");
-        page.fill("[id='secret:wanted']", "kim's second one");
-        page.fill("[id='secret:again']", "kim's second one");
+        page.fill("[id='secret:wanted']", "Jürgens zweites 암호");
+        page.fill("[id='secret:again']", "Jürgens zweites 암호");
         page.click("[id='secret:set']");
         assertThat(page.locator("[role=alert]")).containsText("That is not your present password.");
-        page.fill("[id='secret:old']", "kim's first one");
-        page.fill("[id='secret:wanted']", "kim's second one");
-        page.fill("[id='secret:again']", "kim's second one");
+        page.fill("[id='secret:old']", "Jürgens erstes 암호");
+        page.fill("[id='secret:wanted']", "Jürgens zweites 암호");
+        page.fill("[id='secret:again']", "Jürgens zweites 암호");
         page.click("[id='secret:set']");
         assertThat(page.locator("[role=status]")).containsText("Your password is changed.");
     }

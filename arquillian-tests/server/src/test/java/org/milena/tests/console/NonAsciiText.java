@@ -12,7 +12,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import org.apache.kafka.common.Uuid;
 
-/** Non-ASCII text on each path that the application server decodes: forms, query parameters and headers. Runs on both servers. */
+/** Non-ASCII text on each path that the application server decodes: forms, query parameters and headers. */
 final class NonAsciiText {
 
     private static final String KEY = "키";
@@ -25,7 +25,7 @@ final class NonAsciiText {
           fields.set('jakarta.faces.partial.ajax', 'true');
           fields.set('jakarta.faces.partial.execute', '@all');
           fields.set('jakarta.faces.source', 'send');
-          fields.set('send', 'send');
+          fields.set('jakarta.faces.partial.event', 'click');
           const headers = {'Content-Type': 'application/x-www-form-urlencoded', 'Faces-Request': 'partial/ajax'};
           return (await fetch(form.action, {method: 'POST', headers, body: fields.toString()})).text();
         }""";
@@ -85,7 +85,7 @@ final class NonAsciiText {
         return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
     }
 
-    /** The test acts as the proxy that login.conf names. */
+    /** The test acts as the proxy that login.conf names. A stock Payara rejects non-ASCII headers itself, so this is not a smoke test. */
     static void proxyHeadersAreUtf8(Console console) throws Exception {
         String name = "김-Jürgen-" + Uuid.randomUuid();
         String login = "X-Test-User: " + name + "\r\nX-Test-Groups: andere, Prüfer-검사\r\n";

@@ -24,7 +24,6 @@ public final class PageTests {
         tests.put("REST: a job lives by its token", RestApi::aJobLivesByItsToken);
         tests.put("forms and query parameters keep non-ASCII text", NonAsciiText::formsKeepText);
         tests.put("non-ASCII and garbled credentials log in", NonAsciiText::credentialsLogIn);
-        tests.put("proxy login headers are UTF-8", NonAsciiText::proxyHeadersAreUtf8);
         tests.put("REST: an expiring token creates no lasting credentials", RestApi::anExpiringTokenCreatesNoLastingCredentials);
         tests.put("REST: the server tells no paths to strangers", RestApi::theServerTellsNoPathsToStrangers);
         return tests;
@@ -37,6 +36,7 @@ public final class PageTests {
         tests.put("a topic's setting is changed after a look at what follows", TopicPages::aSettingIsChangedAfterALook);
         tests.put("records and topics are deleted after a count and a name", TopicPages::recordsAreDeletedAfterACount);
         tests.put("what clients write stays text", HostileNames::staysText);
+        tests.put("proxy login headers are UTF-8", NonAsciiText::proxyHeadersAreUtf8);
         tests.put("no page opens by a detour", LoginPages::noPageOpensByADetour);
         tests.put("a message is found and sent again", MessagePages::aMessageIsFoundAndSentAgain);
         tests.put("new messages appear by themselves", MessagePages::newMessagesAppearByThemselves);

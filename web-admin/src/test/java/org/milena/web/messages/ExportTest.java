@@ -31,10 +31,15 @@ class ExportTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"=1+1", "+1", "-1", "@SUM(A1)", "\t=1", "\r=1", "\n=1", "\uff1d1+1", "=HYPERLINK(\"http://x\",\"y\")"})
+    @ValueSource(strings = {"=1+1", "+1", "-1+1", "@SUM(A1)", "\tä", "\rä", "\nä", "\uff1d1+1", "=HYPERLINK(\"http://x\",\"y\")"})
     void noCellIsAFormula(String text) throws IOException {
         String quoted = "\"'" + text.replace("\"", "\"\"") + "\"";
         assertThat(write(Export.CSV, record(7, TIME, text, text))).contains(",text," + quoted + ",text," + quoted + ",");
+    }
+
+    @Test
+    void noFormulaFollowsASemicolon() throws IOException {
+        assertThat(write(Export.CSV, record(7, TIME, "ä;=1+2;ö", "-1"))).contains(",text,\"ä;'=1+2;ö\",text,\"-1\",");
     }
 
     @Test

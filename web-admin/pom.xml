@@ -32,6 +32,10 @@
   </dependencies>
   <build>
     <plugins>
+      <plugin><!-- CEL's classes carry annotations whose libraries are left out -->
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration><compilerArgs combine.children="append"><arg>-Xlint:-classfile</arg></compilerArgs></configuration>
+      </plugin>
       <plugin><artifactId>maven-war-plugin</artifactId><configuration><failOnMissingWebXml>true</failOnMissingWebXml></configuration></plugin>
     </plugins>
   </build>

@@ -31,6 +31,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.Message;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.milena.broker.coordinator.CoordinatorRuntime;
+import org.milena.broker.regex.RegexLimits;
 import org.milena.broker.time.BrokerClock;
 import org.milena.broker.transaction.CoordinatorMessages.Action;
 import org.milena.broker.transaction.HangingTransactions.Owner;
@@ -146,6 +147,9 @@ final class TransactionQueries {
         if (pattern == null || pattern.isEmpty()) {
             return id -> true;
         }
+        RegexLimits.violation(pattern).ifPresent(violation -> {
+            throw new InvalidRegularExpression("Transaction ID pattern is not a valid regular expression: " + violation + ".");
+        });
         try {
             return Pattern.compile(pattern)::matches;
         } catch (PatternSyntaxException e) {

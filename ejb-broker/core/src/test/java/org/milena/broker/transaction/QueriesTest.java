@@ -102,6 +102,8 @@ class QueriesTest {
         assertThat(answer.transactionStates()).hasSize(1);
         assertThatThrownBy(() -> f.coordinator.list(request().setTransactionalIdPattern("(ab(cd"))).isInstanceOf(InvalidRegularExpression.class)
                 .hasMessage("Transaction ID pattern `(ab(cd` is not a valid regular expression: error parsing regexp: missing closing ): `(ab(cd`.");
+        assertThatThrownBy(() -> f.coordinator.list(request().setTransactionalIdPattern("((ä{1000}){1000}){1000}")))
+                .isInstanceOf(InvalidRegularExpression.class).hasMessageContaining("it is too large");
         f.log.stallLoads();
         f.elect();
         f.world.run();

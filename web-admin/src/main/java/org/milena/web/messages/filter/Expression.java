@@ -21,6 +21,7 @@ import dev.cel.runtime.CelStandardFunctions;
 import dev.cel.runtime.CelVariableResolver;
 import dev.cel.runtime.standard.AddOperator.AddOverload;
 import dev.cel.runtime.standard.BytesFunction.BytesOverload;
+import dev.cel.runtime.standard.MatchesFunction.MatchesOverload;
 import dev.cel.runtime.standard.StringFunction.StringOverload;
 import java.math.BigDecimal;
 import java.util.HashMap;
@@ -47,12 +48,12 @@ final class Expression {
     private static final long MAX_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private static final CelOptions OPTIONS = CelOptions.current().maxExpressionCodePointSize(MAX_LENGTH).maxParseRecursionDepth(50)
-            .comprehensionMaxIterations(MAX_STEPS).maxRegexProgramSize(1000).enableHeterogeneousNumericComparisons(true).build();
+            .comprehensionMaxIterations(MAX_STEPS).enableHeterogeneousNumericComparisons(true).build();
 
     private static final Set<?> LEFT_OUT = Set.of(Overload.Arithmetic.ADD_STRING, Overload.Arithmetic.ADD_BYTES, Overload.Arithmetic.ADD_LIST,
             Overload.Conversions.STRING_TO_BYTES, Overload.Conversions.BYTES_TO_STRING);
     private static final Set<?> LEFT_OUT_AT_RUNTIME = Set.of(AddOverload.ADD_STRING, AddOverload.ADD_BYTES, AddOverload.ADD_LIST,
-            BytesOverload.STRING_TO_BYTES, StringOverload.BYTES_TO_STRING);
+            BytesOverload.STRING_TO_BYTES, StringOverload.BYTES_TO_STRING, MatchesOverload.MATCHES, MatchesOverload.MATCHES_STRING);
 
     private static final CelCompiler COMPILER = CelCompilerFactory.standardCelCompilerBuilder().setOptions(OPTIONS)
             .setStandardDeclarations(CelStandardDeclarations.newBuilder().filterFunctions((function, overload) -> !LEFT_OUT.contains(overload))
@@ -61,13 +62,14 @@ final class Expression {
             .addVar("key", SimpleType.DYN).addVar("value", SimpleType.DYN).addVar("headers", MapType.create(SimpleType.STRING, SimpleType.DYN))
             .addVar("offset", SimpleType.INT).addVar("partition", SimpleType.INT).addVar("timestamp", SimpleType.TIMESTAMP).build();
 
-    private static final CelRuntime RUNTIME = CelRuntimeFactory.plannerRuntimeBuilder().setOptions(OPTIONS)
-            .setStandardFunctions(CelStandardFunctions.newBuilder().filterFunctions((function, overload) -> !LEFT_OUT_AT_RUNTIME.contains(overload))
-                    .build()).build();
+    private static final CelStandardFunctions FUNCTIONS = CelStandardFunctions.newBuilder()
+            .filterFunctions((function, overload) -> !LEFT_OUT_AT_RUNTIME.contains(overload)).build();
 
     private final CelRuntime.Program program;
     private final ContentReader reader;
     private final BooleanSupplier cancelled;
+    /** Of the evaluation in progress, by {@link System#nanoTime}. */
+    private long deadline;
 
     /** @param cancelled asked while the expression runs, which ends when it is true */
     Expression(String text, ContentReader reader, BooleanSupplier cancelled) throws ExpressionException {
@@ -76,14 +78,15 @@ final class Expression {
         this.program = compile(text);
     }
 
-    private static CelRuntime.Program compile(String text) throws ExpressionException {
+    private CelRuntime.Program compile(String text) throws ExpressionException {
         try {
             CelAbstractSyntaxTree tree = COMPILER.compile(text).getAst();
             CelType result = tree.getResultType();
             if (!result.equals(SimpleType.BOOL) && !result.equals(SimpleType.DYN)) {
                 throw new ExpressionException(1, 1, "This gives " + result.name() + ", not true or false");
             }
-            return RUNTIME.createProgram(tree);
+            return CelRuntimeFactory.plannerRuntimeBuilder().setOptions(OPTIONS).setStandardFunctions(FUNCTIONS)
+                    .addFunctionBindings(new RegexMatches(tree, this::checkpoint).bindings()).build().createProgram(tree);
         } catch (CelValidationException e) {
             CelIssue issue = e.getErrors().get(0);
             throw new ExpressionException(Math.max(1, issue.getSourceLocation().getLine()), Math.max(0, issue.getSourceLocation().getColumn()) + 1,
@@ -95,16 +98,12 @@ final class Expression {
 
     /** @throws ExpressionException it can't be said of this record, which may lack a field */
     boolean matches(int partition, StoredRecord stored) throws ExpressionException {
-        long end = System.nanoTime() + MAX_NANOS;
+        deadline = System.nanoTime() + MAX_NANOS;
         try {
             Map<String, Optional<Object>> variables = new HashMap<>();
             CelVariableResolver resolver = name ->
                     variables.computeIfAbsent(name, wanted -> Optional.ofNullable(variable(wanted, partition, stored)));
-            Object result = program.trace(resolver, (part, value) -> {
-                if (cancelled.getAsBoolean() || System.nanoTime() - end > 0) {
-                    throw new CancellationException("it takes longer than a second");
-                }
-            });
+            Object result = program.trace(resolver, (part, value) -> checkpoint());
             if (result instanceof Boolean found) {
                 return found;
             }
@@ -113,6 +112,12 @@ final class Expression {
             throw new ExpressionException(1, 1, e.getCause() == null ? e.getMessage() : e.getCause().getMessage());
         } catch (CancellationException e) {
             throw new ExpressionException(1, 1, e.getMessage());
+        }
+    }
+
+    private void checkpoint() {
+        if (cancelled.getAsBoolean() || System.nanoTime() - deadline > 0) {
+            throw new CancellationException("it takes longer than a second");
         }
     }
 

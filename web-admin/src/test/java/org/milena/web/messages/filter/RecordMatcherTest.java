@@ -7,6 +7,8 @@ import static org.milena.web.messages.Records.header;
 import static org.milena.web.messages.Records.record;
 
 import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -106,6 +108,34 @@ class RecordMatcherTest {
         }
         assertThat(matcher.matches(0, record(1, "k", list))).isFalse();
         assertThat(matcher.firstFailure()).containsAnyOf("Iteration budget exceeded", "No matching overload");
+    }
+
+    @Test
+    void anOversizedLiteralPatternIsRefusedWithItsPlace() {
+        assertThatThrownBy(() -> matcher("offset > 0 &&\n key.matches('((ä{1000}){1000}){1000}')"))
+                .isInstanceOfSatisfying(ExpressionException.class, e -> assertThat(List.of(e.line(), e.column())).containsExactly(2, 14))
+                .hasMessageStartingWith("The regular expression is not valid: it is too large");
+        assertThatThrownBy(() -> matcher("value.l.exists(t, matches(t, '('))")).hasMessageEndingWith("missing closing )");
+        assertThatThrownBy(() -> matcher("key.matches('(ä{1000}){30}') || key.matches('(ö{1000}){30}')")).hasMessageContaining("too large together");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"key.matches(value.p)", "matches(key, value.p)", "[value.p].exists(p, key.matches(p))"})
+    void aComputedPatternIsCheckedBeforeItIsCompiled(String expression) throws ExpressionException {
+        RecordMatcher matcher = matcher(expression);
+        assertThat(matcher.matches(0, record(1, "서울 Köln", "{\"p\":\"K.{1,900}n$\"}"))).isTrue();
+        assertThat(matcher.matches(0, record(2, "서울 Köln", "{\"p\":\"^K\"}"))).isFalse();
+        assertThat(matcher.matches(0, record(3, "서울 Köln", "{\"p\":\"((ä{1000}){1000}){1000}\"}"))).isFalse();
+        assertThat(matcher.firstFailure()).startsWith("partition 0, offset 3: The regular expression is not valid: it is too large");
+    }
+
+    @Test
+    void aCancelledSearchEndsAMatchInProgress() throws ExpressionException {
+        AtomicInteger checkpoints = new AtomicInteger();
+        RecordMatcher matcher = new RecordMatcher(new Filter("", "", "", "", "key.matches('[äö]+ü')"), reader,
+                () -> checkpoints.incrementAndGet() > 20);
+        assertThat(matcher.matches(0, record(1, "äü", null))).isTrue();
+        assertThat(matcher.matches(0, record(2, "ä".repeat(20_000) + "ü", null))).isFalse();
     }
 
     @Test

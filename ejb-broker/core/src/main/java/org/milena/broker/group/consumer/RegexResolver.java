@@ -2,6 +2,7 @@ package org.milena.broker.group.consumer;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+import java.lang.System.Logger.Level;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -12,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.apache.kafka.common.errors.InvalidRegularExpression;
 import org.milena.broker.metadata.MetadataImage;
+import org.milena.broker.regex.RegexLimits;
 
 /**
  * Finds the topics that match subscribed regular expressions (RE2/J: linear time, whatever the expression). Shared by the shards
@@ -19,7 +21,9 @@ import org.milena.broker.metadata.MetadataImage;
  */
 public final class RegexResolver {
 
+    private static final System.Logger LOG = System.getLogger(RegexResolver.class.getName());
     private static final int CACHED = 1_000;
+    private static final int LOGGED_CHARACTERS = 200;
 
     private final Executor executor;
     private final Map<String, Cached> cache = recent();
@@ -56,7 +60,7 @@ public final class RegexResolver {
         return CompletableFuture.runAsync(() -> complaint(regex), executor);
     }
 
-    /** @throws InvalidRegularExpression RE2/J cannot read it */
+    /** @throws InvalidRegularExpression RE2/J cannot read it, or it exceeds the {@link RegexLimits} */
     void check(String regex) {
         complaint(regex).ifPresent(wrong -> {
             throw new InvalidRegularExpression(wrong);
@@ -83,6 +87,9 @@ public final class RegexResolver {
     }
 
     private static Pattern compile(String regex) {
+        RegexLimits.violation(regex).ifPresent(violation -> {
+            throw new InvalidRegularExpression("SubscribedTopicRegex is not a valid regular expression: " + violation + ".");
+        });
         try {
             return Pattern.compile(regex);
         } catch (PatternSyntaxException e) {
@@ -125,7 +132,9 @@ public final class RegexResolver {
                     topics.add(topic);
                 }
             }
-        } catch (InvalidRegularExpression e) {
+        } catch (InvalidRegularExpression e) { // accepted by an earlier release, and loaded from the log
+            LOG.log(Level.WARNING, "A consumer group's stored subscription matches no topics. " + e.getMessage()
+                    + " Subscribe with a simpler expression than `" + regex.substring(0, Math.min(regex.length(), LOGGED_CHARACTERS)) + "`");
             return Set.of();
         }
         return topics;

@@ -13,9 +13,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.InvalidRegularExpression;
 import org.junit.jupiter.api.Test;
+import org.milena.broker.group.record.GroupValue.ConsumerGroupMemberMetadata;
+import org.milena.broker.testing.Logged;
 
 /** Server-side regular expressions: resolved off the shard's thread, remembered in the log, refreshed with back-off. */
 class RegexSubscriptionTest {
+
+    private static final String OVERSIZED = "((ä{1000}){1000}){1000}";
 
     private final GroupHarness shard = new GroupHarness();
     private final Deque<Runnable> background = new ArrayDeque<>();
@@ -61,6 +65,30 @@ class RegexSubscriptionTest {
         assertThatThrownBy(() -> member("m", "foo[").join()).isInstanceOf(InvalidRegularExpression.class)
                 .hasMessage("SubscribedTopicRegex `foo[` is not a valid regular expression: missing closing ].");
         assertThat(shard.log).isEmpty();
+    }
+
+    @Test
+    void anOversizedExpressionIsRefused() {
+        assertThatThrownBy(() -> member("m", OVERSIZED).join()).isInstanceOf(InvalidRegularExpression.class).hasMessageContaining("it is too large");
+        assertThat(shard.log).isEmpty();
+    }
+
+    @Test
+    void aStoredOversizedExpressionLoadsAndMatchesNothing() {
+        new TestMember(shard, "g", "old", "foo-1").join();
+        TestMember other = member("other", "foo-.*");
+        other.join();
+        resolve();
+        shard.log.add(ConsumerRecords.member("g", shard.group("g").member("old")
+                .with(new ConsumerGroupMemberMetadata(null, null, "", "", List.of(), OVERSIZED, 60_000, null, null))));
+        shard.restart();
+        try (Logged log = new Logged(RegexResolver.class.getName())) {
+            other.beat();
+            resolve();
+            assertThat(log.messages()).singleElement().asString().contains("matches no topics", "it is too large", OVERSIZED);
+        }
+        assertThat(shard.group("g").resolved().get(OVERSIZED).topics()).isEmpty();
+        assertThat(shard.group("g").resolved().get("foo-.*").topics()).containsExactly("foo-1");
     }
 
     @Test

@@ -85,7 +85,8 @@ public record AccessRepository(EntityManager entities) {
         TypedQuery<AuditEntry> query = entities.createQuery(where.append(" order by a.id desc").toString(), AuditEntry.class)
             .setParameter("before", before).setParameter("from", from).setParameter("until", until).setMaxResults(limit);
         if (!text.isEmpty()) {
-            query.setParameter("text", "%" + text.toLowerCase(Locale.ROOT).replace("!", "!!").replace("%", "!%").replace("_", "!_") + "%");
+            String storable = ColumnText.fit(text, Integer.MAX_VALUE);
+            query.setParameter("text", "%" + storable.toLowerCase(Locale.ROOT).replace("!", "!!").replace("%", "!%").replace("_", "!_") + "%");
         }
         return query.getResultList();
     }

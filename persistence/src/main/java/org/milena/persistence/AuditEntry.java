@@ -10,6 +10,11 @@ import jakarta.persistence.Table;
 @Table(name = "milena_audit")
 public class AuditEntry {
 
+    private static final int SHORT = 100;
+    private static final int NAME = 1000;
+    private static final int LONG_NAME = 4000;
+    private static final int VALUE = 1_000_000;
+
     /** Who made a change, and how: the same for all that one request changed. */
     public record Author(String user, String address, String origin, String operation) {
     }
@@ -29,52 +34,56 @@ public class AuditEntry {
     @Column(name = "changed_at", nullable = false)
     private long changedAt;
 
-    @Column(name = "user_name", nullable = false, length = 1000)
+    @Column(name = "user_name", nullable = false, length = NAME)
     private String user;
 
-    @Column(nullable = false, length = 100)
+    @Column(nullable = false, length = SHORT)
     private String address;
 
-    @Column(nullable = false, length = 1000)
+    @Column(nullable = false, length = NAME)
     private String origin;
 
-    @Column(nullable = false, length = 100)
+    @Column(nullable = false, length = SHORT)
     private String operation;
 
-    @Column(nullable = false, length = 4000)
+    @Column(nullable = false, length = LONG_NAME)
     private String subject;
 
-    @Column(name = "value_before", length = 1_000_000)
+    @Column(name = "value_before", length = VALUE)
     private String before;
 
-    @Column(name = "value_after", length = 1_000_000)
+    @Column(name = "value_after", length = VALUE)
     private String after;
 
-    @Column(nullable = false, length = 100)
+    @Column(nullable = false, length = SHORT)
     private String result;
 
-    @Column(length = 1000)
+    @Column(length = NAME)
     private String topic;
 
-    @Column(name = "consumer_group", length = 4000)
+    @Column(name = "consumer_group", length = LONG_NAME)
     private String group;
 
     protected AuditEntry() {
     }
 
-    /** {@link AccessRepository#append} gives it its id. */
+    /** {@link AccessRepository#append} gives it its id. Text that a column cannot hold is escaped or truncated. */
     public AuditEntry(long changedAt, Author author, Change change) {
         this.changedAt = changedAt;
-        this.user = author.user();
-        this.address = author.address();
-        this.origin = author.origin();
-        this.operation = author.operation();
-        this.subject = change.subject();
-        this.before = change.before();
-        this.after = change.after();
-        this.result = change.result();
-        this.topic = change.topic();
-        this.group = change.group();
+        this.user = required(author.user(), NAME);
+        this.address = required(author.address(), SHORT);
+        this.origin = required(author.origin(), NAME);
+        this.operation = required(author.operation(), SHORT);
+        this.subject = required(change.subject(), LONG_NAME);
+        this.before = ColumnText.fit(change.before(), VALUE);
+        this.after = ColumnText.fit(change.after(), VALUE);
+        this.result = required(change.result(), SHORT);
+        this.topic = ColumnText.fit(change.topic(), NAME);
+        this.group = ColumnText.fit(change.group(), LONG_NAME);
+    }
+
+    private static String required(String text, int length) {
+        return text == null ? "" : ColumnText.fit(text, length);
     }
 
     void setId(long id) {

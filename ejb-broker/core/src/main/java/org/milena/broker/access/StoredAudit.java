@@ -13,6 +13,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.milena.broker.api.access.AuditTrail;
 import org.milena.broker.api.access.Role;
 import org.milena.broker.api.access.User;
@@ -69,20 +70,58 @@ final class StoredAudit implements AuditTrail {
         woken.set(false);
         while (!taken.isEmpty() || waiting.drainTo(taken, MOST_AT_A_TIME) > 0) {
             try {
-                store.append(taken);
+                appendTaken();
             } catch (RuntimeException e) {
-                LOG.log(Level.WARNING, "The audit can't be written to the metadata database: {0}. " + (taken.size() + waiting.size())
-                        + " changes wait in memory; the log has them", String.valueOf(e.getMessage()));
+                LOG.log(Level.WARNING, "The audit cannot be written to the metadata database: " + cause(e) + ". "
+                        + (taken.size() + waiting.size()) + " entries wait in memory and will be retried; the server log has them too");
                 return;
             }
-            taken.clear();
-            latest = null;
         }
         long lost = missing.getAndSet(0);
         if (lost > 0) {
             LOG.log(Level.WARNING, "The audit in the metadata database lacks " + lost
                     + " changes: there were more than it could take. The log has them");
         }
+    }
+
+    /** If the database is reachable but rejects the batch, appends entry by entry, so that no entry blocks those behind it. Drops nothing. */
+    private void appendTaken() {
+        try {
+            store.append(taken);
+            taken.clear();
+            latest = null;
+        } catch (RuntimeException e) {
+            store.lastAudited(); // throws during an outage
+            while (!taken.isEmpty()) {
+                appendAlone(taken.get(0));
+                taken.remove(0);
+                latest = null;
+            }
+        }
+    }
+
+    /** A database whose encoding is not UTF-8 rejects characters that it lacks, but any database accepts printable ASCII. */
+    private void appendAlone(AuditedChange change) {
+        try {
+            store.append(List.of(change));
+        } catch (RuntimeException e) {
+            Entry entry = change.entry();
+            store.append(List.of(new AuditedChange(new Entry(entry.id(), entry.at(), ascii(entry.user()), ascii(entry.address()),
+                    ascii(entry.origin()), ascii(entry.operation()), ascii(entry.subject()), ascii(entry.before()), ascii(entry.after()),
+                    ascii(entry.result())), ascii(change.topic()), ascii(change.group()))));
+            LOG.log(Level.WARNING, "The metadata database rejected an audit entry for " + entry.operation() + ": " + cause(e)
+                    + ". The entry was stored with its non-ASCII characters escaped. Check that the database's encoding is UTF-8");
+        }
+    }
+
+    /** The messages of the outer exceptions quote the statement with all its values. */
+    private static String cause(Throwable error) {
+        return error.getCause() != null ? cause(error.getCause()) : String.valueOf(error.getMessage()).lines().findFirst().orElse("");
+    }
+
+    private static String ascii(String text) {
+        return text == null ? null : text.chars().mapToObj(c -> c >= ' ' && c <= '~' ? Character.toString(c) : String.format("\\u%04x", c))
+                .collect(Collectors.joining());
     }
 
     @Override

@@ -82,4 +82,16 @@ class StoredAuditTest {
                     "The audit in the metadata database lacks 3 changes: there were more than it could take. The log has them");
         }
     }
+
+    @Test
+    void anOutageIsLoggedWithItsCause() {
+        try (Logged log = new Logged(StoredAudit.class.getName())) {
+            store.down = true;
+            audit.add(List.of(change("CreateTopics", "Köln", "Köln", null)));
+            audit.write();
+            assertThat(log.messages()).singleElement().asString().contains("cannot be written", "1 entries wait").doesNotContain("{0}");
+        }
+        store.down = false;
+        assertThat(subjects(audit.search(caller("admin"), ALL))).containsExactly("Köln");
+    }
 }

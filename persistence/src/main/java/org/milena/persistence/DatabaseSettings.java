@@ -25,9 +25,14 @@ public record DatabaseSettings(String url, String user, String password, String 
         return new DatabaseSettings(null, null, null, name);
     }
 
-    /** For messages: never shows the password. */
+    /** For messages and health data: the URL's host and database, without its parameters and {@code user:password@}, which may hold secrets. */
     @Override
     public String toString() {
-        return jndiName != null ? "data source " + jndiName : url.replaceAll("(?i)(password=)[^&;]*", "$1***");
+        if (jndiName != null) {
+            return "data source " + jndiName;
+        }
+        String address = url.split("[?&;]\\s*[\\w.-]+\\s*=", 2)[0].replaceFirst("(?s)//.*@", "//");
+        // What is left of user:password@ if the password itself looks like a parameter.
+        return url.indexOf('@', address.length()) < 0 ? address : address.replaceFirst("(?s)(//[^/:\\[]*):(?!\\d+(?:[/,]|$)).*", "$1");
     }
 }

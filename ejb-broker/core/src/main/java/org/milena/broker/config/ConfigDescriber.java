@@ -8,7 +8,7 @@ import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigSource;
 /** Settings as DescribeConfigs shows them: value, where it comes from, and what would stand in for it. */
 public final class ConfigDescriber {
 
-    /** @param value as text, null when unset or sensitive */
+    /** @param value as text, null when unset or sensitive; credentials in a URL are masked */
     public record Entry(ConfigKey key, String value, ConfigSource source, List<Synonym> synonyms) {
     }
 
@@ -40,7 +40,7 @@ public final class ConfigDescriber {
     private static Entry entry(ConfigKey key, String value, Map<String, String> overrides, ConfigSource own, BrokerConfig broker) {
         List<Synonym> synonyms = new ArrayList<>();
         if (overrides.containsKey(key.name())) {
-            synonyms.add(new Synonym(key.name(), value, own));
+            synonyms.add(new Synonym(key.name(), shown(key, value), own));
         }
         synonyms.addAll(synonyms(broker, key.synonyms()));
         return entry(key, value, synonyms);
@@ -48,7 +48,11 @@ public final class ConfigDescriber {
 
     private static Entry entry(ConfigKey key, String value, List<Synonym> synonyms) {
         ConfigSource source = synonyms.isEmpty() ? ConfigSource.DEFAULT_CONFIG : synonyms.get(0).source();
-        return new Entry(key, key.sensitive() ? null : value, source, synonyms);
+        return new Entry(key, shown(key, value), source, synonyms);
+    }
+
+    private static String shown(ConfigKey key, String value) {
+        return key.sensitive() ? null : key.masked(value);
     }
 
     /** As Kafka: what comes before the first setting of the family's first key is not shown. */
@@ -56,8 +60,7 @@ public final class ConfigDescriber {
         List<Synonym> result = new ArrayList<>();
         for (BrokerConfig.Setting setting : broker.settings(family)) {
             if (!result.isEmpty() || setting.name().equals(family.get(0))) {
-                result.add(new Synonym(setting.name(), BrokerKeys.KEYS.get(setting.name()).sensitive() ? null : setting.value(),
-                        source(setting.source())));
+                result.add(new Synonym(setting.name(), shown(BrokerKeys.KEYS.get(setting.name()), setting.value()), source(setting.source())));
             }
         }
         return result;
@@ -78,7 +81,7 @@ public final class ConfigDescriber {
         for (ConfigKey key : BrokerKeys.KEYS.all().values()) {
             String value = broker.clusterWide().get(key.name());
             if (value != null) {
-                result.add(entry(key, value, List.of(new Synonym(key.name(), value, ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG))));
+                result.add(entry(key, value, List.of(new Synonym(key.name(), shown(key, value), ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG))));
             }
         }
         return result;

@@ -64,6 +64,14 @@ public record ConfigKey(String name, ConfigDef.Type type, String defaultValue, C
         return type == ConfigDef.Type.PASSWORD;
     }
 
+    /** A value of this key as it may be shown or logged: a password is masked, and so are the credentials in a URL. Null stays null. */
+    public String masked(String value) {
+        if (value != null && sensitive()) {
+            return UrlCredentials.MASK;
+        }
+        return type == ConfigDef.Type.STRING ? UrlCredentials.mask(value) : value;
+    }
+
     public boolean actsWithoutRestart() {
         return update != Update.READ_ONLY;
     }

@@ -27,7 +27,7 @@ record BareSettings(Map<String, Setting> taken) {
     static BareSettings of(Settings settings) {
         Map<String, Setting> taken = new TreeMap<>();
         BrokerKeys.KEYS.all().keySet().forEach(key -> settings.bare(key).ifPresent(setting ->
-            taken.put(key, BrokerKeys.KEYS.get(key).sensitive() ? new Setting("********", setting.source()) : setting)));
+            taken.put(key, new Setting(BrokerKeys.KEYS.get(key).masked(setting.value()), setting.source()))));
         return new BareSettings(taken);
     }
 

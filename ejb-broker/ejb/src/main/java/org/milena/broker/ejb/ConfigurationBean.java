@@ -77,7 +77,7 @@ public class ConfigurationBean implements Configuration {
     public Map<String, Setting> settings() {
         Map<String, Setting> found = new TreeMap<>();
         BrokerKeys.KEYS.all().values().forEach(key -> settings.find(key.name()).ifPresent(setting ->
-            found.put(key.name(), key.sensitive() ? new Setting("********", setting.source()) : setting)));
+            found.put(key.name(), new Setting(key.masked(setting.value()), setting.source()))));
         return found;
     }
 }

@@ -22,7 +22,7 @@ final class SettingsInWords {
     /** @param values by key; null stands for the default. What may be a secret is not shown: the value of an unknown key, too */
     static String of(ConfigResource.Type type, Map<String, String> values) {
         return new TreeMap<>(values).entrySet().stream().map(setting -> setting.getKey() + "="
-                + (setting.getValue() == null ? DEFAULT : isSecret(type, setting.getKey()) ? HIDDEN : setting.getValue()))
+                + (setting.getValue() == null ? DEFAULT : masked(type, setting.getKey(), setting.getValue())))
                 .collect(Collectors.joining(", "));
     }
 
@@ -33,13 +33,13 @@ final class SettingsInWords {
         return of(type, values);
     }
 
-    private static boolean isSecret(ConfigResource.Type type, String name) {
+    private static String masked(ConfigResource.Type type, String name, String value) {
         ConfigKey key = switch (type) {
             case TOPIC -> TopicKeys.KEYS.get(name);
             case BROKER -> BrokerKeys.KEYS.get(name);
             case GROUP -> GroupKeys.KEYS.get(name);
             default -> null;
         };
-        return key == null || key.sensitive();
+        return key == null ? HIDDEN : key.masked(value);
     }
 }

@@ -304,4 +304,12 @@ class ConfigHandlersTest {
                 List.of(types).stream().map(Type::id).toList()), ListConfigResourcesResponseData.class).configResources().stream()
                 .map(r -> Type.forId(r.resourceType()) + " " + r.resourceName()).toList();
     }
+
+    @Test
+    void credentialsInAUrlAreMaskedInValueAndSynonyms() {
+        api = new HandlerFixture(directory.resolve("other"), "milena.datasource.url", "jdbc:postgresql://db/milena?password=gehëim&ssl=true");
+        DescribeConfigsResourceResult url = describe(Type.BROKER, "1", "milena.datasource.url");
+        assertThat(url.value()).isEqualTo("jdbc:postgresql://db/milena?password=********&ssl=true");
+        assertThat(url.synonyms()).extracting(synonym -> synonym.value()).containsExactly(url.value());
+    }
 }

@@ -122,7 +122,8 @@ final class LogRecovery {
      * may have seen, would be given away again.
      */
     private long startOver(long end) throws IOException {
-        LOG.log(System.Logger.Level.WARNING, "{0}: the log ends at offset {1}, but all records below {2} have been deleted: it starts empty at {2}",
+        LOG.log(System.Logger.Level.WARNING, "{0}: the log ends at offset {1,number,#}, but all records below {2,number,#} "
+                + "have been deleted: it starts empty at {2,number,#}",
                 partition, end, checkpointedStart);
         for (LogSegment segment : segments.descendingMap().values()) {
             segment.discard(directory.trash(), nowMs);
@@ -171,8 +172,9 @@ final class LogRecovery {
         for (int i = later.size() - 1; i >= 0; i--) {
             long base = later.get(i);
             Path file = LogSegment.file(path, base, LogSegment.LOG);
-            LOG.log(System.Logger.Level.ERROR, "{0}: the end of {1} did not reach the disk before the crash: the log ends at offset {2}, above the"
-                    + " recovery point {3}. Removing {4} with {5} bytes", partition, segment.log(), end, recoveryPoint, file, sizeOf(file));
+            LOG.log(System.Logger.Level.ERROR, "{0}: the end of {1} did not reach the disk before the crash: the log ends at "
+                    + "offset {2,number,#}, above the recovery point {3,number,#}. Removing {4} with {5} bytes",
+                    partition, segment.log(), end, recoveryPoint, file, sizeOf(file));
             for (String suffix : List.of(LogSegment.INDEX, LogSegment.TIME_INDEX, LogSegment.TXN_INDEX, LogSegment.LOG)) {
                 disk.delete(LogSegment.file(path, base, suffix));
             }
@@ -373,7 +375,7 @@ final class LogRecovery {
         if (!torn) {
             return;
         }
-        LOG.log(System.Logger.Level.WARNING, "{0}: cutting the torn tail of {1}, {2} bytes from position {3}: {4}", partition, segment.log(),
+        LOG.log(System.Logger.Level.WARNING, "{0}: cutting the torn tail of {1}, {2} bytes from position {3,number,#}: {4}", partition, segment.log(),
                 sizeOf(segment.log().path()) - segment.size(), segment.size(), tornWhy);
         Disk.Handle handle = segment.log().acquire();
         try {

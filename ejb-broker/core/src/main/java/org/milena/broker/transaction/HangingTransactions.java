@@ -116,7 +116,8 @@ public final class HangingTransactions {
     private CompletableFuture<Void> end(Unconfirmed hanging, boolean commit) {
         return partitions.end(hanging, commit).handle((done, error) -> {
             if (error == null) {
-                LOG.log(Level.WARNING, "A transaction of producer {0}, epoch {1}, hung in {2}, as after a power cut: its coordinator {3}, and so it is now",
+                LOG.log(Level.WARNING, "A transaction of producer {0}, epoch {1,number,#}, hung in {2}, as after a power "
+                        + "cut: its coordinator {3}, and so it is now",
                         String.valueOf(hanging.producerId()), hanging.producerEpoch(), hanging.partition(),
                         commit ? "has committed it" : "does not know it any more, it counts as aborted");
             } else {

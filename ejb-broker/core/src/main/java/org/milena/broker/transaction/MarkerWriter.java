@@ -114,7 +114,7 @@ final class MarkerWriter {
             return left.isEmpty() ? finished(transactionalId) : Result.of(null);
         }
         if (error instanceof TransactionCoordinatorFencedException) {
-            LOG.log(Level.WARNING, "The marker of transactional id {0} for {1} is left to a newer coordinator than that of epoch {2}: {3}",
+            LOG.log(Level.WARNING, "The marker of transactional id {0} for {1} is left to a newer coordinator than that of epoch {2,number,#}: {3}",
                     transactionalId, partition, coordinatorEpoch, error.getMessage());
             return Result.of(null);
         }

@@ -298,7 +298,7 @@ final class TransactionCoordinatorShard implements CoordinatorShard {
             return Result.of(false);
         }
         TransactionMetadata to = Transitions.fence(seen, freshProducerId, now());
-        LOG.log(Level.INFO, "The transaction of {0} (producer {1}, epoch {2}) is aborted: {3}", transactionalId,
+        LOG.log(Level.INFO, "The transaction of {0} (producer {1}, epoch {2,number,#}) is aborted: {3}", transactionalId,
                 String.valueOf(seen.producerId()), seen.producerEpoch(), why);
         return change(transactionalId, to, true);
     }
@@ -314,7 +314,7 @@ final class TransactionCoordinatorShard implements CoordinatorShard {
         TransactionMetadata current = transactions.get(transactionalId);
         TransactionMetadata to = Transitions.abort(current, producerId, epoch, freshProducerId, now());
         if (to != current) {
-            LOG.log(Level.WARNING, "An operator aborted the transaction of {0} (producer {1}, epoch {2}) in {3}", transactionalId,
+            LOG.log(Level.WARNING, "An operator aborted the transaction of {0} (producer {1}, epoch {2,number,#}) in {3}", transactionalId,
                     String.valueOf(producerId), current.producerEpoch(), current.partitions());
         }
         return change(transactionalId, to, true);

@@ -281,7 +281,7 @@ final class PartitionDelivery {
         unresolved = false;
         if (committed != null && committed.offset() > position) {
             goOn(committed, true);
-            LOG.log(Level.INFO, "{0} goes on at offset {1}: the transaction was committed", feed, position);
+            LOG.log(Level.INFO, "{0} goes on at offset {1,number,#}: the transaction was committed", feed, position);
         } else if (uncounted > 0) {
             failed(uncounted, cause, LEAST_SUSPICION);
         }

@@ -9,7 +9,8 @@ public final class UrlCredentials {
     static final String MASK = "********";
 
     /** H2's INIT and PostgreSQL's options hold statements and settings, and a factory's argument is free text: any of them may contain a secret. */
-    private static final String SECRET_NAME = "(?=[\\w.-]*?(?:pass|pwd|secret|token|credential|key|signature|factoryarg)|(?:init|options|sig|auth)\\s*=)";
+    private static final String SECRET_NAME = "(?=[\\w.-]*?(?:pass|pwd|secret|token|credential|key|signature|factoryarg)"
+            + "|(?:init|options|sig|auth)\\s*=)";
     private static final Pattern SECRET_PARAMETER = Pattern.compile("(?i)([?&;])\\s*+" + SECRET_NAME + "[\\w.-]++\\s*+=");
     private static final Pattern PARAMETER = Pattern.compile("[?&;]\\s*+[\\w.-]++\\s*+=");
     private static final Pattern NEXT_IN_QUERY = Pattern.compile("&[\\w.-]++=");

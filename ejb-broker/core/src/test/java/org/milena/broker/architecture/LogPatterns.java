@@ -72,7 +72,8 @@ final class LogPatterns extends TreePathScanner<Void, Void> {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {
             JavacTask task = (JavacTask) compiler.getTask(null, files, missingType -> { },
-                    List.of("-proc:none", "--should-stop=ifError=ATTR", "--should-stop=ifNoError=ATTR"), null, files.getJavaFileObjectsFromPaths(logging));
+                    List.of("-proc:none", "--should-stop=ifError=ATTR", "--should-stop=ifNoError=ATTR"), null,
+                    files.getJavaFileObjectsFromPaths(logging));
             Iterable<? extends CompilationUnitTree> units = task.parse();
             task.analyze();
             LogPatterns patterns = new LogPatterns(task);
@@ -173,7 +174,8 @@ final class LogPatterns extends TreePathScanner<Void, Void> {
     }
 
     private boolean isThrowable(ExpressionTree expression) {
-        return !isUnknown(expression) && task.getTypes().isSubtype(type(expression), task.getElements().getTypeElement("java.lang.Throwable").asType());
+        return !isUnknown(expression)
+                && task.getTypes().isSubtype(type(expression), task.getElements().getTypeElement("java.lang.Throwable").asType());
     }
 
     private boolean isUnknown(ExpressionTree expression) {

@@ -53,7 +53,8 @@ class RegexLimitsTest {
 
     @Test
     void theDeepestAcceptedExpressionsFitTheStack() {
-        for (String regex : List.of("(?:ä?){1000}".repeat(3), "(){1000}", "(?:(?:ä{0,1000})?ö){0,2}", "(".repeat(100) + "ä{0,1000}" + ")*".repeat(100))) {
+        for (String regex : List.of("(?:ä?){1000}".repeat(3), "(){1000}", "(?:(?:ä{0,1000})?ö){0,2}",
+                "(".repeat(100) + "ä{0,1000}" + ")*".repeat(100))) {
             assertThat(RegexLimits.violation(regex)).isEmpty();
             assertThat(Pattern.compile(regex).matches("")).isTrue();
         }
@@ -61,8 +62,8 @@ class RegexLimitsTest {
 
     @Test
     void acceptedRandomExpressionsCompileWithinTheLimit() {
-        String[] tokens = {"ä", "😀", ".", "(", "(", "(?:", ")", ")", ")", "(?i)", "|", "*", "?", "+", "{40}", "{200}", "{30,}", "{1,9}", "{0}", "{01}",
-            "[", "]", "^", "-", "[:word:]", "\\", "\\Q", "\\E", "\\pL", "\\x{29}", "\\d", "{", "}", "(ö{200}", "){200}"};
+        String[] tokens = {"ä", "😀", ".", "(", "(", "(?:", ")", ")", ")", "(?i)", "|", "*", "?", "+", "{40}", "{200}", "{30,}", "{1,9}",
+            "{0}", "{01}", "[", "]", "^", "-", "[:word:]", "\\", "\\Q", "\\E", "\\pL", "\\x{29}", "\\d", "{", "}", "(ö{200}", "){200}"};
         Random random = new Random(1);
         int refused = 0;
         for (int i = 0; i < Integer.getInteger("regexes", 10_000); i++) {

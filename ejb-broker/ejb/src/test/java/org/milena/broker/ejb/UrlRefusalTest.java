@@ -22,6 +22,7 @@ class UrlRefusalTest {
     @Test
     void aRefusedUrlIsShownWithoutCredentials() {
         assertRefused(Map.of("milena.datasource.url", "postgres://kim:gehëim@db/milena"), "postgres://kim:********@db/milena");
-        assertRefused(Map.of("milena.datasource.url", "jdbc:h2:/köln;PASSWORD=gehëim", "milena.datasource.jndi", "java:/x"), "/köln;PASSWORD=********");
+        assertRefused(Map.of("milena.datasource.url", "jdbc:h2:/köln;PASSWORD=gehëim", "milena.datasource.jndi", "java:/x"),
+            "/köln;PASSWORD=********");
     }
 }

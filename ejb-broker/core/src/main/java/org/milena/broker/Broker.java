@@ -228,6 +228,8 @@ public final class Broker implements AutoCloseable {
         producerIds = new ProducerIds(environment.store().get(), ids, this::highestProducerId);
         metrics.observe(config.get().nodeId(), replicas, logs, metadata);
         metrics.observeCluster(config.get().nodeId(), replicas, this::members, health(), cluster == null ? () -> 0 : cluster::fetchedBytes);
+        metrics.counter("kafka_controller_controllerstats_uncleanleaderelections", "Unclean leader elections that this broker held as the controller",
+                cluster == null ? () -> 0 : cluster::uncleanElections);
         metrics.gauge("kafka_server_replicamanager_partitionswithlatetransactionscount",
                 "Partitions held back by a transaction that should have ended: find it with kafka-transactions find-hanging",
                 () -> replicas.partitionsWithLateTransactions(environment.clock().millis(), config.get().intValue("transaction.max.timeout.ms")));

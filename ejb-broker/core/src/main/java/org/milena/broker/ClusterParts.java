@@ -16,6 +16,7 @@ import org.milena.broker.cluster.MemberStore;
 import org.milena.broker.cluster.Membership;
 import org.milena.broker.cluster.PeerListener;
 import org.milena.broker.cluster.Peers;
+import org.milena.broker.cluster.RolledBackException;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.controller.Controllership;
 import org.milena.broker.controller.TopicAdministration;
@@ -111,6 +112,10 @@ final class ClusterParts implements PeerListener, AutoCloseable {
                         new PartitionRequests(peers), lease, ReplicationQuota.ofLeaders(current, metadata::image, clock)),
                 new ReplicaFetchers(() -> new Follower(config.nodeId(), topics.incarnation()),
                         ReplicaFetchers.Limits.of(config, followerQuota), peers, loops.timer(), clock));
+    }
+
+    long uncleanElections() {
+        return controllership.uncleanElections();
     }
 
     /** The bytes that this broker's followers have fetched. */
@@ -245,6 +250,10 @@ final class ClusterParts implements PeerListener, AutoCloseable {
                 isReachable = true;
                 look.tryAcquire(Membership.INTERVAL_MS, TimeUnit.MILLISECONDS);
                 look.drainPermits();
+            } catch (RolledBackException e) {
+                heartbeats.superseded();
+                LOG.log(Level.ERROR, e.getMessage());
+                return;
             } catch (StaleBrokerEpochException e) {
                 heartbeats.superseded();
                 LOG.log(Level.ERROR, "Another start of broker {0} has taken its place in the cluster: this one leads nothing any more. "

@@ -146,7 +146,7 @@ public final class Membership {
             if (isReplaced || registered == null || view.level() > registered.level()) { // or it was removed, as its release is too old
                 throw e;
             }
-            LOG.log(Level.WARNING, "The metadata database has gone back to before this broker''s start, or the broker was removed while it hung: "
+            LOG.log(Level.WARNING, "The metadata database has gone back to before this broker's start, or the broker was removed while it hung: "
                     + "it is registered again");
             part.startForgotten();
             store.register(registered);
@@ -187,11 +187,10 @@ public final class Membership {
     }
 
     private void fence(Member own) {
-        LOG.log(Level.ERROR, "The metadata database has heartbeats of this broker that this process did not send: its virtual machine was restored "
-                + "from a snapshot, or cloned. The broker leaves the cluster. Restart it, and its replicas catch up with their leaders");
         part.rolledBack();
         register(new Member(self, incarnation, 0, Member.State.STOPPED, List.of(), own.rack(), own.level()));
-        throw new StaleBrokerEpochException("Broker " + self + " was restored from a snapshot while it ran");
+        throw new RolledBackException("Broker " + self + " has left the cluster: the metadata database has heartbeats that this process did not send, "
+                + "so its virtual machine was restored from a snapshot or cloned. Restart it, and its replicas catch up with their leaders");
     }
 
     /** A broker that is cut off counts as starting: others take over its partitions and the controller's part, as if it were gone. */

@@ -141,6 +141,11 @@ public final class Controllership implements Membership.Part, PartitionReports, 
         return unclean;
     }
 
+    /** The number of unclean elections that this broker has held since its start. */
+    public long uncleanElections() {
+        return unclean.count();
+    }
+
     /** To be called in {@link #decide}. Leaders are looked after again, as partitions may have other preferred ones afterwards. */
     AlterPartitionReassignmentsResponseData reassign(AlterPartitionReassignmentsRequestData request) {
         upkeep.again();

@@ -226,7 +226,8 @@ final class Failover {
             return changes.change(topic, partition, known, partition.leaderEpoch(), partition.replicas(), isr, trusted);
         }
         if (leader == doubtful) {
-            LOG.log(Level.WARNING, "Partition {0}-{1} is led by broker {2} again, whose machine has stopped without notice: no other replica was in "
+            LOG.log(Level.WARNING, "Partition {0}-{1,number,#} is led by broker {2,number,#} again, whose machine has "
+                    + "stopped without notice: no other replica was in "
                     + "sync, so its last records may be missing", topic.name(), partition.index(), leader);
         }
         int epoch = Math.max(partition.leaderEpoch(), latestEpoch(replica)) + 1;

@@ -14,7 +14,10 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.KafkaStorageException;
 import org.milena.broker.cluster.ClusterView;
 import org.milena.broker.cluster.Member;
+import org.milena.broker.config.BrokerConfig;
+import org.milena.broker.config.LogConfigs;
 import org.milena.broker.log.IncarnationMarks;
+import org.milena.broker.log.LogConfig;
 import org.milena.broker.log.LogDirectory;
 import org.milena.broker.log.PartitionLog;
 import org.milena.broker.log.ReplicaCopy;
@@ -35,6 +38,9 @@ final class RestoredLogs {
 
     /** The controller may change the same partitions at the same time. */
     private static final int ATTEMPTS = 20;
+
+    /** No page stays dirty for longer. */
+    private static final long UNFLUSHED_MS = 600_000;
 
     /** Selects one of a directory's threads. */
     private static final TopicPartition ANY = new TopicPartition("incarnation", 0);
@@ -84,12 +90,24 @@ final class RestoredLogs {
                 String.valueOf(restored.size()), directories);
     }
 
+    /**
+     * After a power cut. Other replicas remove a tombstone once all have it, flushed or not; so where that takes less time than a flush by the
+     * operating system, this broker may have lost tombstones that no other replica has any more.
+     */
+    void lostUnflushed(List<TopicRow> topics, BrokerConfig config) {
+        Set<Uuid> atRisk = topics.stream().filter(topic -> {
+            LogConfig log = LogConfigs.of(config, topic.configs(), topic.configsHeld());
+            return log.cleanupCompact() && log.deleteRetentionMs() < UNFLUSHED_MS;
+        }).map(TopicRow::id).collect(Collectors.toSet());
+        context.logs().logs().stream().filter(log -> atRisk.contains(log.topicId())).forEach(RestoredLogs::markIncomplete);
+    }
+
     private static void markIncomplete(PartitionLog log) {
         try {
             log.copy().incomplete(ReplicaCopy.UNKNOWN_SOURCE);
         } catch (KafkaStorageException e) { // a full or failed disk must not keep the broker from starting
-            LOG.log(Level.WARNING, "The log of {0} cannot be marked as restored ({1}). If its topic is compacted, delete the log while the broker is "
-                    + "stopped, so that it is copied again", log.topicPartition(), e.getMessage());
+            LOG.log(Level.WARNING, "The log of {0} cannot be marked as incomplete ({1}). If its topic is compacted, delete the log while the broker "
+                    + "is stopped, so that it is copied again", log.topicPartition(), e.getMessage());
         }
     }
 

@@ -46,6 +46,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 import org.milena.broker.cluster.Member;
 import org.milena.broker.cluster.Peers;
+import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.ConfigChange.OpType;
 import org.milena.broker.controller.ConfigAlteration.Alteration;
 import org.milena.broker.log.LastStop;
@@ -137,10 +138,13 @@ public final class TopicAdministration {
     }
 
     private StartupReconciliation reconciliation(Snapshot snapshot) {
+        return new StartupReconciliation(context, withDynamicValues(snapshot), settings.databaseIsOlder());
+    }
+
+    private BrokerConfig withDynamicValues(Snapshot snapshot) {
         var dynamic = snapshot.configs().getOrDefault("broker", Map.of());
         var config = context.config().get();
-        config = config.with(dynamic.getOrDefault("", Map.of()), dynamic.getOrDefault(String.valueOf(config.nodeId()), Map.of()));
-        return new StartupReconciliation(context, config, settings.databaseIsOlder());
+        return config.with(dynamic.getOrDefault("", Map.of()), dynamic.getOrDefault(String.valueOf(config.nodeId()), Map.of()));
     }
 
     /**
@@ -170,6 +174,9 @@ public final class TopicAdministration {
         context.cache().publish(MetadataImages.empty(clusterId));
         RestoredLogs restored = new RestoredLogs(context, lastStop.incarnations(), joined);
         restored.check();
+        if (!lastStop.isIntact()) {
+            restored.lostUnflushed(snapshot.topics(), withDynamicValues(snapshot));
+        }
         incarnation = settings.begun(true);
         restored.begin(incarnation);
         directories.remember();

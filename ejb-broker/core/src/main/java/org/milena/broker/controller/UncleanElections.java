@@ -4,6 +4,7 @@ import java.lang.System.Logger.Level;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -28,6 +29,7 @@ final class UncleanElections {
 
     private final AdminContext context;
     private final Failover failover;
+    private final LongAdder count = new LongAdder();
 
     UncleanElections(AdminContext context, Failover failover) {
         this.context = context;
@@ -74,7 +76,13 @@ final class UncleanElections {
             }
         }
         changes.store();
+        count.add(elected.size());
         return elected;
+    }
+
+    /** The number of elections so far. Unlike the other methods, it may be called on any thread. */
+    long count() {
+        return count.sum();
     }
 
     private int candidate(TopicImage topic, PartitionImage partition) {

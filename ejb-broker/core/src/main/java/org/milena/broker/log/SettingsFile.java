@@ -53,12 +53,8 @@ final class SettingsFile {
     /** The incarnation of the broker that saved its settings in a directory that is not open yet; -1 if none did. */
     static long incarnation(Disk disk, Path directory) throws IOException {
         Path file = directory.resolve(NAME);
-        Properties properties = new Properties();
         try {
-            if (disk.exists(file)) {
-                properties.load(new ByteArrayInputStream(disk.readAll(file)));
-            }
-            return Long.parseLong(properties.getProperty("incarnation//incarnation", "-1"));
+            return disk.exists(file) ? Long.parseLong(PropertiesFiles.parse(disk.readAll(file)).getProperty("incarnation//incarnation", "-1")) : -1;
         } catch (IllegalArgumentException e) {
             throw new IOException("Malformed " + file, e);
         }

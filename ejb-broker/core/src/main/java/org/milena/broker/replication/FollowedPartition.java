@@ -173,6 +173,11 @@ public final class FollowedPartition implements ReadableReplica {
         return log.logEndOffset() < highWatermark;
     }
 
+    /** The number of committed records that this replica lacks, by the leader's latest response. */
+    public long lag() {
+        return Math.max(0, highWatermark - log.logEndOffset());
+    }
+
     public Position position() {
         return new Position(log.logEndOffset(), log.latestEpoch().orElse(-1), log.logStartOffset());
     }
@@ -286,12 +291,14 @@ public final class FollowedPartition implements ReadableReplica {
         EpochEnd ours = log.endOffsetForEpoch(leaders.epoch(), -1);
         long end = ours.equals(EpochEnd.UNKNOWN) ? leaders.endOffset() : Math.min(leaders.endOffset(), ours.endOffset());
         if (end < highWatermark()) {
-            LOG.log(Level.ERROR, "Partition {0} loses records from {1} to {2}, which were committed: its leader {3} does not have them",
+            LOG.log(Level.ERROR, "Partition {0} loses records from {1,number,#} to {2,number,#}, which were committed: its "
+                    + "leader {3,number,#} does not have them",
                     topicPartition(),
                     end, highWatermark(), leader);
         }
         if (end < log.logEndOffset()) {
-            LOG.log(Level.INFO, "Partition {0} drops the records from {1} to {2}: its leader {3} does not have them", topicPartition(), end,
+            LOG.log(Level.INFO, "Partition {0} drops the records from {1,number,#} to {2,number,#}: its leader {3,number,#} does not have them",
+                    topicPartition(), end,
                     log.logEndOffset(), leader);
         }
         highWatermark = Math.min(highWatermark, end);
@@ -304,7 +311,7 @@ public final class FollowedPartition implements ReadableReplica {
             return;
         }
         if (log.logEndOffset() < leadersStart) {
-            LOG.log(Level.INFO, "Partition {0} begins anew at {1}: its leader has deleted everything before", topicPartition(), leadersStart);
+            LOG.log(Level.INFO, "Partition {0} begins anew at {1,number,#}: its leader has deleted everything before", topicPartition(), leadersStart);
             restartAt(leadersStart);
         } else if (log.logEndOffset() > leadersEnd) {
             truncate(new FetchResponseData.EpochEndOffset().setEpoch(log.latestEpoch().orElse(0)).setEndOffset(leadersEnd));

@@ -125,7 +125,8 @@ class ClusterMonitoringTest {
         await("nothing is wrong", () -> replication(1).equals(new ReplicationStatus(List.of(), List.of(), List.of(), List.of(), List.of())));
         await("the leaders have counted the changes", () -> sum(REPLICA_MANAGER + "isrshrinks_total ") >= 5
                 && sum(REPLICA_MANAGER + "isrexpands_total ") >= 5);
-        assertThat(sum("kafka_controller_controllerstats_uncleanleaderelections_total ")).isZero();
+        assertThat(scrape(3)).contains("kafka_server_replicafetchermanager_maxlag{clientId=\"Replica\"} 0.0");
+        assertThat(List.of(1, 2, 3)).allMatch(id -> scrape(id).contains("kafka_controller_controllerstats_uncleanleaderelections_total 0.0"));
     }
 
     private void theLossOfTheDatabaseIsVisibleAndLeavesBrokersReady() throws Exception {

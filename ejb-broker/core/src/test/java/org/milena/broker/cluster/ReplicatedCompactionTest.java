@@ -120,6 +120,20 @@ class ReplicatedCompactionTest {
     }
 
     @Test
+    void aTombstoneThatWasNotFlushedIsNotMissedAfterAPowerCut() {
+        SimulatedDisk flushed = late.backUp();
+        write("müller", null);
+        compact();
+        kill();
+        late.restore(Path.of("/logs", PARTITION.toString()), flushed);
+        late.reboot();
+
+        restart();
+
+        assertThat(CommittedTable.of(late.log(PARTITION), 0)).isEqualTo(Map.of("filler", "last"));
+    }
+
+    @Test
     void aPowerCutLeavesNoHoleInACompactedReplica() throws IOException {
         compact();
         long lost = late.log(PARTITION).logEndOffset();

@@ -99,7 +99,7 @@ final class SimNode {
     TopicAdministration topics;
     private MetadataCache cache;
     private CurrentBrokerConfig config;
-    private Controllership controllership;
+    Controllership controllership;
     private Membership membership;
     private ApiRegistry registry;
     private Peers peers;

@@ -66,7 +66,8 @@ class StalledFollowerReportTest {
             }
             ByteArrayOutputStream metrics = new ByteArrayOutputStream();
             brokers.broker(3).broker().metrics().scrape(metrics, null);
-            assertThat(metrics.toString(StandardCharsets.UTF_8)).contains("milena_replicas_stalled 1.0", "milena_replicas_catching_up 1.0");
+            assertThat(metrics.toString(StandardCharsets.UTF_8)).contains("milena_replicas_stalled 1.0", "milena_replicas_catching_up 1.0")
+                    .containsPattern("replicafetchermanager_maxlag\\S+ [1-4]");
         }
     }
 

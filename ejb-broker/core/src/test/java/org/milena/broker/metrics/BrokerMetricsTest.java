@@ -141,19 +141,15 @@ class BrokerMetricsTest {
     }
 
     @Test
-    void isrChangesUncleanElectionsAndReassignments() throws IOException {
+    void isrChangesAndReassignments() throws IOException {
         Uuid orders = lead("orders", 0).topicId();
         List<Integer> all = List.of(1, 2, 3);
         List.of(new PartitionImage(0, ME, 0, all, all),
                 new PartitionImage(0, ME, 0, all, List.of(1)),
                 new PartitionImage(0, ME, 0, all, List.of(1, 2)),
-                new PartitionImage(0, 2, 1, all, List.of(2)), // a shrink that the new leader counts
-                new PartitionImage(0, -1, 1, all, List.of(2), List.of(3), 0, Reassignment.NONE),
-                new PartitionImage(0, 3, 2, all, List.of(3)), // eligible, so the election is clean
-                new PartitionImage(0, -1, 2, all, List.of(3)),
-                new PartitionImage(0, 2, 3, all, List.of(2))).forEach(state -> publish(orders, state));
+                new PartitionImage(0, 2, 1, all, List.of(2))) // a shrink that the new leader counts
+                .forEach(state -> publish(orders, state));
         assertThat(scrape()).contains("kafka_server_replicamanager_isrshrinks_total 1.0", "kafka_server_replicamanager_isrexpands_total 1.0",
-                "kafka_controller_controllerstats_uncleanleaderelections_total 1.0",
                 "kafka_controller_kafkacontroller_preferredreplicaimbalancecount 1.0", "kafka_server_replicamanager_reassigningpartitions 0.0");
 
         publish(orders, new PartitionImage(0, ME, 4, all, List.of(1, 2), List.of(), 0, new Reassignment(List.of(3), List.of())));

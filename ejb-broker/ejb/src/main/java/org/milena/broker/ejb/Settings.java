@@ -17,6 +17,7 @@ import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.BrokerKeys;
 import org.milena.broker.config.KeyFamilies;
 import org.milena.broker.config.KeysWithoutEffect;
+import org.milena.broker.config.UrlCredentials;
 import org.milena.broker.text.PropertiesFiles;
 import org.milena.persistence.DatabaseSettings;
 
@@ -118,7 +119,7 @@ final class Settings {
         Optional<Setting> jndi = find(JNDI);
         Optional<Setting> url = find(URL);
         if (jndi.isPresent() && url.isPresent()) {
-            throw new ConfigException(URL, url.get().value(), "Only one of " + URL + " and " + JNDI + " can be set");
+            throw new ConfigException(URL, UrlCredentials.mask(url.get().value()), "Only one of " + URL + " and " + JNDI + " can be set");
         }
         if (jndi.isPresent()) {
             return DatabaseSettings.jndi(jndi.get().value());
@@ -127,7 +128,8 @@ final class Settings {
             return ownDatabase();
         }
         if (!url.get().value().matches("jdbc:(postgresql:|h2:(?!mem:)).+")) {
-            throw new ConfigException(URL, url.get().value(), "It must begin with jdbc:postgresql: or jdbc:h2: (and not be in memory)");
+            throw new ConfigException(URL, UrlCredentials.mask(url.get().value()),
+                "It must begin with jdbc:postgresql: or jdbc:h2: (and not be in memory)");
         }
         return DatabaseSettings.url(url.get().value(), find("milena.datasource.user").map(Setting::value).orElse(null),
             find("milena.datasource.password").map(Setting::value).orElse(null));

@@ -77,6 +77,7 @@ abstract class Format2Contract {
     @Test
     void aPasswordThatTheConsoleStoredGarbledKeepsWorking() throws Exception {
         assertThat(users.login("minji", new String(CONSOLE_PASSWORD.getBytes(UTF_8), ISO_8859_1), ADDRESS)).isEqualTo(READER);
+        assertThat(users.login("minji", CONSOLE_PASSWORD, ADDRESS)).isEqualTo(READER);
     }
 
     @Test

@@ -144,6 +144,11 @@ public final class BrokerMetrics implements RequestListener, TopicMetrics, Flush
         registry.register((MultiCollector) () -> new Snapshots().gauge(name, help, value.getAsDouble()).build());
     }
 
+    /** The same for a counter; its name is given without {@code _total}. */
+    public void counter(String name, String help, LongSupplier value) {
+        registry.register((MultiCollector) () -> new Snapshots().counter(name, help, value.getAsLong()).build());
+    }
+
     @Override
     public String contentType(String acceptHeader) {
         return formats.accepted(acceptHeader).getContentType();

@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import org.milena.broker.cluster.Membership.Seen;
 import org.milena.broker.health.ClusterHealth;
 import org.milena.broker.metadata.MetadataImage;
+import org.milena.broker.replication.FollowedPartition;
 import org.milena.broker.replication.ReplicaManager;
 
 /** The brokers of the cluster, this broker's followers and its heartbeats. A standalone broker reports the same series, as a cluster of one. */
@@ -38,6 +39,8 @@ final class ClusterMetrics implements MultiCollector {
         out.gauge("kafka_controller_kafkacontroller_fencedbrokercount", "Registered brokers that are offline or starting, on the controller",
                 isController ? fenced : 0);
         out.counter("kafka_server_brokertopicmetrics_replicationbytesin", "Bytes of record batches fetched from leaders", fetchedBytes.getAsLong());
+        out.gauge("kafka_server_replicafetchermanager_maxlag", "The most committed records that a follower on this broker lacks",
+                replicas.followed().stream().mapToLong(FollowedPartition::lag).max().orElse(0), "clientId", "Replica");
         out.gauge("milena_metadata_heartbeat_failing", "1 while this broker's heartbeats do not reach the metadata database",
                 health.heartbeatFailure().isPresent() ? 1 : 0);
         out.gauge("milena_replicas_catching_up", "Replicas that have to rejoin the ISR after this broker's start before it is ready",

@@ -189,8 +189,8 @@ public final class Membership {
     private void fence(Member own) {
         part.rolledBack();
         register(new Member(self, incarnation, 0, Member.State.STOPPED, List.of(), own.rack(), own.level()));
-        throw new RolledBackException("Broker " + self + " has left the cluster: the metadata database has heartbeats that this process did not send, "
-                + "so its virtual machine was restored from a snapshot or cloned. Restart it, and its replicas catch up with their leaders");
+        throw new RolledBackException("Broker " + self + " has left the cluster: the metadata database has heartbeats that this process did "
+                + "not send, so its virtual machine was restored from a snapshot or cloned. Restart it, and its replicas catch up");
     }
 
     /** A broker that is cut off counts as starting: others take over its partitions and the controller's part, as if it were gone. */

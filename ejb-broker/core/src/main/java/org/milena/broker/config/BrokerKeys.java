@@ -23,7 +23,7 @@ public final class BrokerKeys {
     private static final String MAX_LONG = String.valueOf(Long.MAX_VALUE);
 
     /** Of the keys of replication factors; their default is that of one node. */
-    private static final String WHERE_UNSET = "Unset, it is 3, or the number of nodes that live then, if that is smaller.";
+    private static final String WHERE_UNSET = "Unset, it is 3, or the number of registered brokers, if that is smaller.";
 
     static {
         identity();

@@ -57,8 +57,8 @@ public final class MemberHealth implements ClusterHealth {
     private Check check() {
         int self = replicas.broker();
         if (heartbeats.isSuperseded()) {
-            return Check.down("Another process has registered as broker " + self + ", so this one is fenced. "
-                    + "Give each application server its own node.id, and restart this one.");
+            return Check.down("Another process has registered as broker " + self + ", or this one was restored from a "
+                    + "snapshot, so it is fenced. Give each application server its own node.id, and restart this one.");
         }
         MetadataImage image = replicas.metadata();
         if (image.brokers().stream().noneMatch(broker -> broker.id() == self)) {

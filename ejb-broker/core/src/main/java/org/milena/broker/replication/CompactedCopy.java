@@ -10,9 +10,9 @@ import org.milena.broker.log.ReplicaCopy;
  * Decides whether a follower can continue its log with records that its leader has compacted.
  *
  * <p>Tombstones and transaction markers are removed only while all replicas are in the ISR, so a replica that was merely offline misses none. That
- * does not cover a replica that was restored from a backup, or that began a new copy at another leader: it may hold a value whose tombstone this leader
- * has already removed. Such a replica starts over when the leader's records have gaps. It is not in the ISR then, because only committed records are
- * compacted and it lacks those.
+ * does not cover a replica that was restored from a backup, or that began a new copy at another leader: it may hold a value whose tombstone this
+ * leader has already removed. Such a replica starts over when the leader's records have gaps. It is not in the ISR then, because only committed
+ * records are compacted and it lacks those.
  *
  * <p>Called in the context of the log's directory.
  */

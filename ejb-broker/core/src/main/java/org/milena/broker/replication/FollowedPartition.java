@@ -311,7 +311,8 @@ public final class FollowedPartition implements ReadableReplica {
             return;
         }
         if (log.logEndOffset() < leadersStart) {
-            LOG.log(Level.INFO, "Partition {0} begins anew at {1,number,#}: its leader has deleted everything before", topicPartition(), leadersStart);
+            LOG.log(Level.INFO, "Partition {0} begins anew at {1,number,#}: its leader has deleted everything before",
+                    topicPartition(), leadersStart);
             restartAt(leadersStart);
         } else if (log.logEndOffset() > leadersEnd) {
             truncate(new FetchResponseData.EpochEndOffset().setEpoch(log.latestEpoch().orElse(0)).setEndOffset(leadersEnd));

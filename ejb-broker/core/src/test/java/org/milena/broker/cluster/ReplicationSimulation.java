@@ -100,7 +100,8 @@ final class ReplicationSimulation {
 
     /** What has been done, by name. */
     Map<String, Long> counts() {
-        Map<String, Long> counts = new HashMap<>(Map.of("records", PARTITIONS.stream().mapToLong(partition -> history.of(partition).committed().size()).sum(),
+        Map<String, Long> counts = new HashMap<>(Map.of(
+                "records", PARTITIONS.stream().mapToLong(partition -> history.of(partition).committed().size()).sum(),
                 "elections", ALL.stream().mapToLong(partition -> history.of(partition).elections()).sum(),
                 "transactions", history.transactions.commits(), "offset commits", (long) workload.commits(),
                 "bytes adopted by caches", cluster.caches.adoptedBytes()));

@@ -122,6 +122,7 @@ class RolesTest {
         all.add(new Operation(BrokerOperations.class, "planBalance", Role.VIEWER, caller -> brokers.planBalance(caller, Set.of())));
         all.add(new Operation(BrokerOperations.class, "balance", Role.OPERATOR, caller -> brokers.balance(caller, Set.of())));
         all.add(new Operation(BrokerOperations.class, "members", Role.VIEWER, brokers::members));
+        all.add(new Operation(BrokerOperations.class, "replication", Role.VIEWER, brokers::replication));
         all.add(new Operation(BrokerOperations.class, "unregister", Role.ADMINISTRATOR, caller -> brokers.unregister(caller, 9)));
         all.add(new Operation(BrokerOperations.class, "moves", Role.VIEWER, brokers::moves));
         all.add(new Operation(BrokerOperations.class, "cancelMoves", Role.OPERATOR, brokers::cancelMoves));

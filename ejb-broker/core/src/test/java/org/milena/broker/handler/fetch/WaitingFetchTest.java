@@ -69,6 +69,7 @@ class WaitingFetchTest {
         LogDirectory directory = stub(LogDirectory.class, (method, args) -> method.equals("executor") ? executor : method.equals("online"));
         PartitionLog log = stub(PartitionLog.class, (method, args) -> switch (method) {
             case "topicPartition" -> new TopicPartition("t", 0);
+            case "topicId" -> new Uuid(3, 3);
             case "directory" -> directory;
             case "endOffsetForEpoch" -> {
                 reads++;

@@ -84,7 +84,13 @@ final class UserDirectory implements Users {
         users.keySet().retainAll(storedUsers.keySet());
         users.putAll(storedUsers);
         tokens.keySet().retainAll(storedTokens.keySet());
-        storedTokens.forEach(tokens::putIfAbsent); // when a token was used last is known here first
+        storedTokens.forEach((hash, stored) -> tokens.merge(hash, stored, UserDirectory::usedLater));
+    }
+
+    /** A use on this broker is known here first, and a use on another in the store. */
+    private static StoredToken usedLater(StoredToken known, StoredToken stored) {
+        Instant used = stored.token().usedAt();
+        return used != null && (known.token().usedAt() == null || used.isAfter(known.token().usedAt())) ? stored : known;
     }
 
     // ---- logins

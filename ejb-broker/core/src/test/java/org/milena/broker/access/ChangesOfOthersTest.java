@@ -44,6 +44,19 @@ class ChangesOfOthersTest {
         }
     }
 
+    @Test
+    void theUseOfATokenOnAnotherBrokerIsShown() throws Exception {
+        try (AccessControl here = open()) {
+            String token = here.users().createToken(ANNA, "anna", "büro", null);
+            try (AccessControl there = open()) {
+                there.users().loginByToken(token, "192.0.2.1");
+                there.tidy();
+            }
+            here.lookAtOthers();
+            assertThat(here.users().tokens(ANNA, "anna")).singleElement().satisfies(shown -> assertThat(shown.usedAt()).isNotNull());
+        }
+    }
+
     /** The broker that changed them ended before it wrote that down. */
     @Test
     void usersAreReadNowAndThenWhateverTheAuditSays() throws Exception {

@@ -38,9 +38,13 @@ interface ChangeReason {
             failed.retainAll(after.replicas());
             List<String> reasons = new ArrayList<>();
             if (before.leader() < 0 && after.leader() >= 0) {
-                reasons.add("broker " + after.leader() + " is available as a replica with all committed records");
+                reasons.add("broker " + after.leader() + " is online and " + (before.isr().contains(after.leader()) ? "in the ISR"
+                        : "has all committed records"));
             }
             failed.forEach(broker -> reasons.add("broker " + broker + " " + failover.problem(broker, topic, before.index())));
+            if (after.leader() < 0 && after.isr().stream().anyMatch(failover::awaitsReport)) {
+                reasons.add("another ISR member is elected as soon as it has reported its logs to this controller");
+            }
             return join(reasons, before, after);
         };
     }

@@ -29,6 +29,7 @@ import org.milena.broker.health.MemberHealth;
 import org.milena.broker.log.LastStop;
 import org.milena.broker.log.LogManager;
 import org.milena.broker.metadata.MetadataCache;
+import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.Address;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
 import org.milena.broker.network.EventLoops;
@@ -241,9 +242,10 @@ final class ClusterParts implements PeerListener, AutoCloseable {
         while (!closed) {
             try {
                 long sinceNanos = clock.nanoTime();
+                MetadataImage before = metadata.image();
                 membership.beat();
                 heartbeats.succeeded();
-                lease.renew(sinceNanos, controllership::catchUp);
+                lease.renew(sinceNanos, () -> controllership.catchUp().thenRun(() -> health.rejoined(before)));
                 if (!isReachable) {
                     LOG.log(Level.INFO, "The metadata database is back");
                 }

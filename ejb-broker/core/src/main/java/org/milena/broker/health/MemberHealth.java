@@ -17,7 +17,7 @@ import org.milena.broker.replication.StartupCatchUp;
 
 /**
  * The readiness of a member of a cluster. It is unready while it is fenced, while it is cut off so that it can serve none of the partitions it
- * leads, and until it has caught up after its start. The state of other brokers, of their partitions and of the metadata database never makes it
+ * leads, and until it has caught up after being offline. The state of other brokers, of their partitions and of the metadata database never makes it
  * unready: an orchestrator would remove all brokers at once.
  */
 public final class MemberHealth implements ClusterHealth {
@@ -54,6 +54,11 @@ public final class MemberHealth implements ClusterHealth {
         return catchUp.update();
     }
 
+    /** See {@link StartupCatchUp#rejoined}. */
+    public void rejoined(MetadataImage before) {
+        catchUp.rejoined(before);
+    }
+
     private Check check() {
         int self = replicas.broker();
         if (heartbeats.isSuperseded()) {
@@ -72,7 +77,7 @@ public final class MemberHealth implements ClusterHealth {
         }
         List<TopicPartition> behind = catchingUp();
         return behind.isEmpty() ? Check.up(details(image))
-                : Check.down("Broker " + self + " is catching up after its start. Do not stop another broker yet. Replicas not yet in the ISR: "
+                : Check.down("Broker " + self + " is catching up after it was offline. Do not stop another broker yet. Replicas not yet in the ISR: "
                         + summary(behind));
     }
 

@@ -15,7 +15,8 @@ import org.milena.broker.metadata.MetadataImage.TopicImage;
 
 /**
  * Tracks whether the replicas that this broker had when it joined the cluster are back in the ISR. A replica that has caught up once is not looked at
- * again, and once no replica is behind, catching up is over until the next start.
+ * again, and once no replica is behind, catching up is over until the next start. A broker that the cluster took for offline, after a pause of its
+ * process for example, {@linkplain #rejoined joins again} in the same way.
  *
  * <p>Replicas that a reassignment is adding do not count. Neither do partitions without a leader: they may wait for a broker that an orchestrator
  * starts only after this one is ready.
@@ -60,10 +61,37 @@ public final class StartupCatchUp {
         }
         if (behind.isEmpty()) {
             pending = Set.of();
-            LOG.log(Level.INFO, "Broker {0} has caught up after its start", String.valueOf(replicas.broker()));
+            LOG.log(Level.INFO, "Broker {0} has caught up", String.valueOf(replicas.broker()));
         }
         behind.sort(Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition));
         return behind;
+    }
+
+    /**
+     * Heartbeats succeed again after a session without one, and the metadata is current. Waits for the replicas that have left the ISR meanwhile.
+     *
+     * @param before the metadata before that heartbeat
+     */
+    public synchronized void rejoined(MetadataImage before) {
+        if (pending == null) {
+            return;
+        }
+        MetadataImage image = replicas.metadata();
+        Set<TopicIdPartition> removed = assigned(image);
+        removed.removeIf(replica -> !isInIsr(before, replica) || isInIsr(image, replica));
+        if (!removed.isEmpty()) {
+            LOG.log(Level.WARNING, "Broker {0} missed its heartbeats, and {1} of its replicas have left the ISR. It is not ready until they have "
+                    + "caught up. Look for a pause of the process, or a lost connection to the metadata database", String.valueOf(replicas.broker()),
+                    String.valueOf(removed.size()));
+            removed.addAll(pending);
+            pending = removed;
+        }
+    }
+
+    private boolean isInIsr(MetadataImage image, TopicIdPartition replica) {
+        TopicImage topic = image.topic(replica.topicId());
+        return topic != null && replica.partition() < topic.partitions().size()
+                && topic.partitions().get(replica.partition()).isr().contains(replicas.broker());
     }
 
     private Set<TopicIdPartition> assigned(MetadataImage image) {

@@ -19,6 +19,7 @@ import org.milena.broker.health.ClusterHealth;
 import org.milena.broker.health.HeartbeatStatus;
 import org.milena.broker.health.MemberHealth;
 import org.milena.broker.log.AppendOrigin;
+import org.milena.broker.metadata.MetadataImage;
 
 /** A member of a cluster is ready when it serves clients and has caught up after its start, whatever happens to other brokers. */
 class ReadinessTest {
@@ -94,6 +95,30 @@ class ReadinessTest {
                 AppendOrigin.CLIENT, 1, error -> { });
         probe.assertStays(true);
         assertThat(topics.state("orders").isr()).doesNotContain(3);
+    }
+
+    @Test
+    void aBrokerThatWasPausedUntilItLeftTheIsrCatchesUpLikeOneThatStarts() {
+        topics.create("orders", 1, 2, 3);
+        Probe paused = new Probe(3);
+        Probe other = new Probe(2);
+        paused.assertStays(true);
+        other.assertStays(true);
+        MetadataImage before = cluster.node(3).image();
+        cluster.node(3).hang();
+        cluster.world.advance(SETTLED_MS);
+        topics.write("orders", "Köln 5 €");
+        cluster.cut(3, 1);
+        cluster.node(3).goOn();
+        cluster.world.advance(1_000);
+
+        paused.health.rejoined(before);
+        other.health.rejoined(before); // as every broker does after an outage of the database
+        paused.assertStays(false);
+        other.assertStays(true);
+
+        cluster.heal();
+        paused.assertBecomesReady();
     }
 
     @Test

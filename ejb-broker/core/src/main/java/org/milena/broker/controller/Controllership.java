@@ -199,6 +199,8 @@ public final class Controllership implements Membership.Part, PartitionReports, 
     private void end(RuntimeException cause) {
         if (cause instanceof NotControllerException) {
             LOG.log(Level.INFO, "This broker ends its part as the controller: {0}", cause.getMessage());
+        } else if (cause instanceof RejectedExecutionException) {
+            LOG.log(Level.DEBUG, "This broker ends its part as the controller, because it is shutting down", cause);
         } else {
             LOG.log(Level.WARNING, "This broker ends its part as the controller, as a change of the metadata has failed", cause);
         }

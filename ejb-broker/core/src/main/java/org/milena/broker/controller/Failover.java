@@ -191,17 +191,20 @@ final class Failover {
     private void review(int doubtful) {
         StateChanges changes = new StateChanges(context, this, ChangeReason.failover(this));
         Set<TopicPartition> leaderless = new TreeSet<>((a, b) -> a.toString().compareTo(b.toString()));
+        Set<TopicPartition> lost = new TreeSet<>(Comparator.comparing(TopicPartition::toString));
         for (TopicImage topic : context.image().topicsById().values()) {
             for (PartitionImage partition : topic.partitions()) {
                 PartitionImage reviewed = review(topic, partition, doubtful, changes);
-                if (reviewed.leader() < 0 && all(reviewed).stream()
-                        .noneMatch(member -> isThere(member, new Replica(topic.id(), partition.index())))) {
-                    leaderless.add(new TopicPartition(topic.name(), partition.index()));
+                Replica replica = new Replica(topic.id(), partition.index());
+                if (reviewed.leader() < 0 && all(reviewed).stream().noneMatch(member -> isThere(member, replica))) {
+                    boolean isLost = !all(reviewed).isEmpty()
+                            && all(reviewed).stream().allMatch(member -> living.containsKey(member) && lacks(member, replica));
+                    (isLost ? lost : leaderless).add(new TopicPartition(topic.name(), partition.index()));
                 }
             }
         }
         changes.store();
-        changeLog.offline(leaderless);
+        changeLog.offline(leaderless, lost);
     }
 
     private PartitionImage review(TopicImage topic, PartitionImage partition, int doubtful, StateChanges changes) {

@@ -84,10 +84,23 @@ final class RestoredLogs {
         }
         context.store().countAbove(0, 0); // a new controller epoch: the controller reads everything, and all brokers report their logs
         Set<Path> directories = restored.stream().map(log -> log.directory().path()).collect(Collectors.toSet());
-        LOG.log(Level.WARNING, "{0} logs in {1} are older than the last run of this broker: they were restored from a backup or a snapshot, or the "
-                + "directory was offline. They have left the ISR and will catch up with their leaders. A partition with no other replica in its ISR "
-                + "has no leader until all its brokers run, or until an unclean election. A partition with one replica has lost its newer records",
-                String.valueOf(restored.size()), directories);
+        LOG.log(Level.WARNING, "{0} logs in {1} are older than the last run of this broker ({2}): they were restored from a backup or a snapshot, or "
+                + "the directory was offline. They have left the ISR and will catch up with their leaders. A partition with no other replica in its "
+                + "ISR has no leader until all its brokers run, or until an unclean election. A partition with one replica has lost newer records",
+                String.valueOf(restored.size()), directories, StateChangeLog.listed(restored.stream().map(PartitionLog::topicPartition).toList()));
+    }
+
+    /** Names the logs that this broker should have as an electable replica. The controller learns of them from its report. */
+    void warnOfMissing(List<TopicRow> topics) {
+        List<TopicPartition> missing = topics.stream().flatMap(topic -> topic.partitions().stream()
+                .filter(state -> state.leaderEpoch() >= 0 && (state.isr().contains(self) || state.eligible().contains(self)))
+                .map(state -> new TopicPartition(topic.name(), state.index())).filter(partition -> !context.logs().holds(partition, topic.id())))
+                .toList();
+        if (!missing.isEmpty()) {
+            LOG.log(Level.WARNING, "No log directory holds {0} in-sync replica(s) of this broker ({1}). They are copied again from their leaders. A "
+                    + "partition with no other in-sync replica stays offline until its directory is back or an operator runs an unclean election",
+                    String.valueOf(missing.size()), StateChangeLog.listed(missing));
+        }
     }
 
     /**

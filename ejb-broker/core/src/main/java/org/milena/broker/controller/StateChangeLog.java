@@ -45,6 +45,8 @@ final class StateChangeLog {
     private final Map<Batch, List<Change>> pending = new LinkedHashMap<>();
     private Set<TopicPartition> offline = Set.of();
     private Set<TopicPartition> warned = Set.of();
+    private Set<TopicPartition> lost = Set.of();
+    private Set<TopicPartition> warnedLost = Set.of();
 
     /** Ignores a change that leaves the leader and the ISR as they are. */
     void add(Change change) {
@@ -64,9 +66,15 @@ final class StateChangeLog {
         return before.isr().containsAll(after.isr()) ? null : Kind.EXPANSION;
     }
 
-    /** All partitions that no live broker can lead without losing records. Each is warned of once per outage. */
-    void offline(Set<TopicPartition> partitions) {
-        offline = partitions;
+    /**
+     * All partitions that no live broker can lead without losing records. Each is warned of once per outage and cause.
+     *
+     * @param waiting those with an electable replica on an offline broker
+     * @param lacking those whose electable replicas are all on live brokers that do not have the log
+     */
+    void offline(Set<TopicPartition> waiting, Set<TopicPartition> lacking) {
+        offline = waiting;
+        lost = lacking;
     }
 
     void flush() {
@@ -82,6 +90,18 @@ final class StateChangeLog {
         if (offline != warned) {
             warn(offline.stream().filter(partition -> !warned.contains(partition)).toList());
             warned = offline;
+        }
+        if (lost != warnedLost) {
+            warnOfLost(lost.stream().filter(partition -> !warnedLost.contains(partition)).toList());
+            warnedLost = lost;
+        }
+    }
+
+    private static void warnOfLost(List<TopicPartition> partitions) {
+        if (!partitions.isEmpty()) {
+            LOG.log(Level.WARNING, "{0} partition(s) are offline ({1}): the broker of their last in-sync replica is online but does not have the "
+                    + "log. Put the directory back and restart that broker, or run kafka-leader-election --election-type unclean, which elects "
+                    + "another replica and loses the records that it lacks", String.valueOf(partitions.size()), listed(partitions));
         }
     }
 
@@ -111,7 +131,7 @@ final class StateChangeLog {
         return brokers.stream().map(String::valueOf).collect(Collectors.joining(",", "[", "]"));
     }
 
-    private static String listed(Collection<TopicPartition> partitions) {
+    static String listed(Collection<TopicPartition> partitions) {
         return partitions.stream().limit(LISTED).map(TopicPartition::toString).collect(Collectors.joining(", "))
                 + (partitions.size() > LISTED ? " and " + (partitions.size() - LISTED) + " more" : "");
     }

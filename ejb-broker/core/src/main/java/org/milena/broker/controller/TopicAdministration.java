@@ -174,6 +174,7 @@ public final class TopicAdministration {
         context.cache().publish(MetadataImages.empty(clusterId));
         RestoredLogs restored = new RestoredLogs(context, lastStop.incarnations(), joined);
         restored.check();
+        restored.warnOfMissing(snapshot.topics());
         if (!lastStop.isIntact()) {
             restored.lostUnflushed(snapshot.topics(), withDynamicValues(snapshot));
         }

@@ -130,6 +130,22 @@ class RestoredBrokerTest {
         assertNothingIsLost();
     }
 
+    /** The others may lack acknowledged records, and the directory may only have been moved, so an operator decides. */
+    @Test
+    void theOnlyInSyncReplicaIsRemoved() {
+        begin(1, "/logs");
+        writeAndStopAll();
+        restored.restore(LOGS.resolve(TOPIC + "-0"), new SimulatedDisk());
+
+        try (Logged log = new Logged("org.milena.broker.controller")) {
+            List.of(3, 1, 2).forEach(this::start);
+            assertThat(topics.state(TOPIC).leader()).isNegative();
+            assertThat(log.messages()).anyMatch(message -> message.startsWith("No log directory holds 1 in-sync replica(s)"))
+                    .anyMatch(message -> message.contains("(orders-0): the broker of their last in-sync replica is online but does not have"));
+        }
+        assertThat(LogEntry.values(cluster.node(1).log(new TopicPartition(TOPIC, 0)), 2).values()).containsExactly("früh", "spät");
+    }
+
     @Test
     void aSnapshotWithTheRunningProcessInIt() {
         begin(2, "/logs");

@@ -184,7 +184,8 @@ public final class Controllership implements Membership.Part, PartitionReports, 
             if (turn.decideAs > 0) {
                 end(e);
             } else {
-                LOG.log(isUpToDate ? Level.WARNING : Level.DEBUG, "What the controller has changed can't be followed yet", e);
+                boolean isNews = isUpToDate && !(e instanceof RejectedExecutionException); // the latter: the broker is shutting down
+                LOG.log(isNews ? Level.WARNING : Level.DEBUG, "What the controller has changed can't be followed yet", e);
                 isUpToDate = false;
                 epoch = NEVER;
             }

@@ -106,6 +106,9 @@ final class LogRemovals {
         // What made a record superfluous must outlive a power cut as surely as its removal: a newer value, or the marker that commits it.
         long flushedBase = log.active().baseOffset();
         log.flush();
+        if (log.logStartOffset() > sources.get(0).baseOffset()) { // below it a value may outlive its tombstone, and must not come back in a crash
+            log.directory().keepLogStarts();
+        }
         synchronized (maintenance) {
             log.ensureOpen();
             if (!log.config().cleanupCompact() || sources.stream().anyMatch(source -> segments.get(source.baseOffset()) != source)) {

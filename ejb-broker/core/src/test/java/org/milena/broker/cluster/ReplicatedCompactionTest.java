@@ -134,6 +134,18 @@ class ReplicatedCompactionTest {
     }
 
     @Test
+    void aFollowerKeepsTheLogStartOffsetThatItHasCompactedBy() {
+        topics.write(TOPIC, record("meier", "deleted"), record("schulz", "kept"));
+        topics.leader(TOPIC).log().advanceLogStart(2);
+        compact();
+        kill();
+
+        late.start();
+
+        assertThat(late.log(PARTITION).logStartOffset()).isEqualTo(2);
+    }
+
+    @Test
     void aPowerCutLeavesNoHoleInACompactedReplica() throws IOException {
         compact();
         long lost = late.log(PARTITION).logEndOffset();

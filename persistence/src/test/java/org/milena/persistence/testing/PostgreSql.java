@@ -18,6 +18,8 @@ public final class PostgreSql implements AutoCloseable {
 
     private static final Path INSTALLED = Path.of("/usr/lib/postgresql");
 
+    private static final int PORT_ATTEMPTS = 5;
+
     private final Path bin;
     private final Path dir;
     private final int port;
@@ -26,7 +28,6 @@ public final class PostgreSql implements AutoCloseable {
     private PostgreSql(Path bin, PostgreSql primary) throws IOException, InterruptedException {
         this.bin = bin;
         dir = Files.createTempDirectory("milena-postgresql");
-        port = freePort();
         if (root()) {
             run(List.of("chown", "postgres", dir.toString()));
         }
@@ -36,8 +37,25 @@ public final class PostgreSql implements AutoCloseable {
             run(asOwner("pg_basebackup", "-D", data(), "-h", "127.0.0.1", "-p", String.valueOf(primary.port), "-U", "milena", "--write-recovery-conf",
                 "--checkpoint=fast", "--no-sync"));
         }
-        run(asOwner("pg_ctl", "-D", data(), "-w", "-l", dir.resolve("log").toString(),
-            "-o", "-p " + port + " -c max_prepared_transactions=64 -c listen_addresses=127.0.0.1 -c unix_socket_directories=" + dir, "start"));
+        port = start();
+    }
+
+    /** Another process may take a free port before the server binds it, so the next free one is tried then. Returns the port. */
+    private int start() throws IOException, InterruptedException {
+        Path log = dir.resolve("log");
+        for (int attempt = 1; ; attempt++) {
+            int free = freePort();
+            try {
+                run(asOwner("pg_ctl", "-D", data(), "-w", "-l", log.toString(), "-o",
+                    "-p " + free + " -c max_prepared_transactions=64 -c listen_addresses=127.0.0.1 -c unix_socket_directories=" + dir, "start"));
+                return free;
+            } catch (IOException e) {
+                if (attempt == PORT_ATTEMPTS || !Files.exists(log) || !Files.readString(log).contains("could not bind")) {
+                    throw e;
+                }
+                Files.delete(log);
+            }
+        }
     }
 
     private static Optional<Path> installed() {

@@ -29,6 +29,8 @@
 
     <!-- true: random tests and faults in full counts -->
     <milena.long>false</milena.long>
+    <!-- JUnit tags, read by Surefire and Failsafe. By default the first tier runs: see docs/testing.md. -->
+    <excludedGroups>second-tier,long</excludedGroups>
 
     <version.jakartaee>10.0.0</version.jakartaee>
     <version.microprofile.config>3.1</version.microprofile.config>
@@ -113,6 +115,7 @@
       <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><version>${version.jmh}</version></dependency>
       <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-generator-annprocess</artifactId><version>${version.jmh}</version></dependency>
 
+      <dependency><groupId>org.milena</groupId><artifactId>milena-test-support</artifactId><version>${project.version}</version><scope>test</scope></dependency>
       <dependency><groupId>org.milena</groupId><artifactId>milena-persistence</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.milena</groupId><artifactId>milena-persistence</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>org.milena</groupId><artifactId>milena-broker-api</artifactId><version>${project.version}</version></dependency>
@@ -177,8 +180,12 @@
 
   <profiles>
     <profile>
+      <id>second-tier</id>
+      <properties><groups>second-tier</groups><excludedGroups>long</excludedGroups></properties>
+    </profile>
+    <profile>
       <id>long</id>
-      <properties><milena.long>true</milena.long></properties>
+      <properties><milena.long>true</milena.long><excludedGroups>none</excludedGroups></properties>
     </profile>
   </profiles>
 </project>

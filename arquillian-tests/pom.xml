@@ -12,6 +12,7 @@
   <name>Milena :: tests against a real server</name>
 
   <modules>
+    <module>support</module>
     <module>server</module>
     <module>order-service</module>
     <module>benchmark</module>

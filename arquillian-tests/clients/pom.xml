@@ -15,7 +15,6 @@
     <milena.test.wildfly/>
     <milena.test.payara/>
     <milena.test.ear/>
-    <milena.tests.excluded>long</milena.tests.excluded>
     <kafka.libs>${project.basedir}/../kafka-libs/target</kafka.libs>
   </properties>
 
@@ -50,6 +49,7 @@
     </dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>2.21.2</version><scope>test</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.milena</groupId><artifactId>milena-test-support</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
   </dependencies>
@@ -59,7 +59,6 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <excludedGroups>${milena.tests.excluded}</excludedGroups>
           <systemPropertyVariables>
             <milena.clients.required>${milena.clients.required}</milena.clients.required>
             <milena.test.target>${project.build.directory}</milena.test.target>
@@ -122,7 +121,6 @@
       <!-- every advertised API in every version, compared with Apache Kafka's answers: minutes, not seconds -->
       <id>long</id>
       <properties>
-        <milena.tests.excluded>none</milena.tests.excluded>
         <milena.test.payara>${project.build.directory}/payara6</milena.test.payara>
       </properties>
       <build>

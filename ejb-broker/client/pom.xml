@@ -9,6 +9,7 @@
   <dependencies>
     <!-- its records to send and their headers, which need nothing themselves -->
     <dependency><groupId>org.milena</groupId><artifactId>milena-connector-api</artifactId></dependency>
+    <dependency><groupId>org.milena</groupId><artifactId>milena-protocol</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
     <!-- decompression in Java: native libraries can't be loaded from a RAR -->
     <dependency><groupId>io.airlift</groupId><artifactId>aircompressor</artifactId></dependency>

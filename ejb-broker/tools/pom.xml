@@ -7,6 +7,7 @@
   <name>Milena: command line</name>
   <description>What Kafka's tools cannot ask a broker. One jar to run with plain java, from anywhere; nothing of the broker's inside is in it.</description>
   <dependencies>
+    <dependency><groupId>org.milena</groupId><artifactId>milena-protocol</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
     <!-- kafka-clients' log, should it have something to say, goes to stderr -->
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><scope>runtime</scope></dependency>

@@ -30,6 +30,7 @@ import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.testing.Logged;
 import org.milena.connector.OutboundRecord;
+import org.milena.protocol.PrivateApiKey;
 
 /** Brokers that go and come within a branch, and transaction managers that end one while it is used. */
 @Timeout(60)
@@ -219,7 +220,7 @@ class BranchFaultsTest {
 
         @Override
         CompletionStage<ByteBuffer> send(ByteBuffer frame, Transport broker) {
-            if (!now || key(frame) != BranchMessages.KEY || !StandardCharsets.ISO_8859_1.decode(frame.duplicate()).toString().contains(onlyOf)) {
+            if (!now || key(frame) != PrivateApiKey.XA_BRANCHES.id() || !StandardCharsets.ISO_8859_1.decode(frame.duplicate()).toString().contains(onlyOf)) {
                 return broker.send(frame);
             }
             if (delivered) {

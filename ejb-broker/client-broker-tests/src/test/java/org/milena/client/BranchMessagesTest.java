@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.milena.broker.transaction.BranchContent;
 import org.milena.broker.transaction.BranchId;
 import org.milena.broker.transaction.BranchRequest;
+import org.milena.protocol.schema.XaBranchSchemas;
 
 /** The connector and the broker have a schema each, and mean the same bytes. */
 class BranchMessagesTest {
@@ -25,26 +26,25 @@ class BranchMessagesTest {
 
     @ParameterizedTest
     @EnumSource
-    void requestsAreTheBrokersBytes(org.milena.broker.handler.transaction.BranchMessages.Action action) {
+    void requestsAreTheBrokersBytes(XaBranchSchemas.Action action) {
         Struct brokers = org.milena.broker.handler.transaction.BranchMessages.request(action, "crm", asked("id", 5, (short) 7, XID), asked("id2", -1, (short) 0, BARE))
                 .set("process", "p");
         ByteBuffer bytes = ByteBuffer.allocate(brokers.sizeOf());
         brokers.writeTo(bytes);
-        assertThat(BranchMessages.request(BranchMessages.Action.valueOf(action.name()), PROCESS, new BranchName("id", 5, (short) 7, XID),
+        assertThat(BranchMessages.request(action, PROCESS, new BranchName("id", 5, (short) 7, XID),
                 new BranchName("id2", -1, (short) 0, BARE))).isEqualTo(bytes.flip());
-        assertThat(BranchMessages.KEY).isEqualTo(org.milena.broker.handler.transaction.BranchMessages.KEY);
     }
 
     @Test
     void whatWasAcknowledgedIsSaidInTheBrokersBytes() {
         Uuid topic = Uuid.randomUuid();
         TopicPartition t3 = new TopicPartition("t", 3);
-        Struct brokers = org.milena.broker.handler.transaction.BranchMessages.request(org.milena.broker.handler.transaction.BranchMessages.Action.PREPARE, "crm",
+        Struct brokers = org.milena.broker.handler.transaction.BranchMessages.request(XaBranchSchemas.Action.PREPARE, "crm",
                 List.of(asked("id", 5, (short) 7, XID)), Set.of(new BranchContent.Records(topic, 2, 41), new BranchContent.Offset("g", t3, 9)))
                 .set("process", "p");
         ByteBuffer bytes = ByteBuffer.allocate(brokers.sizeOf());
         brokers.writeTo(bytes);
-        assertThat(BranchMessages.request(BranchMessages.Action.PREPARE, PROCESS, new BranchName("id", 5, (short) 7, XID), new BranchContents(
+        assertThat(BranchMessages.request(XaBranchSchemas.Action.PREPARE, PROCESS, new BranchName("id", 5, (short) 7, XID), new BranchContents(
                 List.of(new BranchContents.Records(topic, 2, 41)), List.of(new BranchContents.Offset("g", t3, 9))))).isEqualTo(bytes.flip());
     }
 
@@ -54,7 +54,7 @@ class BranchMessagesTest {
 
     @Test
     void answersAreReadAsTheBrokerWritesThem() {
-        Struct response = new Struct(org.milena.broker.handler.transaction.BranchMessages.RESPONSE).set("xa_code", 0);
+        Struct response = new Struct(XaBranchSchemas.RESPONSE).set("xa_code", 0);
         Struct branch = response.instance("branches").set("xa_code", XAException.XA_HEURCOM).set("transactional_id", "id").set("producer_id", 5L)
                 .set("producer_epoch", (short) 7).set("format_id", 131_077).set("global_id", ByteBuffer.wrap(new byte[] {1, 2}))
                 .set("qualifier", ByteBuffer.wrap(new byte[] {3})).set("prepared_time_ms", 1L).set("outcome", (byte) 1);

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.cluster.Brokers;
+import org.milena.protocol.PrivateApiKey;
 
 /** The broker that a client has connected to first tells metadata, but can't ask the others which branches are in doubt. */
 class CutOffRelayTest {
@@ -27,7 +28,7 @@ class CutOffRelayTest {
 
             @Override
             CompletionStage<ByteBuffer> send(ByteBuffer frame, Transport broker) {
-                return key(frame) == BranchMessages.KEY ? new CompletableFuture<>() : broker.send(frame);
+                return key(frame) == PrivateApiKey.XA_BRANCHES.id() ? new CompletableFuture<>() : broker.send(frame);
             }
         };
     }

@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.connector.OutboundRecord;
+import org.milena.protocol.PrivateApiKey;
 
 /** Branches against a real broker, as a transaction manager drives them, seen by Kafka's consumer. */
 @Timeout(60)
@@ -279,7 +280,7 @@ class ResourceManagerTest {
         String topic = "lost-" + way;
         AtomicInteger asked = new AtomicInteger();
         ResourceManager manager = manager("lost", way, "p");
-        Losing losing = new Losing(way.to(broker), Set.of(BranchMessages.KEY, ApiKeys.PRODUCE.id, ApiKeys.TXN_OFFSET_COMMIT.id), asked);
+        Losing losing = new Losing(way.to(broker), Set.of(PrivateApiKey.XA_BRANCHES.id(), ApiKeys.PRODUCE.id, ApiKeys.TXN_OFFSET_COMMIT.id), asked);
         try (Cluster cluster = new Cluster(losing, ClientConfig.DEFAULT)) {
             for (int i = 0; i < 8; i++) {
                 Xid xid = xid();

@@ -1,24 +1,38 @@
 package org.milena.client;
 
+import static org.milena.protocol.schema.XaBranchSchemas.ACTION;
+import static org.milena.protocol.schema.XaBranchSchemas.BRANCHES;
+import static org.milena.protocol.schema.XaBranchSchemas.CODE;
+import static org.milena.protocol.schema.XaBranchSchemas.FORMAT_ID;
+import static org.milena.protocol.schema.XaBranchSchemas.GLOBAL_ID;
+import static org.milena.protocol.schema.XaBranchSchemas.GROUP;
+import static org.milena.protocol.schema.XaBranchSchemas.LAST_SEQUENCE;
+import static org.milena.protocol.schema.XaBranchSchemas.OFFSET;
+import static org.milena.protocol.schema.XaBranchSchemas.OFFSETS;
+import static org.milena.protocol.schema.XaBranchSchemas.OUTCOME;
+import static org.milena.protocol.schema.XaBranchSchemas.PARTITION;
+import static org.milena.protocol.schema.XaBranchSchemas.PROCESS;
+import static org.milena.protocol.schema.XaBranchSchemas.PRODUCER_EPOCH;
+import static org.milena.protocol.schema.XaBranchSchemas.PRODUCER_ID;
+import static org.milena.protocol.schema.XaBranchSchemas.QUALIFIER;
+import static org.milena.protocol.schema.XaBranchSchemas.RECORDS;
+import static org.milena.protocol.schema.XaBranchSchemas.REQUEST;
+import static org.milena.protocol.schema.XaBranchSchemas.RESOURCE_MANAGER;
+import static org.milena.protocol.schema.XaBranchSchemas.RESPONSE;
+import static org.milena.protocol.schema.XaBranchSchemas.RESULTS;
+import static org.milena.protocol.schema.XaBranchSchemas.TOPIC;
+import static org.milena.protocol.schema.XaBranchSchemas.TOPIC_ID;
+import static org.milena.protocol.schema.XaBranchSchemas.TRANSACTIONAL_ID;
+
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.kafka.common.protocol.types.ArrayOf;
 import org.apache.kafka.common.protocol.types.Field;
-import org.apache.kafka.common.protocol.types.Schema;
 import org.apache.kafka.common.protocol.types.Struct;
-import org.apache.kafka.common.protocol.types.Type;
+import org.milena.protocol.schema.XaBranchSchemas.Action;
 
-/**
- * The bytes of Milena's private request about XA branches, key {@value #KEY}, version 0. The broker has the same schema; connectors and brokers of
- * different versions meet, so it never changes but by a new version.
- */
+/** Converts between the messages of XaBranches and the client's types. */
 final class BranchMessages {
-
-    static final short KEY = 30_000;
-
-    /** What is asked, by its number. */
-    enum Action { PREPARE, COMMIT, COMMIT_ONE_PHASE, ROLLBACK, FORGET, RECOVER, TAKE_NAME }
 
     /**
      * Of one branch.
@@ -35,37 +49,6 @@ final class BranchMessages {
      */
     record Response(int code, List<Answer> branches) {
     }
-
-    private static final Field ACTION = new Field("action", Type.INT8);
-    private static final Field RESOURCE_MANAGER = new Field("resource_manager", Type.STRING);
-    private static final Field PROCESS = new Field("process", Type.STRING);
-    private static final Field TRANSACTIONAL_ID = new Field("transactional_id", Type.STRING);
-    private static final Field PRODUCER_ID = new Field("producer_id", Type.INT64);
-    private static final Field PRODUCER_EPOCH = new Field("producer_epoch", Type.INT16);
-    private static final Field FORMAT_ID = new Field("format_id", Type.INT32);
-    private static final Field GLOBAL_ID = new Field("global_id", Type.BYTES);
-    private static final Field QUALIFIER = new Field("qualifier", Type.BYTES);
-    private static final Field CODE = new Field("xa_code", Type.INT32);
-    private static final Field PREPARED_TIME = new Field("prepared_time_ms", Type.INT64);
-    private static final Field OUTCOME = new Field("outcome", Type.INT8);
-
-    private static final Field TOPIC_ID = new Field("topic_id", Type.UUID);
-    private static final Field TOPIC = new Field("topic", Type.STRING);
-    private static final Field PARTITION = new Field("partition", Type.INT32);
-    private static final Field LAST_SEQUENCE = new Field("last_sequence", Type.INT32);
-    private static final Field GROUP = new Field("group", Type.STRING);
-    private static final Field OFFSET = new Field("offset", Type.INT64);
-    private static final Field RECORDS = new Field("records", new ArrayOf(new Schema(TOPIC_ID, PARTITION, LAST_SEQUENCE)));
-    private static final Field OFFSETS = new Field("offsets", new ArrayOf(new Schema(GROUP, TOPIC, PARTITION, OFFSET)));
-
-    private static final Schema BRANCH = new Schema(TRANSACTIONAL_ID, PRODUCER_ID, PRODUCER_EPOCH, FORMAT_ID, GLOBAL_ID, QUALIFIER, RECORDS, OFFSETS);
-    private static final Schema ANSWER = new Schema(CODE, TRANSACTIONAL_ID, PRODUCER_ID, PRODUCER_EPOCH, FORMAT_ID, GLOBAL_ID, QUALIFIER,
-            PREPARED_TIME, OUTCOME);
-    private static final Field BRANCHES = new Field("branches", new ArrayOf(BRANCH));
-    private static final Field ANSWERS = new Field("branches", new ArrayOf(ANSWER));
-
-    static final Schema REQUEST = new Schema(ACTION, RESOURCE_MANAGER, PROCESS, BRANCHES);
-    static final Schema RESPONSE = new Schema(CODE, ANSWERS);
 
     private BranchMessages() {
     }
@@ -104,7 +87,7 @@ final class BranchMessages {
     static Response response(ByteBuffer bytes) {
         Struct response = RESPONSE.read(bytes);
         List<Answer> answers = new ArrayList<>();
-        for (Object each : response.getArray(ANSWERS.name)) {
+        for (Object each : response.getArray(RESULTS.name)) {
             Struct answer = (Struct) each;
             BranchXid xid = new BranchXid(answer.getInt(FORMAT_ID.name), bytes(answer, GLOBAL_ID), bytes(answer, QUALIFIER));
             answers.add(new Answer(answer.getInt(CODE.name), new BranchName(answer.getString(TRANSACTIONAL_ID.name), answer.getLong(PRODUCER_ID.name),

@@ -5,7 +5,7 @@ import java.util.List;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import org.apache.kafka.common.protocol.Errors;
-import org.milena.client.BranchMessages.Action;
+import org.milena.protocol.schema.XaBranchSchemas.Action;
 
 /** Asks brokers about branches, again and again until there is an answer or the time is over. Thread-safe. */
 final class BranchRequests {

@@ -18,15 +18,14 @@ import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.requests.RequestUtils;
+import org.milena.protocol.ClientSoftware;
+import org.milena.protocol.PrivateApiKey;
 
 /**
- * Requests and answers over one {@link Transport}. Begins with ApiVersions, where this client calls itself {@value #SOFTWARE} (KIP-511).
+ * Requests and answers over one {@link Transport}. Begins with ApiVersions, where this client reports its software name (KIP-511).
  * Thread-safe; requests of many threads are under way at a time.
  */
 final class BrokerConnection implements AutoCloseable {
-
-    /** Brokers serve XA branches to software of this name only, so it stays, whoever uses the client. */
-    static final String SOFTWARE = "milena-connector";
 
     private static final short API_VERSIONS_VERSION = 3;
 
@@ -61,7 +60,7 @@ final class BrokerConnection implements AutoCloseable {
 
     private void introduce(Deadline deadline) throws ClientException {
         String version = BrokerConnection.class.getPackage().getImplementationVersion();
-        ApiVersionsRequestData request = new ApiVersionsRequestData().setClientSoftwareName(SOFTWARE)
+        ApiVersionsRequestData request = new ApiVersionsRequestData().setClientSoftwareName(ClientSoftware.CONNECTOR.softwareName())
                 .setClientSoftwareVersion(version == null ? "unknown" : version);
         ApiVersionsResponseData answer;
         try {
@@ -112,7 +111,7 @@ final class BrokerConnection implements AutoCloseable {
 
     /** Does it prepare branches of distributed transactions? Apache Kafka does not. */
     boolean servesBranches() {
-        return introduction.apiKeys().find(BranchMessages.KEY) != null;
+        return introduction.apiKeys().find(PrivateApiKey.XA_BRANCHES.id()) != null;
     }
 
     /** Sends; {@link Answer#await} waits. */
@@ -129,7 +128,7 @@ final class BrokerConnection implements AutoCloseable {
 
     /** Sends Milena's private request; the headers are Kafka's, in their versions before tagged fields. */
     Answer<BranchMessages.Response> sendBranches(ByteBuffer request) {
-        RequestHeaderData header = header(BranchMessages.KEY, (short) 0);
+        RequestHeaderData header = header(PrivateApiKey.XA_BRANCHES.id(), (short) 0);
         ByteBuffer head = MessageUtil.toByteBufferAccessor(header, (short) 1).buffer();
         ByteBuffer frame = ByteBuffer.allocate(head.remaining() + request.remaining()).put(head).put(request).flip();
         return new Answer<>("XaBranches", (short) 0, header.correlationId(), Deadline.after(requestTimeoutMs),

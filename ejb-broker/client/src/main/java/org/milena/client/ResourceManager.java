@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
-import org.milena.client.BranchMessages.Action;
+import org.milena.protocol.schema.XaBranchSchemas.Action;
 
 /**
  * The branches of distributed transactions that go by one name, and what a transaction manager does with them; as {@link XAResource} wants it, but

@@ -26,11 +26,12 @@ class WallsTest {
     }
 
     @Test
-    void ofMilenaOnlyTheRecordsOfTheConnectorsApi() {
+    void ofMilenaOnlyTheProtocolAndTheRecordsOfTheConnectorsApi() {
         Set<String> records = Set.of(OutboundRecord.class.getName(), RecordHeader.class.getName(), RecordMetadata.class.getName());
         noClasses().should().dependOnClassesThat(DescribedPredicate.describe("are Milena's, but neither the client's nor one of " + records, type -> {
             String name = type.getBaseComponentType().getName();
-            return name.startsWith("org.milena.") && !name.startsWith("org.milena.client.") && !records.contains(name);
+            return name.startsWith("org.milena.") && !name.startsWith("org.milena.client.")
+                    && !name.startsWith("org.milena.protocol.") && !records.contains(name);
         })).check(product);
     }
 

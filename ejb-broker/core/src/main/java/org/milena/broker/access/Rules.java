@@ -38,10 +38,12 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 import org.milena.broker.api.access.Role;
-import org.milena.broker.handler.StructMessage;
 import org.milena.broker.handler.group.OffsetResetMessages;
 import org.milena.broker.handler.offsets.BacklogMessages;
 import org.milena.broker.handler.transaction.OperatorMessages;
+import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.StructMessage;
+import org.milena.protocol.schema.XaAdminSchemas;
 
 /** Which role each request takes, and whose topics and groups it names. What is not here takes an administrator. */
 final class Rules {
@@ -56,7 +58,7 @@ final class Rules {
     private static final Rule REST = new Rule(request -> Role.ADMINISTRATOR, (request, limits) -> { });
 
     private final Map<ApiKeys, Rule> rules = new EnumMap<>(ApiKeys.class);
-    private final Map<Short, Rule> ofOurs = new HashMap<>();
+    private final Map<PrivateApiKey, Rule> ofOurs = new HashMap<>();
 
     Rules() {
         see();
@@ -67,26 +69,26 @@ final class Rules {
     }
 
     Rule of(ApiMessage request) {
-        return request instanceof StructMessage ? ofOurs.getOrDefault(request.apiKey(), REST)
+        return request instanceof StructMessage ours ? ofOurs.getOrDefault(ours.api(), REST)
                 : rules.getOrDefault(ApiKeys.forId(request.apiKey()), REST);
     }
 
     private void ours() {
-        ofOurs.put(OperatorMessages.KEY, new Rule(request -> isList(request) ? Role.VIEWER : Role.OPERATOR, (request, limits) -> {
+        ofOurs.put(PrivateApiKey.OPERATE_XA_BRANCHES, new Rule(request -> isList(request) ? Role.VIEWER : Role.OPERATOR, (request, limits) -> {
             if (!isList(request)) {
                 limits.everything("A decision about an XA branch"); // which partitions it holds, the request doesn't say
             }
         }));
-        ofOurs.put(BacklogMessages.KEY, new Rule(request -> Role.VIEWER, (request, limits) ->
+        ofOurs.put(PrivateApiKey.DESCRIBE_BACKLOGS, new Rule(request -> Role.VIEWER, (request, limits) ->
                 BacklogMessages.positions(((StructMessage) request).struct()).forEach(position -> limits.topic(position.partition().topic()))));
-        ofOurs.put(OffsetResetMessages.KEY, new Rule(request -> Role.OPERATOR, (request, limits) -> {
+        ofOurs.put(PrivateApiKey.RESET_GROUP_OFFSETS, new Rule(request -> Role.OPERATOR, (request, limits) -> {
             limits.group(OffsetResetMessages.group(((StructMessage) request).struct()));
             OffsetResetMessages.offsets(((StructMessage) request).struct()).forEach(offset -> limits.topic(offset.partition().topic()));
         }));
     }
 
     private static boolean isList(ApiMessage request) {
-        return OperatorMessages.action(((StructMessage) request).struct()) == OperatorMessages.Action.LIST;
+        return OperatorMessages.action(((StructMessage) request).struct()) == XaAdminSchemas.Action.LIST;
     }
 
     @SuppressWarnings("unchecked")

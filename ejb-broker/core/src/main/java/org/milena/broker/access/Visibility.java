@@ -18,8 +18,9 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.MessageUtil;
 import org.milena.broker.api.access.User;
-import org.milena.broker.handler.StructMessage;
 import org.milena.broker.handler.transaction.OperatorMessages;
+import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.StructMessage;
 
 /** Takes out of an answer what a limited user may not see: a request for a list names nothing that {@link Limits} could refuse. */
 final class Visibility {
@@ -33,7 +34,7 @@ final class Visibility {
             return answer;
         }
         if (answer instanceof StructMessage ours) {
-            return ours.apiKey() != OperatorMessages.KEY ? ours : new StructMessage(ours.apiKey(), OperatorMessages.only(ours.struct(),
+            return ours.api() != PrivateApiKey.OPERATE_XA_BRANCHES ? ours : new StructMessage(ours.api(), OperatorMessages.only(ours.struct(),
                     held -> user.mayUseTopic(held.topic())));
         }
         if (answer instanceof MetadataResponseData metadata) {

@@ -10,6 +10,7 @@ import org.milena.broker.cluster.Peers;
 import org.milena.broker.controller.ControllerMessages.Size;
 import org.milena.broker.log.PartitionLog;
 import org.milena.broker.time.BrokerClock;
+import org.milena.protocol.PrivateApiKey;
 
 /**
  * How many bytes each broker's logs hold, for {@link Placement}. Every broker tells the controller now and then, and a message that is lost is not
@@ -42,7 +43,7 @@ final class BrokerSizes {
         Size own = new Size(context.config().get().nodeId(), context.logs().logs().stream().mapToLong(PartitionLog::size).sum());
         bytes.put(own.broker(), own.bytes());
         if (controller != own.broker()) {
-            peers.send(controller, ControllerMessages.SIZE, ControllerMessages.write(own), ControllerMessages.ANSWER);
+            peers.send(controller, PrivateApiKey.REPORT_LOG_SIZE, ControllerMessages.write(own));
         }
     }
 

@@ -13,6 +13,7 @@ import org.milena.broker.cluster.Peers;
 import org.milena.broker.controller.RequestOrder.Stamp;
 import org.milena.broker.replication.InSyncChange;
 import org.milena.broker.time.Timer;
+import org.milena.protocol.PrivateApiKey;
 
 /**
  * What this broker has to tell the controller, whoever that is: told again until it is heard. Who shall count as in sync is told in bundles, one at a
@@ -65,12 +66,12 @@ final class ControllerChannel {
     }
 
     /** Sends until it is heard; given up where another controller comes, who asks for all by himself. */
-    void tell(short api, Struct request) {
+    void tell(PrivateApiKey api, Struct request) {
         Integer to = controller;
         if (to == null || to == self) {
             return;
         }
-        peers.send(to, api, request, ControllerMessages.ANSWER).whenComplete((answer, error) -> {
+        peers.send(to, api, request).whenComplete((answer, error) -> {
             boolean isHeard = error == null && !ControllerMessages.errors(answer).contains(Errors.NOT_CONTROLLER); // it may not know yet that it is
             if (!isHeard && to.equals(controller)) {
                 timer.schedule(RETRY_MS, () -> tell(api, request));
@@ -99,7 +100,7 @@ final class ControllerChannel {
         }
         CompletableFuture<List<Errors>> decided = to == null ? CompletableFuture.failedFuture(Errors.NOT_CONTROLLER.exception())
                 : to == self ? here.apply(changes)
-                : peers.send(to, ControllerMessages.IN_SYNC, ControllerMessages.write(stamp(), changes), ControllerMessages.ANSWER)
+                : peers.send(to, PrivateApiKey.ALTER_ISR, ControllerMessages.write(stamp(), changes))
                         .thenApply(ControllerMessages::errors);
         decided.whenComplete((errors, error) -> answered(changes, errors, error));
     }

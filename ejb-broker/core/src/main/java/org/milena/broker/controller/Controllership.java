@@ -35,6 +35,7 @@ import org.milena.broker.replication.InSyncChange;
 import org.milena.broker.replication.PartitionReports;
 import org.milena.broker.time.BrokerClock;
 import org.milena.broker.time.Timer;
+import org.milena.protocol.PrivateApiKey;
 
 /**
  * A broker's part in deciding about topics and partitions, where it has others beside it: it is the controller, or follows what the controller has
@@ -233,7 +234,7 @@ public final class Controllership implements Membership.Part, PartitionReports, 
 
     @Override
     public CompletableFuture<?> ping(int broker) {
-        return peers.send(broker, ControllerMessages.PING, ControllerMessages.news(start.broker), ControllerMessages.ANSWER);
+        return peers.send(broker, PrivateApiKey.PING, ControllerMessages.news(start.broker));
     }
 
     /** Whether the metadata store has gone back in time; a turn may have been taken before changes that this broker knows. */
@@ -407,8 +408,7 @@ public final class Controllership implements Membership.Part, PartitionReports, 
 
     private void tellOthers(MetadataImage image) {
         image.brokers().stream().filter(broker -> broker.id() != start.broker)
-                .forEach(broker -> peers.send(broker.id(), ControllerMessages.NEWS, ControllerMessages.news(start.broker),
-                        ControllerMessages.ANSWER));
+                .forEach(broker -> peers.send(broker.id(), PrivateApiKey.METADATA_CHANGED, ControllerMessages.news(start.broker)));
     }
 
     // ---- what this broker tells
@@ -426,7 +426,7 @@ public final class Controllership implements Membership.Part, PartitionReports, 
         long told = epoch;
         int toldDiskChanges = diskChanges;
         Struct request = ControllerMessages.write(channel.stamp(), held);
-        peers.send(context.image().controllerId(), ControllerMessages.HELD, request, ControllerMessages.ANSWER)
+        peers.send(context.image().controllerId(), PrivateApiKey.REPORT_REPLICAS, request)
                 .whenComplete((answer, error) -> execute(() -> {
                     if (error == null && epoch == told && diskChanges == toldDiskChanges
                             && ControllerMessages.errors(answer).equals(List.of(Errors.NONE))) {
@@ -481,7 +481,7 @@ public final class Controllership implements Membership.Part, PartitionReports, 
             if (decides) {
                 partitions.opened(logs);
             } else {
-                channel.tell(ControllerMessages.REPORTS, ControllerMessages.write(logs, List.of()));
+                channel.tell(PrivateApiKey.REPORT_LOGS, ControllerMessages.write(logs, List.of()));
             }
         });
     }
@@ -495,7 +495,7 @@ public final class Controllership implements Membership.Part, PartitionReports, 
         if (decides) {
             take(topics);
         } else {
-            channel.tell(ControllerMessages.REPORTS, ControllerMessages.write(List.of(), topics));
+            channel.tell(PrivateApiKey.REPORT_LOGS, ControllerMessages.write(List.of(), topics));
         }
     }
 
@@ -516,15 +516,15 @@ public final class Controllership implements Membership.Part, PartitionReports, 
      *
      * @return fails where this broker is not the controller
      */
-    public CompletableFuture<Struct> answer(short api, Struct request) {
+    public CompletableFuture<Struct> answer(PrivateApiKey api, Struct request) {
         return switch (api) {
-            case ControllerMessages.HELD -> inOrder(api, request, () -> List.of(take(ControllerMessages.held(request))));
-            case ControllerMessages.REPORTS -> report(ControllerMessages.opened(request), ControllerMessages.removed(request))
+            case REPORT_REPLICAS -> inOrder(api, request, () -> List.of(take(ControllerMessages.held(request))));
+            case REPORT_LOGS -> report(ControllerMessages.opened(request), ControllerMessages.removed(request))
                     .thenApply(ControllerMessages::answer);
-            case ControllerMessages.IN_SYNC -> inOrder(api, request, () -> failover.change(ControllerMessages.inSync(request)));
-            case ControllerMessages.SIZE -> ask(() -> sizes.take(request));
-            case ControllerMessages.PING -> CompletableFuture.completedFuture(ControllerMessages.answer(List.of(Errors.NONE)));
-            case ControllerMessages.NEWS -> {
+            case ALTER_ISR -> inOrder(api, request, () -> failover.change(ControllerMessages.inSync(request)));
+            case REPORT_LOG_SIZE -> ask(() -> sizes.take(request));
+            case PING -> CompletableFuture.completedFuture(ControllerMessages.answer(List.of(Errors.NONE)));
+            case METADATA_CHANGED -> {
                 look.run();
                 yield CompletableFuture.completedFuture(ControllerMessages.answer(List.of(Errors.NONE)));
             }
@@ -533,7 +533,7 @@ public final class Controllership implements Membership.Part, PartitionReports, 
     }
 
     /** The sender of a request that was overtaken waits for no answer; one that meant another controller sends it again. */
-    private CompletableFuture<Struct> inOrder(short api, Struct request, Supplier<List<Errors>> work) {
+    private CompletableFuture<Struct> inOrder(PrivateApiKey api, Struct request, Supplier<List<Errors>> work) {
         Stamp stamp = ControllerMessages.stamp(request);
         return ask(() -> order.admit(api, stamp) ? work.get() : List.of(Errors.NOT_CONTROLLER)).thenApply(ControllerMessages::answer);
     }

@@ -2,6 +2,7 @@ package org.milena.broker.controller;
 
 import java.util.HashMap;
 import java.util.Map;
+import org.milena.protocol.PrivateApiKey;
 
 /**
  * Keeps the controller from acting on a request that a later one has overtaken. A broker gives up on a request after a while and sends another on a
@@ -21,7 +22,7 @@ final class RequestOrder {
     record Stamp(int broker, long incarnation, long controllerEpoch, long number) {
     }
 
-    private record Sender(int broker, long incarnation, short api) {
+    private record Sender(int broker, long incarnation, PrivateApiKey api) {
     }
 
     private final long controllerEpoch;
@@ -32,7 +33,7 @@ final class RequestOrder {
     }
 
     /** Whether the request is for this controller and its sender's latest of that kind; no earlier one is admitted afterwards. */
-    boolean admit(short api, Stamp stamp) {
+    boolean admit(PrivateApiKey api, Stamp stamp) {
         Sender sender = new Sender(stamp.broker, stamp.incarnation, api);
         if (stamp.controllerEpoch != controllerEpoch || stamp.number <= latest.getOrDefault(sender, -1L)) {
             return false;

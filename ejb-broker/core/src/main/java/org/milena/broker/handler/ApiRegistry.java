@@ -2,10 +2,10 @@ package org.milena.broker.handler;
 
 import java.util.Collection;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.milena.protocol.PrivateApiKey;
 
 /** What this broker serves: the single source for dispatch and for what ApiVersions advertises. */
 public final class ApiRegistry {
@@ -18,7 +18,7 @@ public final class ApiRegistry {
     }
 
     private final Map<ApiKeys, Api> apis = new EnumMap<>(ApiKeys.class);
-    private final Map<Short, PrivateApi> privateApis = new HashMap<>();
+    private final Map<PrivateApiKey, PrivateApi> privateApis = new EnumMap<>(PrivateApiKey.class);
     private Access access = Access.ALL;
     private Audit audit = Audit.NONE;
 
@@ -55,7 +55,7 @@ public final class ApiRegistry {
 
     /** Null when the key is none of ours. */
     public PrivateApi privateApi(short key) {
-        return privateApis.get(key);
+        return privateApis.get(PrivateApiKey.forId(key));
     }
 
     public Collection<PrivateApi> privateApis() {

@@ -4,6 +4,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.milena.protocol.StructMessage;
 
 /**
  * Serves a request, from wherever it came: asks {@link Access}, lets {@link Audit} watch, calls the handler, and answers when the handler fails.
@@ -42,8 +43,8 @@ public final class RequestProcessor {
         } catch (ApiException e) {
             watched.fail(e);
         } catch (RuntimeException | Error e) { // whatever it is, somebody waits for an answer
-            LOG.log(Level.ERROR, "Request " + (ours == null ? context.apiKey() : ours.name()) + " version " + context.apiVersion() + " from client \""
-                    + context.clientId() + "\" at " + context.connectionId() + " failed", e);
+            LOG.log(Level.ERROR, "Request " + (ours == null ? context.apiKey() : ours.key().apiName()) + " version " + context.apiVersion()
+                    + " from client \"" + context.clientId() + "\" at " + context.connectionId() + " failed", e);
             watched.fail(e);
         }
     }

@@ -16,6 +16,7 @@ import org.milena.broker.handler.offsets.BacklogMessages.Backlog;
 import org.milena.broker.handler.offsets.BacklogMessages.Position;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
+import org.milena.protocol.PrivateApiKey;
 
 /** Requests the log start offsets and high watermarks of partitions from the other brokers that lead them. */
 @FunctionalInterface
@@ -41,7 +42,7 @@ public interface LeaderOffsets {
                 }
             }
             return byLeader.entrySet().stream().map(each -> peers
-                    .send(each.getKey(), BacklogMessages.KEY, BacklogMessages.request(each.getValue()), BacklogMessages.RESPONSE)
+                    .send(each.getKey(), PrivateApiKey.DESCRIBE_BACKLOGS, BacklogMessages.request(each.getValue()))
                     .thenApply(response -> offsets(each.getValue(), BacklogMessages.backlogs(response)))).toList();
         };
     }

@@ -11,8 +11,9 @@ import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.milena.broker.handler.PrivateApi;
 import org.milena.broker.handler.RequestContext;
-import org.milena.broker.handler.StructMessage;
 import org.milena.broker.time.Timer;
+import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.StructMessage;
 
 /** A request on its way: its place in the connection's order of answers, and the buffers it still needs. */
 final class Request implements RequestContext {
@@ -72,7 +73,7 @@ final class Request implements RequestContext {
 
     /** For messages. */
     String name() {
-        return privateApi == null ? apiKey().toString() : privateApi.name();
+        return privateApi == null ? apiKey().toString() : privateApi.key().apiName();
     }
 
     /** Its objects are slices of the network buffer until it is answered. */
@@ -81,7 +82,7 @@ final class Request implements RequestContext {
     }
 
     short responseHeaderVersion(short version) {
-        return privateApi == null ? apiKey().responseHeaderVersion(version) : PrivateApi.RESPONSE_HEADER_VERSION;
+        return privateApi == null ? apiKey().responseHeaderVersion(version) : PrivateApiKey.RESPONSE_HEADER_VERSION;
     }
 
     long receivedNanos() {

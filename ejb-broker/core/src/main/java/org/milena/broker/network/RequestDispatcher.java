@@ -17,7 +17,8 @@ import org.apache.kafka.common.requests.RequestHeader;
 import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.handler.PrivateApi;
 import org.milena.broker.handler.RequestProcessor;
-import org.milena.broker.handler.StructMessage;
+import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.StructMessage;
 
 /**
  * Turns frames into requests and calls their handlers.
@@ -77,12 +78,9 @@ final class RequestDispatcher {
     }
 
     private static Request parse(Connection connection, Frame frame, PrivateApi api, ByteBuffer buffer) {
-        RequestHeaderData header = new RequestHeaderData(new ByteBufferAccessor(buffer), PrivateApi.REQUEST_HEADER_VERSION);
-        if (header.requestApiVersion() != PrivateApi.VERSION) {
-            throw new UnsupportedVersionException("Version " + header.requestApiVersion() + " of " + api.name() + " is not supported");
-        }
-        return new Request(connection, new RequestHeader(header, PrivateApi.REQUEST_HEADER_VERSION), api,
-                new StructMessage(api.key(), api.request().read(buffer)), frame);
+        RequestHeaderData header = new RequestHeaderData(new ByteBufferAccessor(buffer), PrivateApiKey.REQUEST_HEADER_VERSION);
+        return new Request(connection, new RequestHeader(header, PrivateApiKey.REQUEST_HEADER_VERSION), api,
+                new StructMessage(api.key(), api.key().requestSchema(header.requestApiVersion()).read(buffer)), frame);
     }
 
     void dispatch(Request request) {

@@ -9,10 +9,11 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InvalidMetadataException;
 import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.api.operation.Caller;
-import org.milena.broker.handler.StructMessage;
 import org.milena.broker.handler.offsets.BacklogMessages;
 import org.milena.broker.handler.offsets.BacklogMessages.Backlog;
 import org.milena.broker.handler.offsets.BacklogMessages.Position;
+import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.StructMessage;
 
 /** What there is to read in many partitions: one request to each node that leads some of them. */
 final class Backlogs {
@@ -39,7 +40,7 @@ final class Backlogs {
             }
         });
         return Answers.ofAll(List.copyOf(byLeader.entrySet()), leader -> leader.getKey().ask(caller,
-                new StructMessage(BacklogMessages.KEY, BacklogMessages.request(leader.getValue())), StructMessage.class)
+                new StructMessage(PrivateApiKey.DESCRIBE_BACKLOGS, BacklogMessages.request(leader.getValue())), StructMessage.class)
                 .thenApply(response -> known(leader.getValue(), BacklogMessages.backlogs(response.struct())))).thenApply(answers -> {
                     Map<TopicPartition, Backlog> all = new HashMap<>();
                     answers.forEach(all::putAll);

@@ -1,28 +1,24 @@
 package org.milena.broker.operation;
 
-import org.apache.kafka.common.protocol.types.Field;
-import org.apache.kafka.common.protocol.types.Schema;
+import static org.milena.protocol.schema.CacheSchemas.ADOPTED;
+import static org.milena.protocol.schema.CacheSchemas.BROKER;
+import static org.milena.protocol.schema.CacheSchemas.BYTES;
+import static org.milena.protocol.schema.CacheSchemas.HIT;
+import static org.milena.protocol.schema.CacheSchemas.LIMIT;
+import static org.milena.protocol.schema.CacheSchemas.MISSED;
+import static org.milena.protocol.schema.CacheSchemas.STATISTICS_RESPONSE;
+
 import org.apache.kafka.common.protocol.types.Struct;
-import org.apache.kafka.common.protocol.types.Type;
 import org.milena.broker.api.operation.BrokerOperations.CacheUse;
 
-/** The bytes of what a broker tells others of its segment cache: the answer to private request {@value org.milena.broker.cluster.Peers#CACHE_USE}. */
+/** Reads and writes the response to CacheStatistics. */
 final class CacheMessages {
-
-    private static final Field BROKER = new Field("broker", Type.INT32);
-    private static final Field BYTES = new Field("bytes", Type.INT64);
-    private static final Field LIMIT = new Field("limit_bytes", Type.INT64);
-    private static final Field HIT = new Field("hit_bytes", Type.INT64);
-    private static final Field MISSED = new Field("missed_bytes", Type.INT64);
-    private static final Field ADOPTED = new Field("adopted_bytes", Type.INT64);
-
-    static final Schema ANSWER = new Schema(BROKER, BYTES, LIMIT, HIT, MISSED, ADOPTED);
 
     private CacheMessages() {
     }
 
     static Struct answer(int broker, CacheUse use) {
-        return new Struct(ANSWER).set(BROKER.name, broker).set(BYTES.name, use.bytes()).set(LIMIT.name, use.limitBytes())
+        return new Struct(STATISTICS_RESPONSE).set(BROKER.name, broker).set(BYTES.name, use.bytes()).set(LIMIT.name, use.limitBytes())
                 .set(HIT.name, use.hitBytes()).set(MISSED.name, use.missedBytes()).set(ADOPTED.name, use.adoptedBytes());
     }
 

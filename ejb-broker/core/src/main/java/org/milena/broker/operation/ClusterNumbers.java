@@ -9,13 +9,14 @@ import java.util.concurrent.Executor;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.apache.kafka.common.protocol.types.Schema;
 import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.api.operation.BrokerOperations.CacheUse;
 import org.milena.broker.api.operation.ReplicationStatus.StalledFollower;
 import org.milena.broker.cluster.Peers;
 import org.milena.broker.group.GroupLag;
 import org.milena.broker.metadata.MetadataImage;
+import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.schema.StatisticsSchemas;
 
 /**
  * What the other brokers of the cluster tell for the console's long lists. One that doesn't answer in time is left out: the lists then lack its
@@ -42,7 +43,7 @@ final class ClusterNumbers {
 
     /** By their names. */
     CompletableFuture<Map<String, TopicNumbers>> topics() {
-        return ask(NumberMessages.TOPICS, NumberMessages.TOPICS_ANSWER).thenApply(answers -> {
+        return ask(PrivateApiKey.TOPIC_STATISTICS).thenApply(answers -> {
             Map<String, TopicNumbers> all = new HashMap<>();
             answers.forEach(answer -> NumberMessages.topics(answer).forEach((topic, numbers) -> all.merge(topic, numbers, TopicNumbers::plus)));
             return all;
@@ -50,28 +51,28 @@ final class ClusterNumbers {
     }
 
     CompletableFuture<List<GroupLag>> groups() {
-        return ask(NumberMessages.GROUPS, NumberMessages.GROUPS_ANSWER)
+        return ask(PrivateApiKey.GROUP_STATISTICS)
                 .thenApply(answers -> answers.stream().flatMap(answer -> NumberMessages.groups(answer).stream()).toList());
     }
 
     /** By their brokers. */
     CompletableFuture<Map<Integer, CacheUse>> caches() {
-        return ask(Peers.CACHE_USE, CacheMessages.ANSWER)
+        return ask(PrivateApiKey.CACHE_STATISTICS)
                 .thenApply(answers -> answers.stream().collect(Collectors.toMap(CacheMessages::broker, CacheMessages::use)));
     }
 
     /** A broker of a release that does not serve the request is left out. */
     CompletableFuture<List<StalledFollower>> stalledFollowers() {
-        return ask(Peers.STALLED_FOLLOWERS, StalledMessages.RESPONSE)
+        return ask(PrivateApiKey.LIST_STALLED_FOLLOWERS)
                 .thenApply(answers -> answers.stream().flatMap(answer -> StalledMessages.followers(answer).stream()).toList());
     }
 
-    private CompletableFuture<List<Struct>> ask(short key, Schema answer) {
+    private CompletableFuture<List<Struct>> ask(PrivateApiKey key) {
         if (peers == null) {
             return CompletableFuture.completedFuture(List.of());
         }
         List<CompletableFuture<Struct>> asked = metadata.get().brokers().stream().filter(broker -> broker.id() != self).map(broker ->
-                peers.send(broker.id(), key, new Struct(NumberMessages.REQUEST), answer).exceptionally(unreachable -> null)).toList();
+                peers.send(broker.id(), key, new Struct(StatisticsSchemas.REQUEST)).exceptionally(unreachable -> null)).toList();
         return CompletableFuture.anyOf(CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new)), pauses.apply(PATIENCE_MS))
                 .thenApplyAsync(done -> asked.stream().map(each -> each.getNow(null)).filter(Objects::nonNull).toList(), threads);
     }

@@ -25,10 +25,11 @@ import org.milena.broker.api.operation.GroupOperations.Progress;
 import org.milena.broker.api.operation.GroupOperations.Remark;
 import org.milena.broker.api.operation.OffsetTarget;
 import org.milena.broker.group.OffsetReset;
-import org.milena.broker.handler.StructMessage;
 import org.milena.broker.handler.group.OffsetResetMessages;
 import org.milena.broker.handler.offsets.BacklogMessages;
 import org.milena.broker.handler.offsets.BacklogMessages.Backlog;
+import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.StructMessage;
 
 /** Where groups are, and where they are to go on: by OffsetFetch, ListOffsets and the broker's private requests. */
 final class GroupOffsets {
@@ -172,7 +173,7 @@ final class GroupOffsets {
         }, offsets.stream().map(offset -> new OffsetResetMessages.Entry(new TopicPartition(offset.topic(), offset.partition()), offset.offset()))
                 .toList());
         return coordinators.ask(caller, group, coordinator ->
-                coordinator.ask(caller, new StructMessage(OffsetResetMessages.KEY, request), StructMessage.class)
+                coordinator.ask(caller, new StructMessage(PrivateApiKey.RESET_GROUP_OFFSETS, request), StructMessage.class)
                 .thenApply(response -> {
                     Failures.check(OffsetResetMessages.error(response.struct()).code(), OffsetResetMessages.message(response.struct()));
                     return OffsetResetMessages.removed(response.struct());

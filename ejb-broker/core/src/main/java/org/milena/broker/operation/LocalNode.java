@@ -16,8 +16,8 @@ import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.handler.PrivateApi;
 import org.milena.broker.handler.RequestHandler;
 import org.milena.broker.handler.RequestProcessor;
-import org.milena.broker.handler.StructMessage;
 import org.milena.broker.time.Timer;
+import org.milena.protocol.StructMessage;
 
 /** This broker: requests go to the handlers as those of clients do, but without bytes. Thread-safe. */
 final class LocalNode implements Node, AutoCloseable {
@@ -62,7 +62,8 @@ final class LocalNode implements Node, AutoCloseable {
     <R extends ApiMessage> CompletableFuture<R> ask(Caller caller, ApiMessage message, Class<R> response, RequestHandler<ApiMessage> elsewhere) {
         PrivateApi ours = registry.privateApi(message.apiKey());
         ApiKeys key = ours == null ? ApiKeys.forId(message.apiKey()) : null;
-        short version = ours == null ? Versions.of(key, registry.get(key).maxVersion()) : PrivateApi.VERSION;
+        short version = ours == null ? Versions.of(key, registry.get(key).maxVersion())
+                : ours.key().versionOf(((StructMessage) message).struct());
         LocalRequest request = new LocalRequest(caller, key, version, numbers.incrementAndGet(), loops.get(), answers, timer);
         pending.add(request);
         request.answer().whenComplete((done, error) -> pending.remove(request));

@@ -11,7 +11,7 @@ interface Node {
     /**
      * Asks in the version that {@link Versions} says.
      *
-     * @param request one of Kafka's, or a {@link org.milena.broker.handler.StructMessage}
+     * @param request one of Kafka's, or a {@link org.milena.protocol.StructMessage}
      * @return the response, with all records in memory; or an {@link ApiException}. Comes in any case, after some time
      */
     <R extends ApiMessage> CompletableFuture<R> ask(Caller caller, ApiMessage request, Class<R> response);

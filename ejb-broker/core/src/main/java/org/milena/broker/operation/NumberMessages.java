@@ -1,16 +1,41 @@
 package org.milena.broker.operation;
 
+import static org.milena.protocol.schema.StatisticsSchemas.ABSENT;
+import static org.milena.protocol.schema.StatisticsSchemas.ALL_GROUPS;
+import static org.milena.protocol.schema.StatisticsSchemas.ALL_TOPICS;
+import static org.milena.protocol.schema.StatisticsSchemas.BEHIND;
+import static org.milena.protocol.schema.StatisticsSchemas.BROKER;
+import static org.milena.protocol.schema.StatisticsSchemas.BYTES;
+import static org.milena.protocol.schema.StatisticsSchemas.BYTE_RATE;
+import static org.milena.protocol.schema.StatisticsSchemas.COMPACT;
+import static org.milena.protocol.schema.StatisticsSchemas.DELETE;
+import static org.milena.protocol.schema.StatisticsSchemas.END;
+import static org.milena.protocol.schema.StatisticsSchemas.GROUPS_RESPONSE;
+import static org.milena.protocol.schema.StatisticsSchemas.HELD;
+import static org.milena.protocol.schema.StatisticsSchemas.LAGS;
+import static org.milena.protocol.schema.StatisticsSchemas.MEMBERS;
+import static org.milena.protocol.schema.StatisticsSchemas.MISSED;
+import static org.milena.protocol.schema.StatisticsSchemas.NAME;
+import static org.milena.protocol.schema.StatisticsSchemas.PARTITION;
+import static org.milena.protocol.schema.StatisticsSchemas.PARTITIONS;
+import static org.milena.protocol.schema.StatisticsSchemas.RECORDS;
+import static org.milena.protocol.schema.StatisticsSchemas.RECORD_RATE;
+import static org.milena.protocol.schema.StatisticsSchemas.RETENTION_BYTES;
+import static org.milena.protocol.schema.StatisticsSchemas.RETENTION_MS;
+import static org.milena.protocol.schema.StatisticsSchemas.STANDING;
+import static org.milena.protocol.schema.StatisticsSchemas.START;
+import static org.milena.protocol.schema.StatisticsSchemas.STATE;
+import static org.milena.protocol.schema.StatisticsSchemas.TOPICS_RESPONSE;
+import static org.milena.protocol.schema.StatisticsSchemas.TYPE;
+
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.apache.kafka.common.protocol.types.ArrayOf;
 import org.apache.kafka.common.protocol.types.Field;
-import org.apache.kafka.common.protocol.types.Schema;
 import org.apache.kafka.common.protocol.types.Struct;
-import org.apache.kafka.common.protocol.types.Type;
 import org.milena.broker.api.operation.TopicOperations.Follower;
 import org.milena.broker.api.operation.TopicOperations.Retention;
 import org.milena.broker.group.Group;
@@ -18,51 +43,14 @@ import org.milena.broker.group.GroupLag;
 import org.milena.broker.group.GroupSummary.Readable;
 import org.milena.broker.group.Unread;
 
-/** The bytes of what brokers tell each other for the console's long lists: private requests in version 0, without a body. */
+/** Reads and writes the responses to TopicStatistics and GroupStatistics. */
 final class NumberMessages {
-
-    /** The topics of which the broker leads partitions. */
-    static final short TOPICS = 30_009;
-    /** The groups that the broker coordinates. */
-    static final short GROUPS = 30_010;
-
-    private static final Field NAME = new Field("name", Type.STRING);
-    private static final Field BYTES = new Field("bytes", Type.INT64);
-    private static final Field RECORD_RATE = new Field("records_per_second", Type.FLOAT64);
-    private static final Field BYTE_RATE = new Field("bytes_per_second", Type.FLOAT64);
-    private static final Field DELETE = new Field("delete", Type.BOOLEAN);
-    private static final Field COMPACT = new Field("compact", Type.BOOLEAN);
-    private static final Field RETENTION_MS = new Field("retention_ms", Type.INT64);
-    private static final Field RETENTION_BYTES = new Field("retention_bytes", Type.INT64);
-    private static final Field HELD = new Field("held", Type.BOOLEAN);
-    private static final Field PARTITION = new Field("partition", Type.INT32);
-    private static final Field START = new Field("start", Type.INT64);
-    private static final Field END = new Field("end", Type.INT64, "The high watermark");
-    private static final Field PARTITIONS = new Field("partitions", new ArrayOf(new Schema(PARTITION, START, END)));
-    private static final Field BROKER = new Field("broker", Type.INT32);
-    private static final Field RECORDS = new Field("records", Type.INT64);
-    private static final Field BEHIND = new Field("behind", new ArrayOf(new Schema(PARTITION, BROKER, RECORDS)), "Followers that lack records");
-    private static final Field ALL_TOPICS = new Field("topics", new ArrayOf(new Schema(NAME, BYTES, RECORD_RATE, BYTE_RATE, DELETE, COMPACT,
-            RETENTION_MS, RETENTION_BYTES, HELD, PARTITIONS, BEHIND)));
-
-    private static final Field TYPE = new Field("type", Type.STRING);
-    private static final Field STATE = new Field("state", Type.STRING);
-    private static final Field MEMBERS = new Field("members", Type.INT32);
-    private static final Field ABSENT = new Field("absent_ms", Type.INT64);
-    private static final Field STANDING = new Field("standing_ms", Type.INT64);
-    private static final Field LAGS = new Field("topics", new ArrayOf(new Schema(NAME, RECORDS)), "What is left to read");
-    private static final Field MISSED = new Field("missed", new ArrayOf(new Schema(NAME, RECORDS)));
-    private static final Field ALL_GROUPS = new Field("groups", new ArrayOf(new Schema(NAME, TYPE, STATE, MEMBERS, ABSENT, STANDING, LAGS, MISSED)));
-
-    static final Schema REQUEST = new Schema();
-    static final Schema TOPICS_ANSWER = new Schema(ALL_TOPICS);
-    static final Schema GROUPS_ANSWER = new Schema(ALL_GROUPS);
 
     private NumberMessages() {
     }
 
     static Struct topics(Map<String, TopicNumbers> topics) {
-        Struct answer = new Struct(TOPICS_ANSWER);
+        Struct answer = new Struct(TOPICS_RESPONSE);
         return answer.set(ALL_TOPICS.name, topics.entrySet().stream().map(entry -> {
             TopicNumbers numbers = entry.getValue();
             Retention retention = numbers.retention();
@@ -95,7 +83,7 @@ final class NumberMessages {
     }
 
     static Struct groups(Collection<GroupLag> groups) {
-        Struct answer = new Struct(GROUPS_ANSWER);
+        Struct answer = new Struct(GROUPS_RESPONSE);
         return answer.set(ALL_GROUPS.name, groups.stream().map(group -> {
             Struct each = answer.instance(ALL_GROUPS.name).set(NAME.name, group.groupId()).set(TYPE.name, group.type().name())
                     .set(STATE.name, group.state()).set(MEMBERS.name, group.members()).set(ABSENT.name, group.absentMs())

@@ -17,12 +17,12 @@ import org.milena.broker.cluster.Peers;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.handler.PrivateApi;
-import org.milena.broker.handler.StructMessage;
-import org.milena.broker.handler.member.MemberMessages;
 import org.milena.broker.handler.member.Members;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.time.BrokerClock;
 import org.milena.broker.time.Timer;
+import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.StructMessage;
 
 /** All operations of one broker, by subject. */
 public final class Operations implements AutoCloseable {
@@ -68,17 +68,17 @@ public final class Operations implements AutoCloseable {
 
     /** Tells other brokers what their consoles show of this one. */
     public void register(ApiRegistry registry, Members members) {
-        registry.register(api(members, NumberMessages.TOPICS, "TellTopics", () -> CompletableFuture.supplyAsync(() ->
+        registry.register(api(members, PrivateApiKey.TOPIC_STATISTICS, () -> CompletableFuture.supplyAsync(() ->
                 NumberMessages.topics(TopicNumbers.here(numbers.replicas(), numbers.rates())), answers)));
-        registry.register(api(members, NumberMessages.GROUPS, "TellGroups", () -> readers.ownGroups().thenApply(NumberMessages::groups)));
-        registry.register(api(members, Peers.CACHE_USE, "TellCache", () ->
+        registry.register(api(members, PrivateApiKey.GROUP_STATISTICS, () -> readers.ownGroups().thenApply(NumberMessages::groups)));
+        registry.register(api(members, PrivateApiKey.CACHE_STATISTICS, () ->
                 CompletableFuture.completedFuture(CacheMessages.answer(nodeId, numbers.cache().get()))));
-        registry.register(api(members, Peers.STALLED_FOLLOWERS, "ListStalledFollowers", () ->
+        registry.register(api(members, PrivateApiKey.LIST_STALLED_FOLLOWERS, () ->
                 CompletableFuture.supplyAsync(() -> StalledMessages.response(StalledMessages.local(numbers.replicas())), answers)));
     }
 
-    private static PrivateApi api(Members members, short key, String name, Supplier<CompletableFuture<Struct>> answer) {
-        return new PrivateApi(key, name, MemberMessages.SOFTWARE, NumberMessages.REQUEST, members.only((context, request) ->
+    private static PrivateApi api(Members members, PrivateApiKey key, Supplier<CompletableFuture<Struct>> answer) {
+        return new PrivateApi(key, members.only((context, request) ->
                 answer.get().whenComplete((done, error) -> {
                     if (error == null) {
                         context.reply(new StructMessage(key, done));

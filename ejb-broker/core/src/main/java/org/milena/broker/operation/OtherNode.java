@@ -1,17 +1,12 @@
 package org.milena.broker.operation;
 
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Schema;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.cluster.Peers;
 import org.milena.broker.handler.RequestContext;
-import org.milena.broker.handler.StructMessage;
-import org.milena.broker.handler.group.OffsetResetMessages;
-import org.milena.broker.handler.offsets.BacklogMessages;
-import org.milena.broker.handler.transaction.OperatorMessages;
+import org.milena.protocol.StructMessage;
 
 /**
  * Another broker of the cluster. Whether the caller may ask, and what is recorded of it, is decided here, as for requests to this broker: the other
@@ -21,10 +16,6 @@ import org.milena.broker.handler.transaction.OperatorMessages;
  */
 record OtherNode(int id, LocalNode here, Peers peers) implements Node {
 
-    /** How answers to our own requests are read, by their keys. */
-    private static final Map<Short, Schema> ANSWERS = Map.of(BacklogMessages.KEY, BacklogMessages.RESPONSE,
-            OffsetResetMessages.KEY, OffsetResetMessages.RESPONSE, OperatorMessages.KEY, OperatorMessages.RESPONSE);
-
     @Override
     public <R extends ApiMessage> CompletableFuture<R> ask(Caller caller, ApiMessage request, Class<R> response) {
         return here.ask(caller, request, response, this::send);
@@ -32,8 +23,7 @@ record OtherNode(int id, LocalNode here, Peers peers) implements Node {
 
     private void send(RequestContext context, ApiMessage request) {
         CompletableFuture<? extends ApiMessage> answer = request instanceof StructMessage ours
-                ? peers.send(id, ours.apiKey(), ours.struct(), ANSWERS.get(ours.apiKey()))
-                        .thenApply(struct -> new StructMessage(ours.apiKey(), struct))
+                ? peers.send(id, ours.api(), ours.struct()).thenApply(struct -> new StructMessage(ours.api(), struct))
                 : peers.send(id, context.apiKey(), context.apiVersion(), request);
         answer.whenComplete((done, error) -> {
             if (error == null) {

@@ -1,32 +1,27 @@
 package org.milena.broker.operation;
 
+import static org.milena.protocol.schema.StalledFollowerSchemas.BROKER;
+import static org.milena.protocol.schema.StalledFollowerSchemas.FOLLOWERS;
+import static org.milena.protocol.schema.StalledFollowerSchemas.LEADER;
+import static org.milena.protocol.schema.StalledFollowerSchemas.PARTITION;
+import static org.milena.protocol.schema.StalledFollowerSchemas.REASON;
+import static org.milena.protocol.schema.StalledFollowerSchemas.RESPONSE;
+import static org.milena.protocol.schema.StalledFollowerSchemas.STALLED_MS;
+import static org.milena.protocol.schema.StalledFollowerSchemas.TOPIC;
+
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import org.apache.kafka.common.protocol.types.ArrayOf;
-import org.apache.kafka.common.protocol.types.Field;
-import org.apache.kafka.common.protocol.types.Schema;
 import org.apache.kafka.common.protocol.types.Struct;
-import org.apache.kafka.common.protocol.types.Type;
 import org.milena.broker.api.operation.ReplicationStatus.Partition;
 import org.milena.broker.api.operation.ReplicationStatus.StalledFollower;
 import org.milena.broker.replication.ReplicaManager;
 
-/** The response to private request {@value org.milena.broker.cluster.Peers#STALLED_FOLLOWERS}: a broker's followers that make no progress. */
+/** Reads and writes the response to ListStalledFollowers. */
 final class StalledMessages {
-
-    private static final Field TOPIC = new Field("topic", Type.STRING);
-    private static final Field PARTITION = new Field("partition", Type.INT32);
-    private static final Field BROKER = new Field("broker", Type.INT32);
-    private static final Field LEADER = new Field("leader", Type.INT32);
-    private static final Field REASON = new Field("reason", Type.STRING);
-    private static final Field STALLED_MS = new Field("stalled_ms", Type.INT64);
-    private static final Field FOLLOWERS = new Field("followers", new ArrayOf(new Schema(TOPIC, PARTITION, BROKER, LEADER, REASON, STALLED_MS)));
 
     /** A reason may quote an exception, and a string on the wire holds at most 32,767 bytes. */
     private static final int MAX_REASON_CHARS = 1_000;
-
-    static final Schema RESPONSE = new Schema(FOLLOWERS);
 
     private StalledMessages() {
     }

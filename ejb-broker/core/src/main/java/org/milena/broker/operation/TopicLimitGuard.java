@@ -17,8 +17,9 @@ import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.NameLimits;
 import org.milena.broker.group.OffsetReset;
 import org.milena.broker.group.OffsetsTopic;
-import org.milena.broker.handler.StructMessage;
 import org.milena.broker.handler.group.OffsetResetMessages;
+import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.StructMessage;
 
 /**
  * A coordinator as a user with topic limits may use it. Deleting a group, removing its members and aborting a transaction affect topics that the
@@ -50,7 +51,7 @@ record TopicLimitGuard(Node coordinator, Addresses addresses) implements Node {
             return topicsOfGroups(delete.groupsNames());
         } else if (request instanceof LeaveGroupRequestData leave) {
             return topicsOfGroups(List.of(leave.groupId()));
-        } else if (request instanceof StructMessage reset && reset.apiKey() == OffsetResetMessages.KEY
+        } else if (request instanceof StructMessage reset && reset.apiKey() == PrivateApiKey.RESET_GROUP_OFFSETS.id()
                 && OffsetResetMessages.members(reset.struct()) == OffsetReset.Members.REJOIN) {
             return topicsOfGroups(List.of(OffsetResetMessages.group(reset.struct())));
         } else if (request instanceof InitProducerIdRequestData init && init.transactionalId() != null) {

@@ -21,12 +21,13 @@ import org.milena.broker.api.operation.ListQuery;
 import org.milena.broker.api.operation.Page;
 import org.milena.broker.api.operation.TransactionOperations;
 import org.milena.broker.api.operation.UnfinishedTransaction;
-import org.milena.broker.handler.StructMessage;
 import org.milena.broker.handler.transaction.OperatorMessages;
-import org.milena.broker.handler.transaction.OperatorMessages.Action;
 import org.milena.broker.transaction.BranchId;
 import org.milena.broker.transaction.BranchRequest;
 import org.milena.broker.transaction.XaAnswer;
+import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.StructMessage;
+import org.milena.protocol.schema.XaAdminSchemas.Action;
 
 /**
  * Transactions, by ListTransactions, DescribeTransactions and InitProducerId; XA branches by the request that the command {@code
@@ -122,7 +123,7 @@ final class TransactionRequests implements TransactionOperations {
     // ---- XA branches
 
     private CompletableFuture<List<OperatorMessages.Answer>> ask(Node node, Caller caller, Action action, BranchRequest... branches) {
-        return node.ask(caller, new StructMessage(OperatorMessages.KEY, OperatorMessages.request(action, branches)), StructMessage.class)
+        return node.ask(caller, new StructMessage(PrivateApiKey.OPERATE_XA_BRANCHES, OperatorMessages.request(action, branches)), StructMessage.class)
                 .thenApply(response -> {
                     ensureAvailable(OperatorMessages.answer(response.struct()));
                     return OperatorMessages.answers(response.struct());

@@ -1,5 +1,23 @@
 package org.milena.broker.replication;
 
+import static org.milena.protocol.schema.PartitionSchemas.END;
+import static org.milena.protocol.schema.PartitionSchemas.ERROR;
+import static org.milena.protocol.schema.PartitionSchemas.FLUSH_REQUEST;
+import static org.milena.protocol.schema.PartitionSchemas.GROUP;
+import static org.milena.protocol.schema.PartitionSchemas.LAST_SEQUENCE;
+import static org.milena.protocol.schema.PartitionSchemas.LEADER_EPOCH;
+import static org.milena.protocol.schema.PartitionSchemas.MESSAGE;
+import static org.milena.protocol.schema.PartitionSchemas.OFFSET;
+import static org.milena.protocol.schema.PartitionSchemas.OFFSETS;
+import static org.milena.protocol.schema.PartitionSchemas.PARTITION;
+import static org.milena.protocol.schema.PartitionSchemas.PRODUCER_EPOCH;
+import static org.milena.protocol.schema.PartitionSchemas.PRODUCER_ID;
+import static org.milena.protocol.schema.PartitionSchemas.RECORDS;
+import static org.milena.protocol.schema.PartitionSchemas.RESPONSE;
+import static org.milena.protocol.schema.PartitionSchemas.SECURE_REQUEST;
+import static org.milena.protocol.schema.PartitionSchemas.TOPIC;
+import static org.milena.protocol.schema.PartitionSchemas.TOPIC_ID;
+
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
@@ -7,49 +25,20 @@ import java.util.function.BiFunction;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.ArrayOf;
-import org.apache.kafka.common.protocol.types.Field;
-import org.apache.kafka.common.protocol.types.Schema;
 import org.apache.kafka.common.protocol.types.Struct;
-import org.apache.kafka.common.protocol.types.Type;
-import org.milena.broker.cluster.Peers;
 import org.milena.broker.transaction.BranchContent;
 
-/** The bytes by which brokers have each other put partitions on disk: private requests in version 0. */
+/** Reads and writes the messages of FlushReplica and SecureTransaction. */
 public final class PartitionMessages {
-
-    /** From a leader to a replica: to put on disk what it has. */
-    public static final short FLUSH = Peers.FIRST_OF_NO_OTHER;
-    /** From a transaction coordinator to a leader: to let no more records into a transaction, and put on disk those that are there. */
-    public static final short SECURE = 30_016;
-
-    private static final Field ERROR = new Field("error_code", Type.INT16);
-    private static final Field MESSAGE = new Field("error_message", Type.NULLABLE_STRING);
-    private static final Field TOPIC_ID = new Field("topic_id", Type.UUID);
-    private static final Field TOPIC = new Field("topic", Type.STRING);
-    private static final Field PARTITION = new Field("partition", Type.INT32);
-    private static final Field LEADER_EPOCH = new Field("leader_epoch", Type.INT32);
-    private static final Field END = new Field("end_offset", Type.INT64, "Everything before it");
-    private static final Field PRODUCER_ID = new Field("producer_id", Type.INT64);
-    private static final Field PRODUCER_EPOCH = new Field("producer_epoch", Type.INT16);
-    private static final Field LAST_SEQUENCE = new Field("last_sequence", Type.INT32);
-    private static final Field GROUP = new Field("group_id", Type.STRING);
-    private static final Field OFFSET = new Field("offset", Type.INT64);
-    private static final Field RECORDS = new Field("records", new ArrayOf(new Schema(TOPIC_ID, PARTITION, LAST_SEQUENCE)));
-    private static final Field OFFSETS = new Field("offsets", new ArrayOf(new Schema(GROUP, TOPIC, PARTITION, OFFSET)));
-
-    public static final Schema FLUSH_REQUEST = new Schema(TOPIC_ID, PARTITION, LEADER_EPOCH, END);
-    public static final Schema SECURE_REQUEST = new Schema(TOPIC, PARTITION, PRODUCER_ID, PRODUCER_EPOCH);
-    public static final Schema ANSWER = new Schema(ERROR, MESSAGE, RECORDS, OFFSETS);
 
     private PartitionMessages() {
     }
 
-    /** See {@link #FLUSH}. */
+    /** A FlushReplica request. */
     record Flush(Uuid topicId, int partition, int leaderEpoch, long end) {
     }
 
-    /** See {@link #SECURE}. */
+    /** A SecureTransaction request. */
     record Secure(TopicPartition partition, long producerId, short producerEpoch) {
     }
 
@@ -89,7 +78,7 @@ public final class PartitionMessages {
 
     /** @param message what the caller's log shall say of it; or null */
     public static Struct answer(Errors error, String message) {
-        return new Struct(ANSWER).set(ERROR.name, error.code()).set(MESSAGE.name, message).set(RECORDS.name, new Object[0])
+        return new Struct(RESPONSE).set(ERROR.name, error.code()).set(MESSAGE.name, message).set(RECORDS.name, new Object[0])
                 .set(OFFSETS.name, new Object[0]);
     }
 

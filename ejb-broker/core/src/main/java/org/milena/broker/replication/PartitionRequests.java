@@ -9,6 +9,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.cluster.Peers;
 import org.milena.broker.transaction.TransactionDurability;
+import org.milena.protocol.PrivateApiKey;
 
 /** Both ends of {@link PartitionMessages}: asks other brokers to put a partition on disk, and does it for them. */
 public final class PartitionRequests implements ReplicaFlushes {
@@ -24,7 +25,7 @@ public final class PartitionRequests implements ReplicaFlushes {
     @Override
     public CompletableFuture<Void> flush(int broker, Uuid topicId, int partition, int leaderEpoch, long end) {
         Struct request = PartitionMessages.write(new PartitionMessages.Flush(topicId, partition, leaderEpoch, end));
-        return peers.send(broker, PartitionMessages.FLUSH, request, PartitionMessages.ANSWER).thenAccept(PartitionMessages::secured);
+        return peers.send(broker, PrivateApiKey.FLUSH_REPLICA, request).thenAccept(PartitionMessages::secured);
     }
 
     /** Answers {@link PartitionMessages#FLUSH}. */

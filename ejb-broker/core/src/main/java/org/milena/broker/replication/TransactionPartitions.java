@@ -17,6 +17,7 @@ import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.transaction.BranchContent;
 import org.milena.broker.transaction.TransactionDurability;
 import org.milena.broker.transaction.TransactionMarkers;
+import org.milena.protocol.PrivateApiKey;
 
 /**
  * The partitions of transactions at whichever broker leads them: those that this one leads are served here, the others by requests. Where the leader
@@ -120,7 +121,7 @@ public final class TransactionPartitions implements TransactionMarkers, Transact
             return durability.secure(tp, producerId, producerEpoch);
         }
         Struct request = PartitionMessages.write(new PartitionMessages.Secure(tp, producerId, producerEpoch));
-        return peers.send(leader, PartitionMessages.SECURE, request, PartitionMessages.ANSWER).thenApply(answer ->
+        return peers.send(leader, PrivateApiKey.SECURE_TRANSACTION, request).thenApply(answer ->
                 PartitionMessages.secured(answer, (error, message) -> error(error, message, tp)));
     }
 

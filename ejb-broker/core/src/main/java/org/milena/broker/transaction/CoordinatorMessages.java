@@ -1,5 +1,16 @@
 package org.milena.broker.transaction;
 
+import static org.milena.protocol.schema.CoordinatorSchemas.ACTION;
+import static org.milena.protocol.schema.CoordinatorSchemas.CODE;
+import static org.milena.protocol.schema.CoordinatorSchemas.ERROR;
+import static org.milena.protocol.schema.CoordinatorSchemas.ID;
+import static org.milena.protocol.schema.CoordinatorSchemas.PARTITIONS;
+import static org.milena.protocol.schema.CoordinatorSchemas.PRODUCER_IDS;
+import static org.milena.protocol.schema.CoordinatorSchemas.REQUEST;
+import static org.milena.protocol.schema.CoordinatorSchemas.RESPONSE;
+import static org.milena.protocol.schema.CoordinatorSchemas.TRANSACTIONS;
+import static org.milena.protocol.schema.CoordinatorSchemas.VALUE;
+
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Collection;
@@ -7,19 +18,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.ArrayOf;
-import org.apache.kafka.common.protocol.types.Field;
-import org.apache.kafka.common.protocol.types.Schema;
 import org.apache.kafka.common.protocol.types.Struct;
-import org.apache.kafka.common.protocol.types.Type;
 
-/**
- * The bytes by which the transaction coordinators of several brokers ask each other: private request {@value #KEY}, version 0. Transactions travel as
- * the records of {@code __transaction_state} that they are; a branch as that of a transaction that holds it.
- */
+/** Reads and writes the messages of CoordinateTransactions. */
 public final class CoordinatorMessages {
-
-    public static final short KEY = 30_017;
 
     /** What is asked, by its number. */
     enum Action {
@@ -32,19 +34,6 @@ public final class CoordinatorMessages {
         /** What an operator, or a repair, wants of one transaction or branch. */
         ABORT, FENCE, COMMIT_HEURISTICALLY, ROLL_BACK_HEURISTICALLY, FORGET_HEURISTICALLY
     }
-
-    private static final Field ACTION =
-            new Field("action", Type.INT8, "0 waiting, 1 unfinished, 2 owners, 3 abort, 4 fence, 5 commit, 6 roll back, 7 forget");
-    private static final Field PARTITIONS = new Field("partitions", new ArrayOf(Type.INT32), "Of __transaction_state, for a list");
-    private static final Field PRODUCER_IDS = new Field("producer_ids", new ArrayOf(Type.INT64), "Whose owners are wanted");
-    private static final Field ID = new Field("transactional_id", Type.STRING);
-    private static final Field VALUE = new Field("value", Type.BYTES, "Of the record");
-    private static final Field TRANSACTIONS = new Field("transactions", new ArrayOf(new Schema(ID, VALUE)), "Of the request: the one that is to end");
-    private static final Field ERROR = new Field("error_code", Type.INT16);
-    private static final Field CODE = new Field("code", Type.INT32, "What a transaction manager would be told, for 5 to 7");
-
-    public static final Schema REQUEST = new Schema(ACTION, PARTITIONS, PRODUCER_IDS, TRANSACTIONS);
-    public static final Schema RESPONSE = new Schema(ERROR, CODE, TRANSACTIONS);
 
     private CoordinatorMessages() {
     }

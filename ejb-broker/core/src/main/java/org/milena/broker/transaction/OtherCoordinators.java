@@ -21,6 +21,7 @@ import org.milena.broker.cluster.Peers;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.transaction.CoordinatorMessages.Action;
+import org.milena.protocol.PrivateApiKey;
 
 /** The transaction coordinators of the cluster's other brokers: those that lead the partitions of {@code __transaction_state}. Never blocks. */
 public final class OtherCoordinators {
@@ -92,7 +93,7 @@ public final class OtherCoordinators {
     }
 
     private CompletableFuture<Struct> ask(int broker, Struct request) {
-        return peers.send(broker, CoordinatorMessages.KEY, request, CoordinatorMessages.RESPONSE).thenApply(response -> {
+        return peers.send(broker, PrivateApiKey.COORDINATE_TRANSACTIONS, request).thenApply(response -> {
             Errors error = CoordinatorMessages.error(response);
             if (error != Errors.NONE) {
                 throw error.exception();

@@ -11,6 +11,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.types.Struct;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.controller.ControllerMessages;
+import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.schema.ControllerSchemas;
 
 /** The requests by which brokers and their controller speak; that they do their work shows in {@link ReplicationTest}. */
 class ControllerApisTest {
@@ -23,13 +25,13 @@ class ControllerApisTest {
     }
 
     private Struct noChanges() {
-        Struct request = new Struct(ControllerMessages.IN_SYNC_REQUEST);
+        Struct request = new Struct(ControllerSchemas.ISR_REQUEST);
         return request.set("broker", 7).set("incarnation", 1L).set("controller_epoch", cluster.store.view().controllerEpoch()).set("number", 1L)
                 .set("changes", new Object[0]);
     }
 
     private CompletableFuture<Struct> ask(SimNode node, int member) {
-        CompletableFuture<Struct> answer = node.serve(member, ControllerMessages.IN_SYNC, noChanges());
+        CompletableFuture<Struct> answer = node.serve(member, PrivateApiKey.ALTER_ISR, noChanges());
         cluster.world.run();
         return answer;
     }

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.cluster.SimCluster.PrivateRequest;
-import org.milena.broker.controller.ControllerMessages;
 import org.milena.broker.log.AppendOrigin;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
+import org.milena.protocol.PrivateApiKey;
 
 /** A request that a broker has given up on may still reach the controller, after later ones. Broker 1 is the controller. */
 class LateRequestsTest {
@@ -18,7 +18,7 @@ class LateRequestsTest {
     private final SimTopics topics = new SimTopics(cluster);
     private final List<PrivateRequest> withheld = new ArrayList<>();
 
-    private void withhold(int from, short api) {
+    private void withhold(int from, PrivateApiKey api) {
         cluster.carries = request -> request.from() != from || request.api() != api || !withheld.add(request);
     }
 
@@ -30,7 +30,7 @@ class LateRequestsTest {
     @Test
     void aReportThatIsOlderThanAPartitionDoesNotTakeItsLeader() {
         cluster.world.advance(2_000);
-        withhold(2, ControllerMessages.HELD);
+        withhold(2, PrivateApiKey.REPORT_REPLICAS);
         cluster.node(2).topics.spaceChanged();
         topics.create("orders", 2);
         deliver(withheld.get(0));
@@ -40,7 +40,7 @@ class LateRequestsTest {
     @Test
     void anOvertakenReportOfAFullDiskMovesNoLeader() {
         topics.create("orders", 2, 3);
-        withhold(2, ControllerMessages.HELD);
+        withhold(2, PrivateApiKey.REPORT_REPLICAS);
         cluster.node(2).full(AppendOrigin.CLIENT);
         cluster.world.run();
         cluster.carries = request -> true;
@@ -54,7 +54,7 @@ class LateRequestsTest {
     void aPowerCutThatIsReportedTwiceCountsOnce() {
         topics.create("orders", 3, 2);
         cluster.node(2).powerCut(cluster.random);
-        withhold(2, ControllerMessages.HELD);
+        withhold(2, PrivateApiKey.REPORT_REPLICAS);
         cluster.node(2).start();
         cluster.world.advance(2_000);
         deliver(withheld.get(0));
@@ -69,7 +69,7 @@ class LateRequestsTest {
     @Test
     void aReplicaThatWasRefusedIsNotLetInByAnEarlierAttempt() {
         topics.create("orders", 2, 3);
-        withhold(2, ControllerMessages.IN_SYNC);
+        withhold(2, PrivateApiKey.ALTER_ISR);
         cluster.node(3).cutFromStore(true);
         cluster.world.advance(5_000);
         cluster.cut(3, 2);

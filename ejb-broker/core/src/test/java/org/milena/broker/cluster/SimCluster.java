@@ -13,6 +13,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.group.SimWorld;
 import org.milena.broker.metadata.InMemoryMetadataStore;
+import org.milena.protocol.PrivateApiKey;
 
 /** Brokers and the network between them, in one thread and one time. */
 final class SimCluster {
@@ -26,7 +27,7 @@ final class SimCluster {
     private static final boolean TRACES = Boolean.getBoolean("trace");
 
     /** One of Milena's own requests between brokers. */
-    record PrivateRequest(int from, int to, short api, Struct content) {
+    record PrivateRequest(int from, int to, PrivateApiKey api, Struct content) {
     }
 
     final SimWorld world = new SimWorld();

@@ -13,7 +13,6 @@ import org.milena.broker.group.consumer.ConsumerGroups;
 import org.milena.broker.group.consumer.RegexResolver;
 import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.handler.PrivateApi;
-import org.milena.broker.handler.StructMessage;
 import org.milena.broker.handler.group.GroupApis;
 import org.milena.broker.handler.produce.ProduceHandler;
 import org.milena.broker.handler.transaction.BranchListener;
@@ -29,13 +28,14 @@ import org.milena.broker.replication.PartitionMarkers;
 import org.milena.broker.replication.TopicMetrics;
 import org.milena.broker.replication.TransactionPartitions;
 import org.milena.broker.transaction.ClusterAdmission;
-import org.milena.broker.transaction.CoordinatorMessages;
 import org.milena.broker.transaction.HangingTransactions;
 import org.milena.broker.transaction.OtherCoordinators;
 import org.milena.broker.transaction.ProducerIds;
 import org.milena.broker.transaction.TransactionAdmission;
 import org.milena.broker.transaction.TransactionCoordinator;
 import org.milena.broker.transaction.TransactionTopic;
+import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.StructMessage;
 
 /** The group and the transaction coordinator of one start of a simulated broker, put together as in a server. */
 final class SimCoordinators {
@@ -84,9 +84,9 @@ final class SimCoordinators {
         GroupApis.register(registry, groups, image, admission);
         TransactionApis.register(registry, transactions, image, groups::partitionFor, markers, new ResourceManagerNames(), null, node.threads(),
                 BranchListener.NONE);
-        registry.register(new PrivateApi(CoordinatorMessages.KEY, "AskTransactionCoordinator", "", CoordinatorMessages.REQUEST, (context, message) ->
+        registry.register(new PrivateApi(PrivateApiKey.COORDINATE_TRANSACTIONS, (context, message) ->
                 transactions.answer(((StructMessage) message).struct())
-                        .thenAccept(answer -> context.reply(new StructMessage(CoordinatorMessages.KEY, answer)))));
+                        .thenAccept(answer -> context.reply(new StructMessage(PrivateApiKey.COORDINATE_TRANSACTIONS, answer)))));
     }
 
     /** Does what housekeeping does each second. */

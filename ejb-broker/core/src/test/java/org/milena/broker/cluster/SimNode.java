@@ -29,7 +29,6 @@ import org.milena.broker.controller.TopicAdministration;
 import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.handler.PrivateApi;
 import org.milena.broker.handler.RequestProcessor;
-import org.milena.broker.handler.StructMessage;
 import org.milena.broker.handler.admin.AdminHandlers;
 import org.milena.broker.handler.admin.UnregisterBrokerHandler;
 import org.milena.broker.handler.cluster.ControllerApis;
@@ -63,12 +62,13 @@ import org.milena.broker.replication.Follower;
 import org.milena.broker.replication.LeaderContext;
 import org.milena.broker.replication.LeaderLease;
 import org.milena.broker.replication.PartitionFollower;
-import org.milena.broker.replication.PartitionMessages;
 import org.milena.broker.replication.PartitionRequests;
 import org.milena.broker.replication.ReplicaFetchers;
 import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.replication.ReplicationQuota;
 import org.milena.broker.replication.TopicMetrics;
+import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.StructMessage;
 
 /** One broker of the simulation: real logs on a simulated disk, real replication, controller and coordinators; no sockets and no threads. */
 final class SimNode {
@@ -180,8 +180,8 @@ final class SimNode {
         coordinators = new SimCoordinators(this, config, peers);
         coordinators.register(registry);
         AdminHandlers.register(registry, cache, config, topics);
-        registry.register(new PrivateApi(PartitionMessages.FLUSH, "FlushReplica", "", PartitionMessages.FLUSH_REQUEST, (context, message) ->
-                flush(message.struct()).thenAccept(flushed -> context.reply(new StructMessage(PartitionMessages.FLUSH, flushed)))));
+        registry.register(new PrivateApi(PrivateApiKey.FLUSH_REPLICA, (context, message) ->
+                flush(message.struct()).thenAccept(flushed -> context.reply(new StructMessage(PrivateApiKey.FLUSH_REPLICA, flushed)))));
         ControllerApis.register(registry, new Members(id, () -> clusterId, new byte[0], mine), controllership::answer);
         long incarnation = topics.incarnation();
         membership = new Membership(slowStore.calledBy(beats, MemberStore.class), id, incarnation, mine, controllership);
@@ -423,9 +423,9 @@ final class SimNode {
                 MessageUtil.toByteBufferAccessor(request, version)).request.getErrorResponse(error).data());
     }
 
-    CompletableFuture<Struct> serve(int from, short api, Struct request) {
-        SimRequest context = new SimRequest(threads, from, null, PrivateApi.VERSION);
-        threads.execute(() -> new RequestProcessor(registry).process(context, registry.privateApi(api), new StructMessage(api, request)));
+    CompletableFuture<Struct> serve(int from, PrivateApiKey api, Struct request) {
+        SimRequest context = new SimRequest(threads, from, null, api.versionOf(request));
+        threads.execute(() -> new RequestProcessor(registry).process(context, registry.privateApi(api.id()), new StructMessage(api, request)));
         return context.answer.thenApply(answer -> ((StructMessage) answer).struct());
     }
 

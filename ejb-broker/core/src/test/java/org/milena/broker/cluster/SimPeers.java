@@ -10,10 +10,10 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
-import org.apache.kafka.common.protocol.types.Schema;
 import org.apache.kafka.common.protocol.types.Struct;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.milena.broker.log.LogRead;
+import org.milena.protocol.PrivateApiKey;
 
 /** The network as one node of the simulation sees it. */
 record SimPeers(SimNode from, SimCluster cluster) implements Peers {
@@ -27,12 +27,12 @@ record SimPeers(SimNode from, SimCluster cluster) implements Peers {
     }
 
     @Override
-    public CompletableFuture<Struct> send(int broker, short privateApi, Struct request, Schema answer) {
-        if (OPTIONAL.contains(privateApi)) {
+    public CompletableFuture<Struct> send(int broker, PrivateApiKey api, Struct request) {
+        if (api.isOptional()) {
             return CompletableFuture.failedFuture(new UnsupportedVersionException("No simulated broker serves it"));
         }
-        boolean isCarried = cluster.carries.test(new SimCluster.PrivateRequest(from.id, broker, privateApi, request));
-        return send(broker, to -> isCarried ? to.serve(from.id, privateApi, request) : new CompletableFuture<>());
+        boolean isCarried = cluster.carries.test(new SimCluster.PrivateRequest(from.id, broker, api, request));
+        return send(broker, to -> isCarried ? to.serve(from.id, api, request) : new CompletableFuture<>());
     }
 
     private <T> CompletableFuture<T> send(int broker, Function<SimNode, CompletableFuture<T>> request) {

@@ -9,8 +9,8 @@ import org.apache.kafka.common.config.ConfigResource.Type;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.config.Proves;
-import org.milena.broker.controller.ControllerMessages;
 import org.milena.broker.testing.Logged;
+import org.milena.protocol.PrivateApiKey;
 
 /** Elections of replicas outside the ISR: on request, and by {@code unclean.leader.election.enable}. */
 class UncleanElectionTest {
@@ -98,7 +98,7 @@ class UncleanElectionTest {
         start(Map.of());
         topics.create("orders", 3, 2);
         loseTheOnlyInSyncReplica("orders");
-        cluster.carries = request -> request.from() != 2 || request.api() != ControllerMessages.HELD;
+        cluster.carries = request -> request.from() != 2 || request.api() != PrivateApiKey.REPORT_REPLICAS;
         cluster.node(2).start();
         cluster.world.advance(2_000);
         admin.set(Type.TOPIC, "orders", ENABLE, "true");

@@ -34,7 +34,6 @@ import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.MessageUtil;
-import org.apache.kafka.common.protocol.types.Schema;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -45,10 +44,10 @@ import org.milena.broker.handler.PrivateApi;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.log.DirectoryExecutor;
 import org.milena.broker.testing.Logged;
+import org.milena.protocol.PrivateApiKey;
 
 class BrokerServerTest {
 
-    private static final short PRIVATE_KEY = 30_001;
 
     private final BlockingQueue<RequestContext> held = new LinkedBlockingQueue<>();
     private final AtomicInteger lists = new AtomicInteger();
@@ -71,7 +70,7 @@ class BrokerServerTest {
             })
             .register(ApiKeys.PRODUCE, (context, request) -> context.executor().execute(() ->
                     context.reply(new ProduceResponseData().setThrottleTimeMs(Thread.currentThread().getName().startsWith("milena-data") ? 1 : 0))))
-            .register(new PrivateApi(PRIVATE_KEY, "Private", "nobody", new Schema(), (context, request) -> {
+            .register(new PrivateApi(PrivateApiKey.TOPIC_STATISTICS, (context, request) -> {
                 throw new CoordinatorNotAvailableException("away on purpose");
             }));
     private EventLoops loops;
@@ -322,12 +321,12 @@ class BrokerServerTest {
     /** A private request has no answer for failures of any kind. */
     @Test
     void aFailureThatNoAnswerCanTellIsLoggedAndCountedAndEndsTheConnection() throws Exception {
-        RequestHeaderData header = new RequestHeaderData().setRequestApiKey(PRIVATE_KEY).setClientId("wire");
-        ByteBuffer bytes = MessageUtil.toByteBufferAccessor(header, PrivateApi.REQUEST_HEADER_VERSION).buffer();
+        RequestHeaderData header = new RequestHeaderData().setRequestApiKey(PrivateApiKey.TOPIC_STATISTICS.id()).setClientId("wire");
+        ByteBuffer bytes = MessageUtil.toByteBufferAccessor(header, PrivateApiKey.REQUEST_HEADER_VERSION).buffer();
         try (Logged log = new Logged(Connection.class.getName()); WireClient client = new WireClient(port())) {
             client.send(ByteBuffer.allocate(4 + bytes.remaining()).putInt(bytes.remaining()).put(bytes).flip());
             assertThat(client.closedByServer()).isTrue();
-            assertThat(log.messages()).singleElement().asString().startsWith("Closing connection 127.0.0.1:" + port()).contains("Private", "away on purpose");
+            assertThat(log.messages()).singleElement().asString().startsWith("Closing connection 127.0.0.1:" + port()).contains("TopicStatistics", "away on purpose");
             assertThat(rejected).containsExactly("invalid-request");
         }
     }

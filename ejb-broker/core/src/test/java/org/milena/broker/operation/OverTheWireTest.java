@@ -16,7 +16,6 @@ import org.apache.kafka.common.message.ResponseHeaderData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
-import org.apache.kafka.common.protocol.types.Schema;
 import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 import org.apache.kafka.common.requests.RequestUtils;
 import org.junit.jupiter.api.Test;
@@ -34,11 +33,8 @@ import org.milena.broker.api.operation.RecordOperations.Offsets;
 import org.milena.broker.api.operation.RecordOperations.RecordQuery;
 import org.milena.broker.api.operation.TopicOperations;
 import org.milena.broker.api.operation.TransactionOperations;
-import org.milena.broker.handler.PrivateApi;
-import org.milena.broker.handler.StructMessage;
-import org.milena.broker.handler.group.OffsetResetMessages;
-import org.milena.broker.handler.offsets.BacklogMessages;
-import org.milena.broker.handler.transaction.OperatorMessages;
+import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.StructMessage;
 
 /** Another node could answer: every request of an operation can be written as bytes, and its response be read from some. */
 class OverTheWireTest extends OperationsFixture {
@@ -46,10 +42,7 @@ class OverTheWireTest extends OperationsFixture {
     /** Speaks to the broker as clients do. */
     static final class RemoteNode implements Node {
 
-        private static final Map<Short, Schema> PRIVATE_RESPONSES = Map.of(OffsetResetMessages.KEY, OffsetResetMessages.RESPONSE,
-                BacklogMessages.KEY, BacklogMessages.RESPONSE, OperatorMessages.KEY, OperatorMessages.RESPONSE);
-
-        private final Function<ByteBuffer, CompletionStage<ByteBuffer>> connection;
+            private final Function<ByteBuffer, CompletionStage<ByteBuffer>> connection;
         private final AtomicInteger numbers = new AtomicInteger();
 
         RemoteNode(Function<ByteBuffer, CompletionStage<ByteBuffer>> connection) {
@@ -75,12 +68,13 @@ class OverTheWireTest extends OperationsFixture {
         }
 
         private CompletionStage<StructMessage> askPrivately(StructMessage request) {
+            short version = request.api().versionOf(request.struct());
             ByteBuffer frame = RequestUtils.serialize(new RequestHeaderData().setRequestApiKey(request.apiKey())
-                    .setRequestApiVersion(PrivateApi.VERSION)
-                    .setCorrelationId(numbers.incrementAndGet()).setClientId("node"), PrivateApi.REQUEST_HEADER_VERSION, request, PrivateApi.VERSION);
+                    .setRequestApiVersion(version)
+                    .setCorrelationId(numbers.incrementAndGet()).setClientId("node"), PrivateApiKey.REQUEST_HEADER_VERSION, request, version);
             return connection.apply(frame).thenApply(answer -> {
-                new ResponseHeaderData(new ByteBufferAccessor(answer), PrivateApi.RESPONSE_HEADER_VERSION);
-                return new StructMessage(request.apiKey(), PRIVATE_RESPONSES.get(request.apiKey()).read(answer));
+                new ResponseHeaderData(new ByteBufferAccessor(answer), PrivateApiKey.RESPONSE_HEADER_VERSION);
+                return new StructMessage(request.api(), request.api().responseSchema(version).read(answer));
             });
         }
     }

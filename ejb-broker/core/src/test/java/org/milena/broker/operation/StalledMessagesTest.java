@@ -9,6 +9,7 @@ import org.apache.kafka.common.protocol.types.Struct;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.api.operation.ReplicationStatus.Partition;
 import org.milena.broker.api.operation.ReplicationStatus.StalledFollower;
+import org.milena.protocol.schema.StalledFollowerSchemas;
 
 /** The list of stalled followers as it travels between brokers. */
 class StalledMessagesTest {
@@ -20,6 +21,6 @@ class StalledMessagesTest {
         Struct response = StalledMessages.response(followers);
         ByteBuffer bytes = ByteBuffer.allocate(response.sizeOf());
         response.writeTo(bytes);
-        assertThat(StalledMessages.followers(StalledMessages.RESPONSE.read(bytes.flip()))).isEqualTo(followers);
+        assertThat(StalledMessages.followers(StalledFollowerSchemas.RESPONSE.read(bytes.flip()))).isEqualTo(followers);
     }
 }

@@ -22,13 +22,13 @@ import org.apache.kafka.common.message.WriteTxnMarkersResponseData.WritableTxnMa
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Schema;
 import org.apache.kafka.common.protocol.types.Struct;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.cluster.Peers;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
+import org.milena.protocol.PrivateApiKey;
 
 /** Markers for a partition that another broker leads. */
 class TransactionPartitionsTest {
@@ -64,7 +64,7 @@ class TransactionPartitionsTest {
         }
 
         @Override
-        public CompletableFuture<Struct> send(int broker, short privateApi, Struct request, Schema answer) {
+        public CompletableFuture<Struct> send(int broker, PrivateApiKey api, Struct request) {
             throw new AssertionError("Nothing else is asked");
         }
     };

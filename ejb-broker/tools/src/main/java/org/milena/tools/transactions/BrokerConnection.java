@@ -19,6 +19,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.MessageUtil;
+import org.milena.protocol.PrivateApiKey;
 import org.milena.tools.transactions.Arguments.HostPort;
 
 /** One request after the other over a socket. Begins with ApiVersions, where this client calls itself {@value #SOFTWARE} (KIP-511). */
@@ -73,7 +74,7 @@ final class BrokerConnection implements Closeable {
         } catch (EOFException | RuntimeException e) {
             throw new ToolException(address + " is no broker: it does not answer in Kafka's protocol");
         }
-        if (answer.errorCode() != Errors.NONE.code() || answer.apiKeys().find(OperatorMessages.KEY) == null) {
+        if (answer.errorCode() != Errors.NONE.code() || answer.apiKeys().find(PrivateApiKey.OPERATE_XA_BRANCHES.id()) == null) {
             throw new ToolException(address + " knows no XA branches: it is no Milena, or an older one");
         }
     }
@@ -91,8 +92,8 @@ final class BrokerConnection implements Closeable {
     }
 
     /** The answer to a request of Milena's own; the headers are Kafka's, in their versions before tagged fields. */
-    ByteBuffer callPrivate(short key, ByteBuffer request) throws IOException {
-        send(key, (short) 0, REQUEST_HEADER_VERSION, request);
+    ByteBuffer callPrivate(PrivateApiKey key, ByteBuffer request) throws IOException {
+        send(key.id(), (short) 0, REQUEST_HEADER_VERSION, request);
         return receive((short) 0);
     }
 

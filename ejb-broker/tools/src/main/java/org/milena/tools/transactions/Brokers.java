@@ -14,8 +14,9 @@ import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData.Coordinator;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.schema.XaAdminSchemas.Action;
 import org.milena.tools.transactions.Arguments.HostPort;
-import org.milena.tools.transactions.OperatorMessages.Action;
 import org.milena.tools.transactions.OperatorMessages.Response;
 
 /** The brokers that can be asked: any of them for the list, the coordinator of its transactional id for a branch. */
@@ -85,7 +86,7 @@ final class Brokers {
 
     /** Null: nothing can be said yet. */
     private static Response send(BrokerConnection broker, Action action, WaitingBranch... branches) throws IOException, ToolException {
-        ByteBuffer answer = broker.callPrivate(OperatorMessages.KEY, OperatorMessages.request(action, branches));
+        ByteBuffer answer = broker.callPrivate(PrivateApiKey.OPERATE_XA_BRANCHES, OperatorMessages.request(action, branches));
         Response response = OperatorMessages.response(action, answer);
         if (response.code() == XAException.XAER_RMFAIL) {
             return null;

@@ -1,25 +1,35 @@
 package org.milena.tools.transactions;
 
+import static org.milena.protocol.schema.XaAdminSchemas.ACTION;
+import static org.milena.protocol.schema.XaAdminSchemas.BRANCHES;
+import static org.milena.protocol.schema.XaAdminSchemas.PARTITION;
+import static org.milena.protocol.schema.XaAdminSchemas.PARTITIONS;
+import static org.milena.protocol.schema.XaAdminSchemas.PREPARED_TIME;
+import static org.milena.protocol.schema.XaAdminSchemas.REQUEST;
+import static org.milena.protocol.schema.XaAdminSchemas.RESPONSE;
+import static org.milena.protocol.schema.XaAdminSchemas.RESULTS;
+import static org.milena.protocol.schema.XaAdminSchemas.STATE;
+import static org.milena.protocol.schema.XaAdminSchemas.TIME;
+import static org.milena.protocol.schema.XaAdminSchemas.TOPIC;
+import static org.milena.protocol.schema.XaBranchSchemas.CODE;
+import static org.milena.protocol.schema.XaBranchSchemas.FORMAT_ID;
+import static org.milena.protocol.schema.XaBranchSchemas.GLOBAL_ID;
+import static org.milena.protocol.schema.XaBranchSchemas.PRODUCER_EPOCH;
+import static org.milena.protocol.schema.XaBranchSchemas.PRODUCER_ID;
+import static org.milena.protocol.schema.XaBranchSchemas.QUALIFIER;
+import static org.milena.protocol.schema.XaBranchSchemas.RESOURCE_MANAGER;
+import static org.milena.protocol.schema.XaBranchSchemas.TRANSACTIONAL_ID;
+
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import org.apache.kafka.common.protocol.types.ArrayOf;
 import org.apache.kafka.common.protocol.types.Field;
-import org.apache.kafka.common.protocol.types.Schema;
 import org.apache.kafka.common.protocol.types.Struct;
-import org.apache.kafka.common.protocol.types.Type;
+import org.milena.protocol.schema.XaAdminSchemas.Action;
 
-/**
- * The bytes of an operator's private request about XA branches, key {@value #KEY}, version 0. The broker has the same schema; tools and brokers of
- * different versions meet, so it never changes but by a new version.
- */
+/** Converts between the messages of OperateXaBranches and the tool's types. */
 final class OperatorMessages {
-
-    static final short KEY = 30_001;
-
-    /** What is asked, by its number. */
-    enum Action { LIST, COMMIT, ROLLBACK, FORGET }
 
     /**
      * @param code     XA_OK, or why nothing can be said of any branch
@@ -28,31 +38,6 @@ final class OperatorMessages {
      */
     record Response(int code, List<Integer> codes, List<WaitingBranch> branches) {
     }
-
-    private static final Field ACTION = new Field("action", Type.INT8);
-    private static final Field RESOURCE_MANAGER = new Field("resource_manager", Type.STRING);
-    private static final Field TRANSACTIONAL_ID = new Field("transactional_id", Type.STRING);
-    private static final Field PRODUCER_ID = new Field("producer_id", Type.INT64);
-    private static final Field PRODUCER_EPOCH = new Field("producer_epoch", Type.INT16);
-    private static final Field FORMAT_ID = new Field("format_id", Type.INT32);
-    private static final Field GLOBAL_ID = new Field("global_id", Type.BYTES);
-    private static final Field QUALIFIER = new Field("qualifier", Type.BYTES);
-    private static final Field CODE = new Field("xa_code", Type.INT32);
-    private static final Field TIME = new Field("time_ms", Type.INT64);
-    private static final Field PREPARED_TIME = new Field("prepared_time_ms", Type.INT64);
-    private static final Field STATE = new Field("state", Type.INT8);
-    private static final Field TOPIC = new Field("topic", Type.STRING);
-    private static final Field PARTITION = new Field("partition", Type.INT32);
-
-    private static final Schema BRANCH = new Schema(RESOURCE_MANAGER, TRANSACTIONAL_ID, PRODUCER_ID, PRODUCER_EPOCH, FORMAT_ID, GLOBAL_ID, QUALIFIER);
-    private static final Field PARTITIONS = new Field("partitions", new ArrayOf(new Schema(TOPIC, PARTITION)));
-    private static final Schema ANSWER = new Schema(CODE, RESOURCE_MANAGER, TRANSACTIONAL_ID, PRODUCER_ID, PRODUCER_EPOCH, FORMAT_ID, GLOBAL_ID,
-            QUALIFIER, PREPARED_TIME, STATE, PARTITIONS);
-    private static final Field BRANCHES = new Field("branches", new ArrayOf(BRANCH));
-    private static final Field ANSWERS = new Field("branches", new ArrayOf(ANSWER));
-
-    private static final Schema REQUEST = new Schema(ACTION, BRANCHES);
-    private static final Schema RESPONSE = new Schema(CODE, TIME, ANSWERS);
 
     private OperatorMessages() {
     }
@@ -73,7 +58,7 @@ final class OperatorMessages {
         Struct response = RESPONSE.read(bytes);
         List<Integer> codes = new ArrayList<>();
         List<WaitingBranch> found = new ArrayList<>();
-        for (Object each : response.getArray(ANSWERS.name)) {
+        for (Object each : response.getArray(RESULTS.name)) {
             Struct answer = (Struct) each;
             codes.add(answer.getInt(CODE.name));
             if (action == Action.LIST) {

@@ -8,8 +8,8 @@ import java.nio.charset.Charset;
 import java.util.List;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
+import org.milena.protocol.schema.XaAdminSchemas.Action;
 import org.milena.tools.transactions.Arguments.Command;
-import org.milena.tools.transactions.OperatorMessages.Action;
 import org.milena.tools.transactions.WaitingBranch.State;
 
 /** {@code milena-transactions}: lists XA branches that wait for their transaction manager, and ends one without it. */

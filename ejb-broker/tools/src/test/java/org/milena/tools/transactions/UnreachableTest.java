@@ -18,6 +18,7 @@ import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.ApiVersionsResponseData.ApiVersion;
 import org.apache.kafka.common.protocol.MessageUtil;
 import org.junit.jupiter.api.Test;
+import org.milena.protocol.PrivateApiKey;
 
 /** Somebody else at the address, or nobody; or a broker that can't say. */
 class UnreachableTest {
@@ -64,7 +65,7 @@ class UnreachableTest {
     /** Of a broker that serves the request for operators: to that, this body, as often as it is asked. */
     private static Peer milena(byte[] body) {
         return (in, out) -> {
-            answer(in, out, versions(OperatorMessages.KEY));
+            answer(in, out, versions(PrivateApiKey.OPERATE_XA_BRANCHES.id()));
             while (true) {
                 answer(in, out, body);
             }
@@ -114,7 +115,7 @@ class UnreachableTest {
     @Test
     void aBrokerThatGoesAway() throws IOException {
         assertThat(complaint((in, out) -> {
-            answer(in, out, versions(OperatorMessages.KEY));
+            answer(in, out, versions(PrivateApiKey.OPERATE_XA_BRANCHES.id()));
             in.readFully(new byte[in.readInt()]);
         })).isEqualTo("ADDRESS gave no answer: the connection was closed. Look with list what has happened.\n");
     }

@@ -1,5 +1,9 @@
 package org.milena.broker.cache.store;
 
+import static org.milena.protocol.schema.CacheSchemas.PACKET;
+import static org.milena.protocol.schema.CacheSchemas.PACKET_REQUEST;
+import static org.milena.protocol.schema.CacheSchemas.PACKET_RESPONSE;
+
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
@@ -11,21 +15,18 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
-import org.apache.kafka.common.protocol.types.Field;
-import org.apache.kafka.common.protocol.types.Schema;
 import org.apache.kafka.common.protocol.types.Struct;
-import org.apache.kafka.common.protocol.types.Type;
 import org.apache.kafka.common.utils.Utils;
 import org.milena.broker.cluster.Peers;
 import org.milena.broker.handler.PrivateApi;
-import org.milena.broker.handler.StructMessage;
-import org.milena.broker.handler.member.MemberMessages;
 import org.milena.broker.handler.member.Members;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
+import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.StructMessage;
 
 /**
- * Carries the packets of JGroups between brokers, as private request {@value Peers#CACHE} on a connection that has proved the cluster's secret
+ * Carries the packets of JGroups between brokers, as SegmentCachePacket on a connection that has proved the cluster's secret
  * (decision 21). A packet may be lost: JGroups sends it again.
  */
 public final class CacheLink {
@@ -34,9 +35,6 @@ public final class CacheLink {
 
     /** To one broker that doesn't answer; more is dropped. Above the credits of JGroups' flow control. */
     private static final long MOST_BYTES_UNDER_WAY = 8 << 20;
-    private static final Field PACKET = new Field("packet", Type.BYTES, "As JGroups has made it");
-    private static final Schema REQUEST = new Schema(PACKET);
-    private static final Schema RESPONSE = new Schema();
 
     private final int self;
     private final Peers peers;
@@ -56,7 +54,7 @@ public final class CacheLink {
 
     /** The request by which packets come; only brokers of this cluster may send it. */
     public PrivateApi api(Members members) {
-        return new PrivateApi(Peers.CACHE, "SegmentCachePacket", MemberMessages.SOFTWARE, REQUEST, members.only((context, request) -> {
+        return new PrivateApi(PrivateApiKey.CACHE_PACKET, members.only((context, request) -> {
             ObjIntConsumer<byte[]> now = receiver;
             byte[] packet = Utils.toArray(request.struct().getBytes(PACKET.name));
             int sender = context.member();
@@ -66,7 +64,7 @@ public final class CacheLink {
                 if (error != null) {
                     LOG.log(Level.DEBUG, () -> "A packet of broker " + sender + " was not taken; JGroups sends it again", error);
                 }
-                context.reply(new StructMessage(Peers.CACHE, new Struct(RESPONSE)));
+                context.reply(new StructMessage(PrivateApiKey.CACHE_PACKET, new Struct(PACKET_RESPONSE)));
             });
         }));
     }
@@ -90,7 +88,7 @@ public final class CacheLink {
         AtomicLong bytes = underWay.computeIfAbsent(broker, id -> new AtomicLong());
         if (bytes.get() < MOST_BYTES_UNDER_WAY && brokers().contains(broker)) {
             bytes.addAndGet(length);
-            peers.send(broker, Peers.CACHE, new Struct(REQUEST).set(PACKET.name, ByteBuffer.wrap(data, offset, length).slice()), RESPONSE)
+            peers.send(broker, PrivateApiKey.CACHE_PACKET, new Struct(PACKET_REQUEST).set(PACKET.name, ByteBuffer.wrap(data, offset, length).slice()))
                     .whenComplete((answer, error) -> bytes.addAndGet(-length));
         }
     }

@@ -70,8 +70,8 @@ final class ApiVersionsHandler implements RequestHandler<ApiVersionsRequestData>
             short min = api.key() == ApiKeys.PRODUCE ? ApiKeys.PRODUCE_API_VERSIONS_RESPONSE_MIN_VERSION : api.minVersion();
             apis.add(new ApiVersion().setApiKey(api.key().id).setMinVersion(min).setMaxVersion(api.maxVersion()));
         }
-        registry.privateApis().stream().filter(api -> api.clientSoftware().equals(clientSoftware)).forEach(api ->
-                apis.add(new ApiVersion().setApiKey(api.key()).setMinVersion(PrivateApi.VERSION).setMaxVersion(PrivateApi.VERSION)));
+        registry.privateApis().stream().map(PrivateApi::key).filter(api -> api.sender().softwareName().equals(clientSoftware)).forEach(api ->
+                apis.add(new ApiVersion().setApiKey(api.id()).setMinVersion(api.oldestVersion()).setMaxVersion(api.latestVersion())));
         return new ApiVersionsResponse.Builder()
                 .setError(Errors.NONE)
                 .setThrottleTimeMs(0)

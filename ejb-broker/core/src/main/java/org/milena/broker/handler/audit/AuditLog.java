@@ -17,11 +17,12 @@ import org.milena.broker.api.access.AuditTrail.Entry;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.handler.Audit;
 import org.milena.broker.handler.RequestContext;
-import org.milena.broker.handler.StructMessage;
-import org.milena.broker.handler.group.OffsetResetMessages;
 import org.milena.broker.handler.transaction.OperatorMessages;
 import org.milena.broker.transaction.BranchRequest;
 import org.milena.broker.transaction.XaAnswer;
+import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.StructMessage;
+import org.milena.protocol.schema.XaAdminSchemas;
 
 /**
  * Writes a line of the log for each request that changed something, or was refused to: what, by whom, from where, and how it ended. For example
@@ -62,13 +63,13 @@ public final class AuditLog implements Audit {
     @Override
     public RequestContext watch(RequestContext context, ApiMessage request) {
         ApiKeys key = context.apiKey();
-        if (key == null && request.apiKey() == OffsetResetMessages.KEY && context.member() < 0) {
+        if (key == null && request.apiKey() == PrivateApiKey.RESET_GROUP_OFFSETS.id() && context.member() < 0) {
             return new WatchedRequest(context, response -> record(new Request(context, AuditedOffsets.NAME,
                     CompletableFuture.completedFuture(AuditedOffsets.before(response))), AuditedOffsets.answered(request, response)),
                     error -> record(new Request(context, AuditedOffsets.NAME, FormerState.NOTHING),
                             AuditedOffsets.failed(request, Errors.forException(error))));
         }
-        if (key != null ? !requests.contains(key, context.byOperator()) : request.apiKey() != OperatorMessages.KEY) {
+        if (key != null ? !requests.contains(key, context.byOperator()) : request.apiKey() != PrivateApiKey.OPERATE_XA_BRANCHES.id()) {
             return context;
         }
         if (context.member() >= 0) { // another broker sends on what it has recorded itself
@@ -134,7 +135,7 @@ public final class AuditLog implements Audit {
     // ---- an operator's decisions about XA branches
 
     private static String name(ApiMessage request) {
-        OperatorMessages.Action action = OperatorMessages.action(((StructMessage) request).struct());
+        XaAdminSchemas.Action action = OperatorMessages.action(((StructMessage) request).struct());
         return "XA " + (action == null ? "" : action.name().toLowerCase(Locale.ROOT));
     }
 

@@ -8,8 +8,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.types.Struct;
-import org.milena.broker.handler.StructMessage;
 import org.milena.broker.handler.group.OffsetResetMessages;
+import org.milena.protocol.StructMessage;
 
 /** An operator's private request to set offsets of a group: what each was, and is. */
 final class AuditedOffsets {

@@ -8,15 +8,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import org.apache.kafka.common.errors.NotControllerException;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Schema;
 import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.controller.ControllerMessages;
 import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.handler.PrivateApi;
 import org.milena.broker.handler.RequestContext;
-import org.milena.broker.handler.StructMessage;
-import org.milena.broker.handler.member.MemberMessages;
 import org.milena.broker.handler.member.Members;
+import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.StructMessage;
 
 /** Serves what brokers tell their controller, and the controller them; see {@link ControllerMessages}. Nobody else may ask. */
 public final class ControllerApis {
@@ -29,33 +28,33 @@ public final class ControllerApis {
     private static final Struct NOTHING_DONE = ControllerMessages.answer(List.of(Errors.NOT_CONTROLLER));
 
     private final AtomicLong complainAgain = new AtomicLong(System.nanoTime());
-    private final BiFunction<Short, Struct, CompletableFuture<Struct>> controller;
+    private final BiFunction<PrivateApiKey, Struct, CompletableFuture<Struct>> controller;
 
-    private ControllerApis(BiFunction<Short, Struct, CompletableFuture<Struct>> controller) {
+    private ControllerApis(BiFunction<PrivateApiKey, Struct, CompletableFuture<Struct>> controller) {
         this.controller = controller;
     }
 
     /** @param controller answers a request by its key, as {@link org.milena.broker.controller.Controllership#answer} does */
-    public static void register(ApiRegistry registry, Members members, BiFunction<Short, Struct, CompletableFuture<Struct>> controller) {
+    public static void register(ApiRegistry registry, Members members, BiFunction<PrivateApiKey, Struct, CompletableFuture<Struct>> controller) {
         ControllerApis apis = new ControllerApis(controller);
-        registry.register(apis.api(members, ControllerMessages.HELD, "TellReplicas", ControllerMessages.HELD_REQUEST))
-                .register(apis.api(members, ControllerMessages.REPORTS, "ReportLogs", ControllerMessages.REPORTS_REQUEST))
-                .register(apis.api(members, ControllerMessages.IN_SYNC, "ChangeInSyncReplicas", ControllerMessages.IN_SYNC_REQUEST))
-                .register(apis.api(members, ControllerMessages.SIZE, "TellSizeOfLogs", ControllerMessages.SIZE_REQUEST))
-                .register(apis.api(members, ControllerMessages.PING, "PingBroker", ControllerMessages.NEWS_REQUEST))
-                .register(apis.api(members, ControllerMessages.NEWS, "TellOfNewMetadata", ControllerMessages.NEWS_REQUEST));
+        registry.register(apis.api(members, PrivateApiKey.REPORT_REPLICAS))
+                .register(apis.api(members, PrivateApiKey.REPORT_LOGS))
+                .register(apis.api(members, PrivateApiKey.ALTER_ISR))
+                .register(apis.api(members, PrivateApiKey.REPORT_LOG_SIZE))
+                .register(apis.api(members, PrivateApiKey.PING))
+                .register(apis.api(members, PrivateApiKey.METADATA_CHANGED));
     }
 
-    private PrivateApi api(Members members, short key, String name, Schema request) {
-        return new PrivateApi(key, name, MemberMessages.SOFTWARE, request, members.only(this::answer));
+    private PrivateApi api(Members members, PrivateApiKey key) {
+        return new PrivateApi(key, members.only(this::answer));
     }
 
     private void answer(RequestContext context, StructMessage message) {
-        controller.apply(message.apiKey(), message.struct()).whenComplete((answer, error) -> {
+        controller.apply(message.api(), message.struct()).whenComplete((answer, error) -> {
             if (error != null && !(Errors.maybeUnwrapException(error) instanceof NotControllerException)) {
                 complain(context.member(), error);
             }
-            context.reply(new StructMessage(message.apiKey(), error == null ? answer : NOTHING_DONE));
+            context.reply(new StructMessage(message.api(), error == null ? answer : NOTHING_DONE));
         });
     }
 

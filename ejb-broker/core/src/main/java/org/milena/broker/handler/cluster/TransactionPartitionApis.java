@@ -2,21 +2,18 @@ package org.milena.broker.handler.cluster;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import org.apache.kafka.common.protocol.types.Schema;
 import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.handler.PrivateApi;
-import org.milena.broker.handler.StructMessage;
-import org.milena.broker.handler.member.MemberMessages;
 import org.milena.broker.handler.member.Members;
 import org.milena.broker.handler.transaction.OtherNames;
 import org.milena.broker.handler.transaction.ResourceManagerNames;
-import org.milena.broker.replication.PartitionMessages;
 import org.milena.broker.replication.PartitionRequests;
 import org.milena.broker.replication.ReplicaManager;
-import org.milena.broker.transaction.CoordinatorMessages;
 import org.milena.broker.transaction.TransactionCoordinator;
 import org.milena.broker.transaction.TransactionDurability;
+import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.StructMessage;
 
 /**
  * Serves what the brokers of a cluster ask each other so that a transaction spans them, beside Kafka's own requests for that. Nobody else may ask.
@@ -32,18 +29,18 @@ public final class TransactionPartitionApis {
      */
     public static void register(ApiRegistry registry, Members members, ReplicaManager replicas, TransactionDurability durability,
                                 TransactionCoordinator coordinator, ResourceManagerNames names, String server) {
-        registry.register(api(members, PartitionMessages.FLUSH, "FlushReplica", PartitionMessages.FLUSH_REQUEST, request ->
+        registry.register(api(members, PrivateApiKey.FLUSH_REPLICA, request ->
                         PartitionRequests.flush(replicas, request)))
-                .register(api(members, PartitionMessages.SECURE, "SecureTransaction", PartitionMessages.SECURE_REQUEST, request ->
+                .register(api(members, PrivateApiKey.SECURE_TRANSACTION, request ->
                         PartitionRequests.secure(durability, request)))
-                .register(api(members, CoordinatorMessages.KEY, "AskTransactionCoordinator", CoordinatorMessages.REQUEST, coordinator::answer))
-                .register(api(members, OtherNames.KEY, "AskForResourceManager", OtherNames.REQUEST, request ->
+                .register(api(members, PrivateApiKey.COORDINATE_TRANSACTIONS, coordinator::answer))
+                .register(api(members, PrivateApiKey.FIND_RESOURCE_MANAGER, request ->
                         CompletableFuture.completedFuture(OtherNames.answer(names, server, request))));
     }
 
     /** @param answer always completes normally */
-    private static PrivateApi api(Members members, short key, String name, Schema request, Function<Struct, CompletableFuture<Struct>> answer) {
-        return new PrivateApi(key, name, MemberMessages.SOFTWARE, request, members.only((context, message) ->
+    private static PrivateApi api(Members members, PrivateApiKey key, Function<Struct, CompletableFuture<Struct>> answer) {
+        return new PrivateApi(key, members.only((context, message) ->
                 answer.apply(message.struct()).thenAccept(struct -> context.reply(new StructMessage(key, struct)))));
     }
 }

@@ -14,9 +14,10 @@ import org.milena.broker.group.OffsetReset;
 import org.milena.broker.handler.PrivateApi;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.RequestHandler;
-import org.milena.broker.handler.StructMessage;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
+import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.StructMessage;
 
 /** The private request of operators that sets offsets of a group, all or none, and if wanted moves members that are at work. */
 public final class OffsetResetHandler implements RequestHandler<StructMessage> {
@@ -32,7 +33,7 @@ public final class OffsetResetHandler implements RequestHandler<StructMessage> {
     }
 
     static PrivateApi api(GroupCoordinator coordinator, Supplier<MetadataImage> metadata) {
-        return new PrivateApi(OffsetResetMessages.KEY, "ResetGroupOffsets", "milena-groups", OffsetResetMessages.REQUEST,
+        return new PrivateApi(PrivateApiKey.RESET_GROUP_OFFSETS,
                 new OffsetResetHandler(coordinator, metadata));
     }
 
@@ -60,7 +61,7 @@ public final class OffsetResetHandler implements RequestHandler<StructMessage> {
     }
 
     private static void reply(RequestContext context, Struct response) {
-        context.reply(new StructMessage(OffsetResetMessages.KEY, response));
+        context.reply(new StructMessage(PrivateApiKey.RESET_GROUP_OFFSETS, response));
     }
 
     private static String group(Struct request) {

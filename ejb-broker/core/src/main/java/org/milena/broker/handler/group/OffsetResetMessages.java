@@ -1,39 +1,31 @@
 package org.milena.broker.handler.group;
 
+import static org.milena.protocol.schema.OffsetResetSchemas.ERROR;
+import static org.milena.protocol.schema.OffsetResetSchemas.GROUP;
+import static org.milena.protocol.schema.OffsetResetSchemas.MEMBERS;
+import static org.milena.protocol.schema.OffsetResetSchemas.MESSAGE;
+import static org.milena.protocol.schema.OffsetResetSchemas.OFFSET;
+import static org.milena.protocol.schema.OffsetResetSchemas.OFFSETS;
+import static org.milena.protocol.schema.OffsetResetSchemas.PARTITION;
+import static org.milena.protocol.schema.OffsetResetSchemas.REMOVED;
+import static org.milena.protocol.schema.OffsetResetSchemas.REQUEST;
+import static org.milena.protocol.schema.OffsetResetSchemas.RESPONSE;
+import static org.milena.protocol.schema.OffsetResetSchemas.TOPIC;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.ArrayOf;
-import org.apache.kafka.common.protocol.types.Field;
-import org.apache.kafka.common.protocol.types.Schema;
 import org.apache.kafka.common.protocol.types.Struct;
-import org.apache.kafka.common.protocol.types.Type;
 import org.milena.broker.group.OffsetReset;
 
-/** The bytes of an operator's private request to set offsets of a group, key {@value #KEY}, version 0. Errors are Kafka's. */
+/** Reads and writes the messages of ResetGroupOffsets. */
 public final class OffsetResetMessages {
-
-    public static final short KEY = 30_002;
 
     /** An offset that a group doesn't have. */
     public static final long NONE = -1;
-
-    private static final Field GROUP = new Field("group", Type.STRING, "");
-    private static final Field MEMBERS = new Field("members", Type.INT8, "0 there must be no such group, 1 it must have none, 2 all are removed");
-    private static final Field TOPIC = new Field("topic", Type.STRING, "");
-    private static final Field PARTITION = new Field("partition", Type.INT32, "");
-    private static final Field OFFSET = new Field("offset", Type.INT64, "Of the next record to read; in a response that of before, or -1");
-    private static final Field ERROR = new Field("error_code", Type.INT16, "Nothing has changed unless it is 0");
-    private static final Field MESSAGE = new Field("error_message", Type.NULLABLE_STRING, "");
-    private static final Field REMOVED = new Field("removed_members", Type.INT32, "How many");
-
-    private static final Field OFFSETS = new Field("offsets", new ArrayOf(new Schema(TOPIC, PARTITION, OFFSET)), "");
-
-    public static final Schema REQUEST = new Schema(GROUP, MEMBERS, OFFSETS);
-    public static final Schema RESPONSE = new Schema(ERROR, MESSAGE, REMOVED, OFFSETS);
 
     private OffsetResetMessages() {
     }

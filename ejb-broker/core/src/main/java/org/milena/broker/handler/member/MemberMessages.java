@@ -1,32 +1,21 @@
 package org.milena.broker.handler.member;
 
+import static org.milena.protocol.schema.BrokerProofSchemas.CALLED;
+import static org.milena.protocol.schema.BrokerProofSchemas.CALLER;
+import static org.milena.protocol.schema.BrokerProofSchemas.CHALLENGE;
+import static org.milena.protocol.schema.BrokerProofSchemas.CLUSTER;
+import static org.milena.protocol.schema.BrokerProofSchemas.ERROR;
+import static org.milena.protocol.schema.BrokerProofSchemas.PROOF;
+import static org.milena.protocol.schema.BrokerProofSchemas.REQUEST;
+import static org.milena.protocol.schema.BrokerProofSchemas.RESPONSE;
+
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.types.Field;
-import org.apache.kafka.common.protocol.types.Schema;
 import org.apache.kafka.common.protocol.types.Struct;
-import org.apache.kafka.common.protocol.types.Type;
 
-/**
- * The bytes by which a connection between brokers of a cluster begins: private request {@value #KEY}, version 0. It is sent twice: first with the
- * caller's challenge, which the called broker answers by its own challenge and its proof, then with the caller's proof.
- */
+/** Reads and writes the messages of ProveMembership, with which a connection between two brokers begins. */
 public final class MemberMessages {
-
-    public static final short KEY = 30_004;
-
-    /** As what a broker introduces itself in ApiVersions (KIP-511): only then it is told of private requests between brokers. */
-    public static final String SOFTWARE = "milena-broker";
-
-    private static final Field CALLER = new Field("caller", Type.INT32, "The id of the broker that has opened the connection");
-    private static final Field ERROR = new Field("error_code", Type.INT16, "");
-    private static final Field CLUSTER = new Field("cluster_id", Type.STRING, "Of the broker that answers");
-    private static final Field CALLED = new Field("called", Type.INT32, "The id of the broker that answers");
-    private static final Field CHALLENGE = new Field("challenge", Type.NULLABLE_BYTES, "Of the sender, made for this connection");
-    private static final Field PROOF = new Field("proof", Type.NULLABLE_BYTES, "That the sender knows the cluster's secret");
-
-    public static final Schema REQUEST = new Schema(CALLER, CHALLENGE, PROOF);
-    public static final Schema RESPONSE = new Schema(ERROR, CLUSTER, CALLED, CHALLENGE, PROOF);
 
     private MemberMessages() {
     }

@@ -13,11 +13,12 @@ import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.handler.PrivateApi;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.RequestHandler;
-import org.milena.broker.handler.StructMessage;
 import org.milena.broker.handler.member.MemberMessages.Request;
 import org.milena.broker.handler.member.MemberMessages.Response;
 import org.milena.broker.handler.member.Meeting.Side;
 import org.milena.broker.time.BrokerClock;
+import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.StructMessage;
 
 /** Admits the connections of this cluster's other brokers when they have proved to know its secret, and keeps everybody else from their requests. */
 public final class Members {
@@ -44,7 +45,7 @@ public final class Members {
 
     /** The request by which members prove who they are. */
     public PrivateApi api() {
-        return new PrivateApi(MemberMessages.KEY, "ProveMembership", MemberMessages.SOFTWARE, MemberMessages.REQUEST, this::greet);
+        return new PrivateApi(PrivateApiKey.PROVE_MEMBERSHIP, this::greet);
     }
 
     /** A request that only members may send: for others it is refused, and {@code handler} never sees it. */
@@ -73,7 +74,7 @@ public final class Members {
             }
             response = new Response(proved ? Errors.NONE : Errors.CLUSTER_AUTHORIZATION_FAILED, clusterId.get(), self, null, null);
         }
-        context.reply(new StructMessage(MemberMessages.KEY, MemberMessages.response(response)));
+        context.reply(new StructMessage(PrivateApiKey.PROVE_MEMBERSHIP, MemberMessages.response(response)));
     }
 
     private Response begin(RequestContext context, Request request) {

@@ -9,12 +9,13 @@ import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.handler.PrivateApi;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.RequestHandler;
-import org.milena.broker.handler.StructMessage;
 import org.milena.broker.handler.offsets.BacklogMessages.Backlog;
 import org.milena.broker.handler.offsets.BacklogMessages.Position;
 import org.milena.broker.replication.Partition;
 import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.time.BrokerClock;
+import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.StructMessage;
 
 /** How much there is to read from an offset on, and since when it has been there. */
 public final class BacklogHandler implements RequestHandler<StructMessage> {
@@ -30,7 +31,7 @@ public final class BacklogHandler implements RequestHandler<StructMessage> {
     }
 
     public static PrivateApi api(ReplicaManager replicas, BrokerClock clock) {
-        return new PrivateApi(BacklogMessages.KEY, "DescribeBacklogs", "milena-groups", BacklogMessages.REQUEST, new BacklogHandler(replicas, clock));
+        return new PrivateApi(PrivateApiKey.DESCRIBE_BACKLOGS, new BacklogHandler(replicas, clock));
     }
 
     @Override
@@ -40,7 +41,7 @@ public final class BacklogHandler implements RequestHandler<StructMessage> {
         AtomicInteger pending = new AtomicInteger(1);
         Runnable done = () -> {
             if (pending.decrementAndGet() == 0) {
-                context.reply(new StructMessage(BacklogMessages.KEY, BacklogMessages.response(backlogs)));
+                context.reply(new StructMessage(PrivateApiKey.DESCRIBE_BACKLOGS, BacklogMessages.response(backlogs)));
             }
         };
         for (int i = 0; i < backlogs.length; i++) {

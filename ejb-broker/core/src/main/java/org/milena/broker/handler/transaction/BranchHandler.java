@@ -7,21 +7,19 @@ import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.handler.PrivateApi;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.RequestHandler;
-import org.milena.broker.handler.StructMessage;
-import org.milena.broker.handler.transaction.BranchMessages.Action;
 import org.milena.broker.transaction.BranchContent;
 import org.milena.broker.transaction.BranchCoordinator;
 import org.milena.broker.transaction.BranchRequest;
 import org.milena.broker.transaction.XaAnswer;
+import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.StructMessage;
+import org.milena.protocol.schema.XaBranchSchemas.Action;
 
 /**
  * The private request of transaction managers about XA branches: prepare, decide, forget, recover. Only one process at a time recovers under a
  * resource manager's name; what names its branch may be asked by any.
  */
 public final class BranchHandler implements RequestHandler<StructMessage> {
-
-    /** The connector's name in ApiVersions. */
-    public static final String CLIENT_SOFTWARE = "milena-connector";
 
     private final BranchCoordinator branches;
     private final BranchReplies replies;
@@ -33,11 +31,11 @@ public final class BranchHandler implements RequestHandler<StructMessage> {
         this.branches = branches;
         this.names = names;
         this.elsewhere = elsewhere;
-        this.replies = new BranchReplies(BranchMessages.KEY, BranchMessages::response, metrics);
+        this.replies = new BranchReplies(PrivateApiKey.XA_BRANCHES, BranchMessages::response, metrics);
     }
 
     static PrivateApi api(BranchCoordinator branches, ResourceManagerNames names, OtherNames elsewhere, BranchListener metrics) {
-        return new PrivateApi(BranchMessages.KEY, "XaBranches", CLIENT_SOFTWARE, BranchMessages.REQUEST,
+        return new PrivateApi(PrivateApiKey.XA_BRANCHES,
                 new BranchHandler(branches, names, elsewhere, metrics));
     }
 

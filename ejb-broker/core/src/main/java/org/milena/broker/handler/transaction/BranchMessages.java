@@ -1,5 +1,30 @@
 package org.milena.broker.handler.transaction;
 
+import static org.milena.protocol.schema.XaBranchSchemas.ACTION;
+import static org.milena.protocol.schema.XaBranchSchemas.BRANCHES;
+import static org.milena.protocol.schema.XaBranchSchemas.CODE;
+import static org.milena.protocol.schema.XaBranchSchemas.FORMAT_ID;
+import static org.milena.protocol.schema.XaBranchSchemas.GLOBAL_ID;
+import static org.milena.protocol.schema.XaBranchSchemas.GROUP;
+import static org.milena.protocol.schema.XaBranchSchemas.LAST_SEQUENCE;
+import static org.milena.protocol.schema.XaBranchSchemas.OFFSET;
+import static org.milena.protocol.schema.XaBranchSchemas.OFFSETS;
+import static org.milena.protocol.schema.XaBranchSchemas.OUTCOME;
+import static org.milena.protocol.schema.XaBranchSchemas.PARTITION;
+import static org.milena.protocol.schema.XaBranchSchemas.PREPARED_TIME;
+import static org.milena.protocol.schema.XaBranchSchemas.PROCESS;
+import static org.milena.protocol.schema.XaBranchSchemas.PRODUCER_EPOCH;
+import static org.milena.protocol.schema.XaBranchSchemas.PRODUCER_ID;
+import static org.milena.protocol.schema.XaBranchSchemas.QUALIFIER;
+import static org.milena.protocol.schema.XaBranchSchemas.RECORDS;
+import static org.milena.protocol.schema.XaBranchSchemas.REQUEST;
+import static org.milena.protocol.schema.XaBranchSchemas.RESOURCE_MANAGER;
+import static org.milena.protocol.schema.XaBranchSchemas.RESPONSE;
+import static org.milena.protocol.schema.XaBranchSchemas.RESULTS;
+import static org.milena.protocol.schema.XaBranchSchemas.TOPIC;
+import static org.milena.protocol.schema.XaBranchSchemas.TOPIC_ID;
+import static org.milena.protocol.schema.XaBranchSchemas.TRANSACTIONAL_ID;
+
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -7,61 +32,18 @@ import java.util.List;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.protocol.types.ArrayOf;
 import org.apache.kafka.common.protocol.types.Field;
-import org.apache.kafka.common.protocol.types.Schema;
 import org.apache.kafka.common.protocol.types.Struct;
-import org.apache.kafka.common.protocol.types.Type;
 import org.milena.broker.transaction.Branch;
 import org.milena.broker.transaction.BranchContent;
 import org.milena.broker.transaction.BranchId;
 import org.milena.broker.transaction.BranchRequest;
 import org.milena.broker.transaction.RecoveredBranch;
 import org.milena.broker.transaction.XaAnswer;
+import org.milena.protocol.schema.XaBranchSchemas.Action;
 
-/**
- * The bytes of the private request about XA branches, key {@value #KEY}, version 0. Codes of answers are those of XA
- * ({@link XaAnswer#code}): one of the request, one of each branch.
- */
+/** Converts between the messages of XaBranches and the transaction coordinator's types. */
 public final class BranchMessages {
-
-    public static final short KEY = 30_000;
-
-    /** What is asked, by its number. */
-    public enum Action { PREPARE, COMMIT, COMMIT_ONE_PHASE, ROLLBACK, FORGET, RECOVER, TAKE_NAME }
-
-    private static final Field ACTION = new Field("action", Type.INT8,
-            "0 prepare, 1 commit, 2 commit in one phase, 3 roll back, 4 forget, 5 recover, 6 take the name");
-    private static final Field RESOURCE_MANAGER = new Field("resource_manager", Type.STRING, "Whose branches they are; recover lists all of its");
-    private static final Field PROCESS = new Field("process", Type.STRING, "This run of the server that goes by the resource manager's name");
-    static final Field TRANSACTIONAL_ID = new Field("transactional_id", Type.STRING, "");
-    static final Field PRODUCER_ID = new Field("producer_id", Type.INT64, "Of the branch's records");
-    static final Field PRODUCER_EPOCH = new Field("producer_epoch", Type.INT16, "Of the branch's records");
-    static final Field FORMAT_ID = new Field("format_id", Type.INT32, "Of the Xid");
-    static final Field GLOBAL_ID = new Field("global_id", Type.BYTES, "Of the Xid, 1 to 64 bytes");
-    static final Field QUALIFIER = new Field("qualifier", Type.BYTES, "Of the Xid, 0 to 64 bytes");
-    static final Field CODE = new Field("xa_code", Type.INT32, "XA_OK (0) or the code of an XAException");
-    private static final Field PREPARED_TIME = new Field("prepared_time_ms", Type.INT64, "Recover: when it was prepared; else -1");
-    private static final Field OUTCOME = new Field("outcome", Type.INT8, "Recover: 0 in doubt, 1 committed, 2 rolled back by an operator; else 0");
-
-    private static final Field TOPIC_ID = new Field("topic_id", Type.UUID);
-    private static final Field TOPIC = new Field("topic", Type.STRING);
-    private static final Field PARTITION = new Field("partition", Type.INT32);
-    private static final Field LAST_SEQUENCE = new Field("last_sequence", Type.INT32);
-    private static final Field GROUP = new Field("group", Type.STRING);
-    private static final Field OFFSET = new Field("offset", Type.INT64);
-    private static final Field RECORDS = new Field("records", new ArrayOf(new Schema(TOPIC_ID, PARTITION, LAST_SEQUENCE)),
-            "Prepare, commit in one phase: all that was acknowledged; else none");
-    private static final Field OFFSETS = new Field("offsets", new ArrayOf(new Schema(GROUP, TOPIC, PARTITION, OFFSET)), "The same");
-
-    private static final Schema BRANCH = new Schema(TRANSACTIONAL_ID, PRODUCER_ID, PRODUCER_EPOCH, FORMAT_ID, GLOBAL_ID, QUALIFIER, RECORDS, OFFSETS);
-    private static final Schema ANSWER = new Schema(CODE, TRANSACTIONAL_ID, PRODUCER_ID, PRODUCER_EPOCH, FORMAT_ID, GLOBAL_ID, QUALIFIER,
-            PREPARED_TIME, OUTCOME);
-    private static final Field BRANCHES = new Field("branches", new ArrayOf(BRANCH), "None for recover and take the name");
-    private static final Field ANSWERS = new Field("branches", new ArrayOf(ANSWER), "Those of the request, in its order; for recover, what was found");
-
-    public static final Schema REQUEST = new Schema(ACTION, RESOURCE_MANAGER, PROCESS, BRANCHES);
-    public static final Schema RESPONSE = new Schema(CODE, ANSWERS);
 
     private BranchMessages() {
     }
@@ -146,22 +128,22 @@ public final class BranchMessages {
 
     /** An answer to the request as a whole: nothing can be said of any branch. */
     static Struct response(XaAnswer answer) {
-        return new Struct(RESPONSE).set(CODE.name, answer.code()).set(ANSWERS.name, new Object[0]);
+        return new Struct(RESPONSE).set(CODE.name, answer.code()).set(RESULTS.name, new Object[0]);
     }
 
     static Struct response(List<BranchRequest> branches, List<XaAnswer> answers) {
         Struct response = new Struct(RESPONSE).set(CODE.name, XaAnswer.OK.code());
         Object[] structs = new Object[answers.size()];
         for (int i = 0; i < structs.length; i++) {
-            structs[i] = identify(response.instance(ANSWERS.name), branches.get(i)).set(CODE.name, answers.get(i).code()).set(PREPARED_TIME.name, -1L)
+            structs[i] = identify(response.instance(RESULTS.name), branches.get(i)).set(CODE.name, answers.get(i).code()).set(PREPARED_TIME.name, -1L)
                     .set(OUTCOME.name, (byte) 0);
         }
-        return response.set(ANSWERS.name, structs);
+        return response.set(RESULTS.name, structs);
     }
 
     static Struct response(List<RecoveredBranch> found) {
         Struct response = new Struct(RESPONSE).set(CODE.name, XaAnswer.OK.code());
-        return response.set(ANSWERS.name, found.stream().map(branch -> recovered(response.instance(ANSWERS.name), branch)).toArray());
+        return response.set(RESULTS.name, found.stream().map(branch -> recovered(response.instance(RESULTS.name), branch)).toArray());
     }
 
     private static Struct recovered(Struct struct, RecoveredBranch found) {

@@ -11,21 +11,22 @@ import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.handler.RequestContext;
-import org.milena.broker.handler.StructMessage;
 import org.milena.broker.transaction.BranchRequest;
 import org.milena.broker.transaction.XaAnswer;
+import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.StructMessage;
 
 /** How private requests about XA branches are answered: each answer is counted, and whatever fails is XAER_RMFAIL, which means: ask again. */
 final class BranchReplies {
 
     private static final System.Logger LOG = System.getLogger(BranchReplies.class.getName());
 
-    private final short key;
+    private final PrivateApiKey key;
     private final Function<XaAnswer, Struct> whole;
     private final BranchListener listener;
 
     /** @param whole an answer to the request as a whole: nothing can be said of any branch */
-    BranchReplies(short key, Function<XaAnswer, Struct> whole, BranchListener listener) {
+    BranchReplies(PrivateApiKey key, Function<XaAnswer, Struct> whole, BranchListener listener) {
         this.key = key;
         this.whole = whole;
         this.listener = listener;

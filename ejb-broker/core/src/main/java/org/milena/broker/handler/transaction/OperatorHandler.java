@@ -6,18 +6,16 @@ import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.handler.PrivateApi;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.RequestHandler;
-import org.milena.broker.handler.StructMessage;
-import org.milena.broker.handler.transaction.OperatorMessages.Action;
 import org.milena.broker.time.BrokerClock;
 import org.milena.broker.transaction.BranchCoordinator;
 import org.milena.broker.transaction.BranchRequest;
 import org.milena.broker.transaction.XaAnswer;
+import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.StructMessage;
+import org.milena.protocol.schema.XaAdminSchemas.Action;
 
 /** The private request of operators about XA branches: the list over all resource managers, a heuristic decision, forget. */
 public final class OperatorHandler implements RequestHandler<StructMessage> {
-
-    /** The tool's name in ApiVersions. */
-    public static final String CLIENT_SOFTWARE = "milena-transactions";
 
     private final BranchCoordinator branches;
     private final BrokerClock clock;
@@ -26,11 +24,11 @@ public final class OperatorHandler implements RequestHandler<StructMessage> {
     OperatorHandler(BranchCoordinator branches, BrokerClock clock, BranchListener metrics) {
         this.branches = branches;
         this.clock = clock;
-        this.replies = new BranchReplies(OperatorMessages.KEY, answer -> OperatorMessages.response(answer, clock.millis()), metrics);
+        this.replies = new BranchReplies(PrivateApiKey.OPERATE_XA_BRANCHES, answer -> OperatorMessages.response(answer, clock.millis()), metrics);
     }
 
     static PrivateApi api(BranchCoordinator branches, BrokerClock clock, BranchListener metrics) {
-        return new PrivateApi(OperatorMessages.KEY, "OperateXaBranches", CLIENT_SOFTWARE, OperatorMessages.REQUEST,
+        return new PrivateApi(PrivateApiKey.OPERATE_XA_BRANCHES,
                 new OperatorHandler(branches, clock, metrics));
     }
 

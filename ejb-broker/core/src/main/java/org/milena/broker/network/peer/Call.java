@@ -12,12 +12,10 @@ import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Message;
 import org.apache.kafka.common.protocol.MessageSizeAccumulator;
 import org.apache.kafka.common.protocol.ObjectSerializationCache;
-import org.apache.kafka.common.protocol.types.Schema;
 import org.apache.kafka.common.protocol.types.Struct;
-import org.milena.broker.cluster.Peers;
-import org.milena.broker.handler.PrivateApi;
-import org.milena.broker.handler.StructMessage;
-import org.milena.broker.handler.member.MemberMessages;
+import org.milena.protocol.ClientSoftware;
+import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.StructMessage;
 
 /**
  * A request to another broker, encoded, and the way back to whoever waits for its answer.
@@ -38,9 +36,9 @@ record Call<T>(String name, short key, int number, ByteBuffer frame, Lane lane, 
     enum Lane {
         /** Waits at the other broker for records to come: shares with nobody. */
         FETCH,
-        /** Is answered without a request to a third; see {@link Peers#FIRST_OF_NO_OTHER}. */
+        /** Is answered without a request to a third; see {@link PrivateApiKey#isDirect}. */
         DIRECT,
-        /** See {@link Peers#CACHE}. */
+        /** See {@link PrivateApiKey#CACHE_PACKET}. */
         CACHE,
         /** All others: may wait for those before. */
         ANY
@@ -57,17 +55,18 @@ record Call<T>(String name, short key, int number, ByteBuffer frame, Lane lane, 
                 }, new CompletableFuture<>());
     }
 
-    static Call<Struct> of(short privateApi, Struct request, Schema answer, long due) {
+    static Call<Struct> of(PrivateApiKey api, Struct request, long due) {
         int number = NUMBERS.getAndIncrement();
-        return new Call<>("private request " + privateApi, privateApi, number,
-                frame(number, privateApi, PrivateApi.VERSION, PrivateApi.REQUEST_HEADER_VERSION, new StructMessage(privateApi, request)),
-                privateApi == Peers.CACHE ? Lane.CACHE : privateApi >= Peers.FIRST_OF_NO_OTHER ? Lane.DIRECT : Lane.ANY, due,
-                PrivateApi.RESPONSE_HEADER_VERSION, answer::read, new CompletableFuture<>());
+        short version = api.versionOf(request);
+        return new Call<>(api.apiName(), api.id(), number,
+                frame(number, api.id(), version, PrivateApiKey.REQUEST_HEADER_VERSION, new StructMessage(api, request)),
+                api == PrivateApiKey.CACHE_PACKET ? Lane.CACHE : api.isDirect() ? Lane.DIRECT : Lane.ANY, due,
+                PrivateApiKey.RESPONSE_HEADER_VERSION, api.responseSchema(version)::read, new CompletableFuture<>());
     }
 
     private static ByteBuffer frame(int number, short api, short version, short headerVersion, Message body) {
         RequestHeaderData header = new RequestHeaderData().setRequestApiKey(api).setRequestApiVersion(version).setCorrelationId(number)
-                .setClientId(MemberMessages.SOFTWARE);
+                .setClientId(ClientSoftware.BROKER.softwareName());
         ObjectSerializationCache cache = new ObjectSerializationCache();
         MessageSizeAccumulator size = new MessageSizeAccumulator();
         header.addSize(size, cache, headerVersion);

@@ -13,6 +13,8 @@ import org.milena.broker.handler.member.Meeting;
 import org.milena.broker.handler.member.Meeting.Side;
 import org.milena.broker.handler.member.MemberMessages;
 import org.milena.broker.handler.member.MemberMessages.Response;
+import org.milena.protocol.ClientSoftware;
+import org.milena.protocol.PrivateApiKey;
 
 /**
  * What is said first on a connection to another broker: who calls, and by which codes both prove that they belong to the cluster.
@@ -27,13 +29,13 @@ record Introduction(int called, int self, String clusterId, byte[] secret, long 
     /** Gives what the other broker serves. Fails with the reason, as a part of a sentence, when somebody else is there. */
     CompletableFuture<ApiVersionsResponseData> run(Consumer<Call<?>> connection) {
         String version = Introduction.class.getPackage().getImplementationVersion();
-        ApiVersionsRequestData name = new ApiVersionsRequestData().setClientSoftwareName(MemberMessages.SOFTWARE)
+        ApiVersionsRequestData name = new ApiVersionsRequestData().setClientSoftwareName(ClientSoftware.BROKER.softwareName())
                 .setClientSoftwareVersion(version == null ? "unknown" : version);
         Call<ApiMessage> hello = Call.of(ApiKeys.API_VERSIONS, API_VERSIONS_VERSION, name, due);
         byte[] challenge = Meeting.newChallenge();
         connection.accept(hello);
         return hello.answer().thenCompose(answer -> {
-            if (((ApiVersionsResponseData) answer).apiKeys().find(MemberMessages.KEY) == null) {
+            if (((ApiVersionsResponseData) answer).apiKeys().find(PrivateApiKey.PROVE_MEMBERSHIP.id()) == null) {
                 throw new ClusterAuthorizationException("what listens at its address is not a broker of a Milena cluster");
             }
             return ask(connection, MemberMessages.challenge(self, challenge));
@@ -47,7 +49,7 @@ record Introduction(int called, int self, String clusterId, byte[] secret, long 
     }
 
     private CompletableFuture<Response> ask(Consumer<Call<?>> connection, Struct request) {
-        Call<Struct> call = Call.of(MemberMessages.KEY, request, MemberMessages.RESPONSE, due);
+        Call<Struct> call = Call.of(PrivateApiKey.PROVE_MEMBERSHIP, request, due);
         connection.accept(call);
         return call.answer().thenApply(MemberMessages::response);
     }

@@ -16,13 +16,13 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.errors.NetworkException;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
-import org.apache.kafka.common.protocol.types.Schema;
 import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.cluster.PeerListener;
 import org.milena.broker.cluster.Peers;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.Address;
 import org.milena.broker.network.EventLoops;
+import org.milena.protocol.PrivateApiKey;
 
 /**
  * Speaks with the other brokers of the cluster, over sockets. What goes to one broker is the business of one control loop, so there is no lock; see
@@ -89,8 +89,8 @@ public final class PeerClient implements Peers, AutoCloseable {
     }
 
     @Override
-    public CompletableFuture<Struct> send(int broker, short privateApi, Struct request, Schema answer) {
-        return send(broker, due -> Call.of(privateApi, request, answer, due));
+    public CompletableFuture<Struct> send(int broker, PrivateApiKey api, Struct request) {
+        return send(broker, due -> Call.of(api, request, due));
     }
 
     private <T> CompletableFuture<T> send(int broker, LongFunction<Call<T>> encode) {

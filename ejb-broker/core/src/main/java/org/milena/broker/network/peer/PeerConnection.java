@@ -27,9 +27,9 @@ import org.apache.kafka.common.errors.NetworkException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.message.ApiVersionsResponseData.ApiVersionCollection;
-import org.milena.broker.cluster.Peers;
 import org.milena.broker.metadata.MetadataImage.Address;
 import org.milena.broker.network.peer.Call.Lane;
+import org.milena.protocol.PrivateApiKey;
 
 /**
  * One connection to another broker: it is opened, both sides prove that they belong to the cluster, then requests go out as they come, and answers
@@ -104,7 +104,8 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     }
 
     private void write(Call<?> call) {
-        if (Peers.OPTIONAL.contains(call.key()) && served.find(call.key()) == null) { // it would close the connection
+        PrivateApiKey api = PrivateApiKey.forId(call.key());
+        if (api != null && api.isOptional() && served.find(call.key()) == null) { // it would close the connection
             call.fail(new UnsupportedVersionException("The release of broker " + peer.id() + " does not serve " + call.name()));
             return;
         }

@@ -39,12 +39,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.milena.broker.handler.transaction.BranchMessages.Action;
 import org.milena.broker.network.WireClient;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.transaction.BranchContent;
 import org.milena.broker.transaction.BranchId;
 import org.milena.broker.transaction.BranchRequest;
+import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.schema.XaBranchSchemas;
+import org.milena.protocol.schema.XaBranchSchemas.Action;
 
 /** The private request on the wire, beside Kafka's, against a whole broker. */
 class BranchHandlerTest {
@@ -86,11 +88,11 @@ class BranchHandlerTest {
 
     @Test
     void onlyTheConnectorSeesIt() throws Exception {
-        assertThat(versions("milena-connector").apiKeys().find(BranchMessages.KEY)).isNotNull()
+        assertThat(versions("milena-connector").apiKeys().find(PrivateApiKey.XA_BRANCHES.id())).isNotNull()
                 .satisfies(api -> assertThat(api.maxVersion()).isZero());
-        assertThat(versions("apache-kafka-java").apiKeys().find(BranchMessages.KEY)).isNull();
-        assertThat(versions("librdkafka").apiKeys().find(BranchMessages.KEY)).isNull();
-        assertThat(versions("milena-transactions").apiKeys().find(BranchMessages.KEY)).as("a tool").isNull();
+        assertThat(versions("apache-kafka-java").apiKeys().find(PrivateApiKey.XA_BRANCHES.id())).isNull();
+        assertThat(versions("librdkafka").apiKeys().find(PrivateApiKey.XA_BRANCHES.id())).isNull();
+        assertThat(versions("milena-transactions").apiKeys().find(PrivateApiKey.XA_BRANCHES.id())).as("a tool").isNull();
     }
 
     /** The schema is a contract with connectors of other versions. */
@@ -158,14 +160,14 @@ class BranchHandlerTest {
         Struct request = BranchMessages.request(Action.COMMIT, "crm", new BranchRequest("id", 5, (short) 7, XID, "crm"));
         ByteBuffer body = ByteBuffer.allocate(request.sizeOf());
         request.writeTo(body);
-        ByteBuffer frame = BranchWire.frame(BranchMessages.KEY, 0, body.flip()).position(4).slice();
+        ByteBuffer frame = BranchWire.frame(PrivateApiKey.XA_BRANCHES, 0, body.flip()).position(4).slice();
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
         int code = XAException.XAER_RMFAIL;
         while (code == XAException.XAER_RMFAIL && System.nanoTime() < deadline) { // there is no coordinator before the first transactional id
             ByteBuffer answer = broker.broker().inVmAccess().apply(null, () -> { }).apply(frame.duplicate()).toCompletableFuture()
                     .get(30, TimeUnit.SECONDS);
             assertThat(answer.getInt()).isEqualTo(42);
-            code = code(BranchMessages.RESPONSE.read(answer));
+            code = code(XaBranchSchemas.RESPONSE.read(answer));
             wire.call(ApiKeys.FIND_COORDINATOR, 2, new FindCoordinatorRequestData().setKeyType((byte) 1).setKey("id"));
         }
         assertThat(code).isEqualTo(XAException.XAER_NOTA);

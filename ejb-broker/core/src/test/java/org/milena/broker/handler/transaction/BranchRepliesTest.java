@@ -11,11 +11,12 @@ import org.apache.kafka.common.errors.CoordinatorLoadInProgressException;
 import org.apache.kafka.common.protocol.types.Struct;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.handler.RequestContext;
-import org.milena.broker.handler.StructMessage;
 import org.milena.broker.testing.Logged;
 import org.milena.broker.transaction.BranchId;
 import org.milena.broker.transaction.BranchRequest;
 import org.milena.broker.transaction.XaAnswer;
+import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.StructMessage;
 
 /** What becomes of a private request that fails: the client is told to come again, the operator why. */
 class BranchRepliesTest {
@@ -23,7 +24,7 @@ class BranchRepliesTest {
     private static final BranchRequest BRANCH = new BranchRequest("id", 5, (short) 7, new BranchId(131_077, new byte[] {1, 2}, new byte[] {3}), "crm");
 
     private final List<String> counted = new ArrayList<>();
-    private final BranchReplies replies = new BranchReplies(BranchMessages.KEY, BranchMessages::response,
+    private final BranchReplies replies = new BranchReplies(PrivateApiKey.XA_BRANCHES, BranchMessages::response,
             (request, result) -> counted.add(request + " " + result));
     private final List<Struct> answers = new ArrayList<>();
     private final RequestContext context = (RequestContext) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {RequestContext.class},

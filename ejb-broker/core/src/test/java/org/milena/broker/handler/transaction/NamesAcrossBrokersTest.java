@@ -9,10 +9,10 @@ import java.util.concurrent.TimeUnit;
 import javax.transaction.xa.XAException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.milena.broker.handler.transaction.BranchMessages.Action;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.network.WireClient;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.protocol.schema.XaBranchSchemas.Action;
 
 /** Servers that have the same node identifier would roll back each other's branches, each through the broker that it has inside. */
 class NamesAcrossBrokersTest {

@@ -21,13 +21,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.milena.broker.handler.transaction.OperatorMessages.Action;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.network.WireClient;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.testing.PreparedBranches;
 import org.milena.broker.transaction.BranchId;
 import org.milena.broker.transaction.BranchRequest;
+import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.schema.XaAdminSchemas.Action;
+import org.milena.protocol.schema.XaBranchSchemas;
 
 /** An operator's private request on the wire, against a whole broker, before and after a restart. */
 class OperatorHandlerTest {
@@ -87,7 +89,7 @@ class OperatorHandlerTest {
         for (String software : List.of("milena-transactions", "milena-connector", "apache-kafka-java", "librdkafka")) {
             ApiVersionsResponseData versions = (ApiVersionsResponseData) wire.call(ApiKeys.API_VERSIONS, 3,
                     new ApiVersionsRequestData().setClientSoftwareName(software).setClientSoftwareVersion("1"));
-            assertThat(versions.apiKeys().find(OperatorMessages.KEY) != null).as(software).isEqualTo(software.equals("milena-transactions"));
+            assertThat(versions.apiKeys().find(PrivateApiKey.OPERATE_XA_BRANCHES.id()) != null).as(software).isEqualTo(software.equals("milena-transactions"));
         }
     }
 
@@ -139,7 +141,7 @@ class OperatorHandlerTest {
             assertThat(list()).singleElement().satisfies(each -> assertThat(each.get("state")).isEqualTo((byte) (commit ? 1 : 2)));
             assertThat(asked(same, branch)).as("again").isEqualTo(how);
             assertThat(asked(commit ? Action.ROLLBACK : Action.COMMIT, branch)).as("the opposite").isEqualTo(how);
-            assertThat(BranchWire.settled(wire, BranchMessages.Action.COMMIT, branch)).as("its transaction manager").isEqualTo(how);
+            assertThat(BranchWire.settled(wire, XaBranchSchemas.Action.COMMIT, branch)).as("its transaction manager").isEqualTo(how);
             stop();
             start();
         }
@@ -147,13 +149,13 @@ class OperatorHandlerTest {
         assertThat(asked(Action.FORGET, branch)).isZero();
         assertThat(list()).isEmpty();
         assertThat(asked(Action.FORGET, branch)).isEqualTo(XAException.XAER_NOTA);
-        assertThat(BranchWire.settled(wire, BranchMessages.Action.COMMIT, branch)).isEqualTo(XAException.XAER_NOTA);
+        assertThat(BranchWire.settled(wire, XaBranchSchemas.Action.COMMIT, branch)).isEqualTo(XAException.XAER_NOTA);
     }
 
     @Test
     void whatItsTransactionManagerHasEndedIsNotListedNorDecided() throws Exception {
         BranchRequest branch = prepared("t", 1, XID, "crm");
-        assertThat(BranchWire.settled(wire, BranchMessages.Action.COMMIT, branch)).isZero();
+        assertThat(BranchWire.settled(wire, XaBranchSchemas.Action.COMMIT, branch)).isZero();
         assertThat(list()).isEmpty();
         assertThat(asked(Action.COMMIT, branch)).isEqualTo(XAException.XAER_NOTA);
         assertThat(asked(Action.ROLLBACK, branch)).isEqualTo(XAException.XAER_NOTA);

@@ -49,13 +49,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.milena.broker.handler.transaction.BranchMessages.Action;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.network.WireClient;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.transaction.BranchCoordinator;
 import org.milena.broker.transaction.BranchId;
 import org.milena.broker.transaction.BranchRequest;
+import org.milena.protocol.schema.XaBranchSchemas.Action;
 
 /** What a whole broker lets clients and operators do beside a branch that is in doubt, before and after a restart. */
 class PreparedBranchTest {

@@ -9,7 +9,6 @@ import java.util.stream.IntStream;
 import org.apache.kafka.common.errors.DisconnectException;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
-import org.apache.kafka.common.protocol.types.Schema;
 import org.apache.kafka.common.protocol.types.Struct;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.cluster.Peers;
@@ -18,6 +17,7 @@ import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
 import org.milena.broker.metadata.MetadataImages;
 import org.milena.broker.testing.Logged;
+import org.milena.protocol.PrivateApiKey;
 
 class ServerNameCheckTest {
 
@@ -32,7 +32,7 @@ class ServerNameCheckTest {
         }
 
         @Override
-        public CompletableFuture<Struct> send(int broker, short privateApi, Struct request, Schema answer) {
+        public CompletableFuture<Struct> send(int broker, PrivateApiKey api, Struct request) {
             return names.containsKey(broker)
                     ? CompletableFuture.completedFuture(OtherNames.answer(new ResourceManagerNames(), names.get(broker), request))
                     : CompletableFuture.failedFuture(new DisconnectException());

@@ -33,10 +33,7 @@ import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Field;
-import org.apache.kafka.common.protocol.types.Schema;
 import org.apache.kafka.common.protocol.types.Struct;
-import org.apache.kafka.common.protocol.types.Type;
 import org.apache.kafka.common.record.internal.BaseRecords;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordsSend;
@@ -47,7 +44,6 @@ import org.milena.broker.cluster.PeerListener;
 import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.handler.PrivateApi;
 import org.milena.broker.handler.RequestContext;
-import org.milena.broker.handler.StructMessage;
 import org.milena.broker.handler.member.MemberMessages;
 import org.milena.broker.handler.member.Members;
 import org.milena.broker.log.LogRead;
@@ -60,6 +56,9 @@ import org.milena.broker.network.RequestListener;
 import org.milena.broker.network.WireClient;
 import org.milena.broker.testing.Logged;
 import org.milena.broker.time.BrokerClock;
+import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.StructMessage;
+import org.milena.protocol.schema.ControllerSchemas;
 
 /** Broker 1 asks broker 2, which serves on a real socket. */
 class PeerClientTest {
@@ -68,8 +67,6 @@ class PeerClientTest {
     private static final int OTHER = 2;
     private static final String CLUSTER = "a-cluster";
     private static final byte[] SECRET = "what only this cluster knows".getBytes(StandardCharsets.UTF_8);
-    private static final short MEMBERS_KEY = 30_100;
-    private static final Schema NUMBER = new Schema(new Field("number", Type.INT32));
     private static final int MAX_REQUEST = 1 << 20;
 
     private final BlockingQueue<RequestContext> held = new LinkedBlockingQueue<>();
@@ -89,8 +86,8 @@ class PeerClientTest {
         Members members = new Members(OTHER, () -> cluster, SECRET, BrokerClock.SYSTEM);
         ApiRegistry registry = new ApiRegistry();
         registry.register(members.api())
-                .register(new PrivateApi(MEMBERS_KEY, "Double", MemberMessages.SOFTWARE, NUMBER, members.only((context, request) ->
-                        context.reply(new StructMessage(MEMBERS_KEY, new Struct(NUMBER).set("number", 2 * request.struct().getInt("number")))))))
+                .register(new PrivateApi(PrivateApiKey.PING, members.only((context, request) ->
+                        context.reply(new StructMessage(PrivateApiKey.PING, doubled(request.struct()))))))
                 .register(ApiKeys.API_VERSIONS, (context, request) -> context.reply(versions(registry)))
                 .register(ApiKeys.HEARTBEAT, (context, request) -> held.add(context))
                 .register(ApiKeys.DELETE_TOPICS, members.only((context, request) ->
@@ -105,7 +102,7 @@ class PeerClientTest {
 
     private static ApiVersionsResponseData versions(ApiRegistry registry) {
         ApiVersionsResponseData answer = new ApiVersionsResponseData();
-        registry.privateApis().forEach(api -> answer.apiKeys().add(new ApiVersion().setApiKey(api.key())));
+        registry.privateApis().forEach(api -> answer.apiKeys().add(new ApiVersion().setApiKey(api.key().id())));
         return answer;
     }
 
@@ -220,13 +217,26 @@ class PeerClientTest {
         return context;
     }
 
+    private static Struct ping(int number) {
+        return new Struct(ControllerSchemas.SENDER_REQUEST).set("broker", number);
+    }
+
+    /** A response that shows which request it belongs to. */
+    private static Struct doubled(Struct ping) {
+        return new Struct(ControllerSchemas.RESPONSE).set("error_codes", new Object[] {(short) (2 * ping.getInt("broker"))});
+    }
+
+    private static int number(Struct response) {
+        return (Short) response.getArray("error_codes")[0];
+    }
+
     @Test
     void requestsOfKafkaAndOurOwnAreAnsweredToAProvedMember() throws Exception {
         PeerClient client = client();
-        CompletableFuture<Struct> ours = client.send(OTHER, MEMBERS_KEY, new Struct(NUMBER).set("number", 21), NUMBER);
+        CompletableFuture<Struct> ours = client.send(OTHER, PrivateApiKey.PING, ping(21));
         CompletableFuture<ApiMessage> kafkas = client.send(OTHER, ApiKeys.DELETE_TOPICS, (short) 6, new DeleteTopicsRequestData());
 
-        assertThat(get(ours).getInt("number")).isEqualTo(42);
+        assertThat(number(get(ours))).isEqualTo(42);
         assertThat(((DeleteTopicsResponseData) get(kafkas)).throttleTimeMs()).as("the member whom the handler sees").isEqualTo(SELF);
         assertThat(server.clients()).extracting(each -> each.software()).containsOnly("milena-broker");
     }
@@ -255,12 +265,12 @@ class PeerClientTest {
 
             for (int i = 0; i < 2; i++) {
                 try (WireClient stranger = new WireClient(port)) {
-                    Call<Struct> challenge = Call.of(MemberMessages.KEY, MemberMessages.challenge(7, new byte[32]), MemberMessages.RESPONSE, 0);
+                    Call<Struct> challenge = Call.of(PrivateApiKey.PROVE_MEMBERSHIP, MemberMessages.challenge(7, new byte[32]), 0);
                     stranger.send(challenge.frame());
                     challenge.answered(stranger.receive());
                     assertThat(MemberMessages.response(get(challenge.answer())).error()).isEqualTo(Errors.NONE);
 
-                    Call<Struct> proof = Call.of(MemberMessages.KEY, MemberMessages.proof(7, new byte[32]), MemberMessages.RESPONSE, 0);
+                    Call<Struct> proof = Call.of(PrivateApiKey.PROVE_MEMBERSHIP, MemberMessages.proof(7, new byte[32]), 0);
                     stranger.send(proof.frame());
                     proof.answered(stranger.receive());
                     assertThat(MemberMessages.response(get(proof.answer())).error()).isEqualTo(Errors.CLUSTER_AUTHORIZATION_FAILED);
@@ -288,7 +298,7 @@ class PeerClientTest {
         for (int i = 0; i < 5; i++) {
             waiting.add(heartbeat(client));
         }
-        assertThat(get(client.send(OTHER, MEMBERS_KEY, new Struct(NUMBER).set("number", 1), NUMBER)).getInt("number")).isEqualTo(2);
+        assertThat(number(get(client.send(OTHER, PrivateApiKey.PING, ping(1))))).isEqualTo(2);
 
         for (int i = 0; i < 5; i++) {
             nextHeld().reply(new HeartbeatResponseData());
@@ -303,10 +313,10 @@ class PeerClientTest {
         PeerClient client = client();
         List<CompletableFuture<Struct>> answers = new ArrayList<>();
         for (int i = 0; i < 2_000; i++) {
-            answers.add(client.send(OTHER, MEMBERS_KEY, new Struct(NUMBER).set("number", i), NUMBER));
+            answers.add(client.send(OTHER, PrivateApiKey.PING, ping(i)));
         }
         for (int i = 0; i < answers.size(); i++) {
-            assertThat(get(answers.get(i)).getInt("number")).isEqualTo(2 * i);
+            assertThat(number(get(answers.get(i)))).isEqualTo(2 * i);
         }
         assertThat(server.connectionCount()).isBetween(1, 8);
     }

@@ -1,4 +1,4 @@
-package org.milena.broker.handler;
+package org.milena.protocol;
 
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -11,17 +11,22 @@ import org.apache.kafka.common.protocol.Writable;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.apache.kafka.common.protocol.types.Struct;
 
-/** A message whose schema is written by hand: body of a {@link PrivateApi}. */
-public record StructMessage(short apiKey, Struct struct) implements ApiMessage {
+/** A request or response of a private API as Kafka's {@link ApiMessage}. It is written in the version of the struct's schema. */
+public record StructMessage(PrivateApiKey api, Struct struct) implements ApiMessage {
+
+    @Override
+    public short apiKey() {
+        return api.id();
+    }
 
     @Override
     public short lowestSupportedVersion() {
-        return PrivateApi.VERSION;
+        return api.oldestVersion();
     }
 
     @Override
     public short highestSupportedVersion() {
-        return PrivateApi.VERSION;
+        return api.latestVersion();
     }
 
     @Override
@@ -38,7 +43,7 @@ public record StructMessage(short apiKey, Struct struct) implements ApiMessage {
 
     @Override
     public void read(Readable readable, short version) {
-        throw new UnsupportedOperationException("Read by the schema");
+        throw new UnsupportedOperationException("A private message is read by its schema");
     }
 
     @Override

@@ -1,0 +1,177 @@
+package org.milena.protocol;
+
+import static org.milena.protocol.ClientSoftware.BROKER;
+import static org.milena.protocol.ClientSoftware.CONNECTOR;
+import static org.milena.protocol.ClientSoftware.GROUP_OPERATIONS;
+import static org.milena.protocol.ClientSoftware.TRANSACTIONS_TOOL;
+
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
+import org.apache.kafka.common.protocol.types.Schema;
+import org.apache.kafka.common.protocol.types.Struct;
+import org.milena.protocol.schema.BacklogSchemas;
+import org.milena.protocol.schema.BrokerProofSchemas;
+import org.milena.protocol.schema.CacheSchemas;
+import org.milena.protocol.schema.ControllerSchemas;
+import org.milena.protocol.schema.CoordinatorSchemas;
+import org.milena.protocol.schema.OffsetResetSchemas;
+import org.milena.protocol.schema.PartitionSchemas;
+import org.milena.protocol.schema.ResourceManagerSchemas;
+import org.milena.protocol.schema.StalledFollowerSchemas;
+import org.milena.protocol.schema.StatisticsSchemas;
+import org.milena.protocol.schema.XaAdminSchemas;
+import org.milena.protocol.schema.XaBranchSchemas;
+
+/**
+ * Milena's private APIs, the counterpart of Kafka's {@code ApiKeys}. Each constant has its key, the software that sends it, and the schemas of its
+ * versions, starting with version 0. To change a message, append a version: a released one never changes.
+ */
+public enum PrivateApiKey {
+
+    /** Prepares, completes and recovers XA branches for a transaction manager. */
+    XA_BRANCHES(30_000, "XaBranches", CONNECTOR, new Version(XaBranchSchemas.REQUEST, XaBranchSchemas.RESPONSE)),
+    /** Lists XA branches and completes them heuristically, for an operator. */
+    OPERATE_XA_BRANCHES(30_001, "OperateXaBranches", TRANSACTIONS_TOOL, new Version(XaAdminSchemas.REQUEST, XaAdminSchemas.RESPONSE)),
+    /** Sets a group's committed offsets atomically, optionally after removing its members. */
+    RESET_GROUP_OFFSETS(30_002, "ResetGroupOffsets", GROUP_OPERATIONS, new Version(OffsetResetSchemas.REQUEST, OffsetResetSchemas.RESPONSE)),
+    /** Returns the offsets of partitions and the age of their first unread record. */
+    DESCRIBE_BACKLOGS(30_003, "DescribeBacklogs", GROUP_OPERATIONS, new Version(BacklogSchemas.REQUEST, BacklogSchemas.RESPONSE)),
+    /** Authenticates a connection between two brokers by the cluster's secret. */
+    PROVE_MEMBERSHIP(30_004, "ProveMembership", BROKER, new Version(BrokerProofSchemas.REQUEST, BrokerProofSchemas.RESPONSE)),
+    /** Reports all of a broker's replicas: after its start, to each new controller, and when a disk fails, fills up or has space again. */
+    REPORT_REPLICAS(30_005, "ReportReplicas", BROKER, new Version(ControllerSchemas.REPLICAS_REQUEST, ControllerSchemas.RESPONSE)),
+    /** Reports the logs that a broker has created or deleted as the metadata required. */
+    REPORT_LOGS(30_006, "ReportLogs", BROKER, new Version(ControllerSchemas.LOGS_REQUEST, ControllerSchemas.RESPONSE)),
+    /** A leader's proposal to shrink or expand ISRs. */
+    ALTER_ISR(30_007, "AlterIsr", BROKER, new Version(ControllerSchemas.ISR_REQUEST, ControllerSchemas.RESPONSE)),
+    /** Notifies a broker that the metadata store has changed. */
+    METADATA_CHANGED(30_008, "MetadataChanged", BROKER, new Version(ControllerSchemas.SENDER_REQUEST, ControllerSchemas.RESPONSE)),
+    /** Returns the sizes, rates and offsets of the partitions that a broker leads. */
+    TOPIC_STATISTICS(30_009, "TopicStatistics", BROKER, new Version(StatisticsSchemas.REQUEST, StatisticsSchemas.TOPICS_RESPONSE)),
+    /** Returns the state and lag of the groups that a broker coordinates. */
+    GROUP_STATISTICS(30_010, "GroupStatistics", BROKER, new Version(StatisticsSchemas.REQUEST, StatisticsSchemas.GROUPS_RESPONSE)),
+    /** Reports the total size of a broker's logs, for the placement of new partitions. */
+    REPORT_LOG_SIZE(30_011, "ReportLogSize", BROKER, new Version(ControllerSchemas.SIZE_REQUEST, ControllerSchemas.RESPONSE)),
+    /** Has a leader close a transaction to further records and flush those it has. */
+    SECURE_TRANSACTION(30_016, "SecureTransaction", BROKER, new Version(PartitionSchemas.SECURE_REQUEST, PartitionSchemas.RESPONSE)),
+    /** Lists or ends transactions at another broker's transaction coordinator. */
+    COORDINATE_TRANSACTIONS(30_017, "CoordinateTransactions", BROKER, new Version(CoordinatorSchemas.REQUEST, CoordinatorSchemas.RESPONSE)),
+    /** Carries one JGroups packet of the segment cache. */
+    CACHE_PACKET(30_018, "SegmentCachePacket", BROKER, new Version(CacheSchemas.PACKET_REQUEST, CacheSchemas.PACKET_RESPONSE)),
+    /** Returns the size and the hit counts of a broker's segment cache. */
+    CACHE_STATISTICS(30_019, "CacheStatistics", BROKER, new Version(StatisticsSchemas.REQUEST, CacheSchemas.STATISTICS_RESPONSE)),
+    /** Has a follower flush its replica up to an offset. */
+    FLUSH_REPLICA(30_100, "FlushReplica", BROKER, new Version(PartitionSchemas.FLUSH_REQUEST, PartitionSchemas.RESPONSE)),
+    /** Returns the process that uses a resource manager's name at a broker. */
+    FIND_RESOURCE_MANAGER(30_101, "FindResourceManager", BROKER, new Version(ResourceManagerSchemas.REQUEST, ResourceManagerSchemas.RESPONSE)),
+    /** Checks that a broker responds. */
+    PING(30_102, "PingBroker", BROKER, new Version(ControllerSchemas.SENDER_REQUEST, ControllerSchemas.RESPONSE)),
+    /** Lists a broker's followers that make no progress. */
+    LIST_STALLED_FOLLOWERS(30_120, "ListStalledFollowers", BROKER, new Version(StatisticsSchemas.REQUEST, StalledFollowerSchemas.RESPONSE));
+
+    /** Private requests and responses use Kafka's headers, in the last versions without tagged fields. */
+    public static final short REQUEST_HEADER_VERSION = 1;
+    public static final short RESPONSE_HEADER_VERSION = 0;
+
+    private static final short FIRST_ID = 30_000;
+    private static final short FIRST_DIRECT_ID = 30_100;
+    private static final Set<PrivateApiKey> OPTIONAL = EnumSet.of(CACHE_PACKET, CACHE_STATISTICS, LIST_STALLED_FOLLOWERS);
+    private static final PrivateApiKey[] BY_ID = indexById();
+
+    private record Version(Schema request, Schema response) {
+    }
+
+    private final short id;
+    private final String apiName;
+    private final ClientSoftware sender;
+    private final List<Version> versions;
+
+    PrivateApiKey(int id, String apiName, ClientSoftware sender, Version... versions) {
+        this.id = (short) id;
+        this.apiName = apiName;
+        this.sender = sender;
+        this.versions = List.of(versions);
+    }
+
+    private static PrivateApiKey[] indexById() {
+        PrivateApiKey[] index = new PrivateApiKey[Arrays.stream(values()).mapToInt(PrivateApiKey::id).max().orElseThrow() - FIRST_ID + 1];
+        for (PrivateApiKey key : values()) {
+            index[key.id - FIRST_ID] = key;
+        }
+        return index;
+    }
+
+    /** Returns null if the id is not that of a private API. Does not allocate: it is called for every request. */
+    public static PrivateApiKey forId(int id) {
+        return id < FIRST_ID || id - FIRST_ID >= BY_ID.length ? null : BY_ID[id - FIRST_ID];
+    }
+
+    public short id() {
+        return id;
+    }
+
+    /** The name in log messages, in the style of Kafka's API names. */
+    public String apiName() {
+        return apiName;
+    }
+
+    /** The only software for which ApiVersions lists this API. */
+    public ClientSoftware sender() {
+        return sender;
+    }
+
+    public short oldestVersion() {
+        return 0;
+    }
+
+    public short latestVersion() {
+        return (short) (versions.size() - 1);
+    }
+
+    /** @throws UnsupportedVersionException if this release does not know the version */
+    public Schema requestSchema(short version) {
+        return version(version).request();
+    }
+
+    /** @throws UnsupportedVersionException if this release does not know the version */
+    public Schema responseSchema(short version) {
+        return version(version).response();
+    }
+
+    /**
+     * Returns the version whose schema the request was built with, which is the version to send it in.
+     *
+     * @throws IllegalArgumentException if it is a request of another API
+     */
+    public short versionOf(Struct request) {
+        for (short version = latestVersion(); version >= 0; version--) {
+            if (requestSchema(version) == request.schema()) {
+                return version;
+            }
+        }
+        throw new IllegalArgumentException("Not a request of " + apiName + ": " + request.schema());
+    }
+
+    private Version version(short version) {
+        if (version < 0 || version >= versions.size()) {
+            throw new UnsupportedVersionException("Version " + version + " of " + apiName + " is not supported");
+        }
+        return versions.get(version);
+    }
+
+    /** Whether a broker of an older release may not serve this API. The sender must then check that broker's ApiVersions response. */
+    public boolean isOptional() {
+        return OPTIONAL.contains(this);
+    }
+
+    /**
+     * Whether a broker responds without sending a request to another broker. Such requests use a connection of their own, so they never queue behind
+     * a request that waits for them.
+     */
+    public boolean isDirect() {
+        return id >= FIRST_DIRECT_ID;
+    }
+}

@@ -66,7 +66,7 @@ class AdoptedWithoutMetadataTest {
     @Test
     void everyRecordIsKeptUntilTheSettingsAreKnown() throws Exception {
         Map<String, List<Seen>> written = writeWithKafka();
-        try (Logged log = new Logged("org.milena.broker.controller.StartupReconciliation"); EmbeddedBroker broker = start()) {
+        try (Logged log = new Logged("org.milena.broker.controller.recovery.StartupReconciliation"); EmbeddedBroker broker = start()) {
             assertThat(log.messages()).anySatisfy(m -> assertThat(m).contains(WANTED, "[compacted, forever]"));
             assertThat(broker.broker().report().clusterId()).isEqualTo("AAAAAAAAQACAAAAAAAAAAQ");
             try (Admin admin = Admin.create(client(broker.bootstrap()))) {

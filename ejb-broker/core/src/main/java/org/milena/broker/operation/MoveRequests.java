@@ -21,7 +21,7 @@ import org.milena.broker.api.operation.BrokerOperations.BrokerLoad;
 import org.milena.broker.api.operation.BrokerOperations.Load;
 import org.milena.broker.api.operation.BrokerOperations.Move;
 import org.milena.broker.api.operation.Caller;
-import org.milena.broker.controller.PartitionBalance;
+import org.milena.broker.controller.placement.PartitionBalance;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;

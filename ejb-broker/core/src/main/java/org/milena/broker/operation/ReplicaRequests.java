@@ -17,7 +17,7 @@ import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.TopicOperations.GrowingTopic;
 import org.milena.broker.api.operation.TopicOperations.ReplicaPlan;
 import org.milena.broker.config.BrokerConfig;
-import org.milena.broker.controller.MoreReplicas;
+import org.milena.broker.controller.placement.MoreReplicas;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;

@@ -10,7 +10,7 @@ import org.apache.kafka.common.errors.ClusterAuthorizationException;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.types.Struct;
 import org.junit.jupiter.api.Test;
-import org.milena.broker.controller.ControllerMessages;
+import org.milena.broker.controller.channel.ControllerMessages;
 import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.schema.ControllerSchemas;
 

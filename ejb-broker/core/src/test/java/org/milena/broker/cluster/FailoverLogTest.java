@@ -19,8 +19,8 @@ class FailoverLogTest {
 
     private final SimCluster cluster = new SimCluster(new Random(1), 3);
     private final SimTopics topics = new SimTopics(cluster);
-    private final Logged changes = new Logged("org.milena.broker.controller.StateChangeLog");
-    private final Logged brokers = new Logged("org.milena.broker.controller.RegisteredBrokers");
+    private final Logged changes = new Logged("org.milena.broker.controller.partition.StateChangeLog");
+    private final Logged brokers = new Logged("org.milena.broker.controller.context.RegisteredBrokers");
 
     @AfterEach
     void close() {

@@ -52,7 +52,7 @@ class ReassignmentRollbackTest {
     void aMoveBetweenLogDirectoriesIsRefused(@TempDir Path dir) throws Exception {
         List<String> dirs = List.of(dir.resolve("a").toString(), dir.resolve("b").toString());
         try (EmbeddedBroker broker = EmbeddedBroker.start(dir, new InMemoryMetadataStore(), Map.of("log.dirs", String.join(",", dirs)));
-                Admin admin = Admin.create(broker.properties()); Logged log = new Logged("org.milena.broker.controller.ReplicaLogDirs")) {
+                Admin admin = Admin.create(broker.properties()); Logged log = new Logged("org.milena.broker.controller.logdir.ReplicaLogDirs")) {
             admin.createTopics(List.of(new NewTopic("orders", 1, (short) 1))).all().get();
             TopicPartitionReplica replica = new TopicPartitionReplica("orders", 0, 1);
             String current = admin.describeReplicaLogDirs(List.of(replica)).all().get().get(replica).getCurrentReplicaLogDir();

@@ -73,7 +73,7 @@ class RestoredBrokerTest {
         writeAndStopAll();
         restored.restore(LOGS, backup);
 
-        try (Logged log = new Logged("org.milena.broker.controller.RestoredLogs")) {
+        try (Logged log = new Logged("org.milena.broker.controller.recovery.RestoredLogs")) {
             assertNothingIsLost();
             assertThat(log.messages()).singleElement().asString().contains("1 logs in [/logs] are older than the last run");
         }
@@ -159,7 +159,7 @@ class RestoredBrokerTest {
 
         topics.write(TOPIC, "spät");
         restored.shutDown();
-        try (Logged log = new Logged("org.milena.broker.controller.RestoredLogs")) {
+        try (Logged log = new Logged("org.milena.broker.controller.recovery.RestoredLogs")) {
             start(3);
             assertThat(log.messages()).hasSize(1);
         }

@@ -55,7 +55,7 @@ class UncleanElectionTest {
         topics.create("early", 2, 3);
         topics.create("late", 2, 3);
         admin.set(Type.TOPIC, "early", ENABLE, "true");
-        try (Logged log = new Logged("org.milena.broker.controller.StateChangeLog")) {
+        try (Logged log = new Logged("org.milena.broker.controller.partition.StateChangeLog")) {
             loseTheOnlyInSyncReplica("early", "late");
             assertThat(log.messages()).filteredOn(line -> line.contains("unclean election")).singleElement().asString()
                     .startsWith("Changing leader of early-0 from none to 3").contains(ENABLE + " is true", "committed records may be lost");

@@ -12,6 +12,7 @@ import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopicCon
 import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicResult;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.CurrentBrokerConfig;
+import org.milena.broker.controller.context.AdminContext;
 import org.milena.broker.log.LogDirectory;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.metadata.MetadataCache;

@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.config.BrokerConfig;
+import org.milena.broker.controller.placement.InternalTopics;
+import org.milena.broker.controller.placement.Placement;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
 import org.milena.broker.metadata.MetadataImages;

@@ -20,6 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.LogConfigs;
+import org.milena.broker.controller.config.SettingsBesideLogs;
+import org.milena.broker.controller.recovery.StartupReconciliation;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.testing.Logged;

@@ -10,8 +10,8 @@ import org.apache.kafka.common.message.ElectLeadersRequestData;
 import org.apache.kafka.common.message.ListPartitionReassignmentsRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.milena.broker.config.BrokerConfig;
-import org.milena.broker.controller.ControllerRequests;
 import org.milena.broker.controller.TopicAdministration;
+import org.milena.broker.controller.channel.ControllerRequests;
 import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.metadata.MetadataCache;
 

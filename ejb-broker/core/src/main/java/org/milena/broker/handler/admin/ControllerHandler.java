@@ -7,7 +7,7 @@ import org.apache.kafka.common.errors.NotControllerException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
-import org.milena.broker.controller.ControllerRequests;
+import org.milena.broker.controller.channel.ControllerRequests;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.RequestHandler;
 import org.milena.broker.time.Timer;

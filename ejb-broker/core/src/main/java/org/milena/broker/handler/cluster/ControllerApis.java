@@ -9,7 +9,7 @@ import java.util.function.BiFunction;
 import org.apache.kafka.common.errors.NotControllerException;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.types.Struct;
-import org.milena.broker.controller.ControllerMessages;
+import org.milena.broker.controller.channel.ControllerMessages;
 import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.handler.PrivateApi;
 import org.milena.broker.handler.RequestContext;

@@ -1,0 +1,171 @@
+package org.milena.broker.controller.channel;
+
+import static org.milena.protocol.schema.ControllerSchemas.ALL_ONLINE;
+import static org.milena.protocol.schema.ControllerSchemas.BROKER;
+import static org.milena.protocol.schema.ControllerSchemas.BYTES;
+import static org.milena.protocol.schema.ControllerSchemas.CHANGES;
+import static org.milena.protocol.schema.ControllerSchemas.COMPLETE;
+import static org.milena.protocol.schema.ControllerSchemas.CONTROLLER_EPOCH;
+import static org.milena.protocol.schema.ControllerSchemas.COPIES;
+import static org.milena.protocol.schema.ControllerSchemas.ERROR;
+import static org.milena.protocol.schema.ControllerSchemas.ERRORS;
+import static org.milena.protocol.schema.ControllerSchemas.INCARNATION;
+import static org.milena.protocol.schema.ControllerSchemas.INTACT;
+import static org.milena.protocol.schema.ControllerSchemas.ISR_REQUEST;
+import static org.milena.protocol.schema.ControllerSchemas.LATEST_EPOCH;
+import static org.milena.protocol.schema.ControllerSchemas.LEADER_EPOCH;
+import static org.milena.protocol.schema.ControllerSchemas.LED_EPOCH;
+import static org.milena.protocol.schema.ControllerSchemas.LOGS;
+import static org.milena.protocol.schema.ControllerSchemas.LOGS_REQUEST;
+import static org.milena.protocol.schema.ControllerSchemas.LOG_END;
+import static org.milena.protocol.schema.ControllerSchemas.NAME;
+import static org.milena.protocol.schema.ControllerSchemas.NUMBER;
+import static org.milena.protocol.schema.ControllerSchemas.OPENED;
+import static org.milena.protocol.schema.ControllerSchemas.PARTITION;
+import static org.milena.protocol.schema.ControllerSchemas.REMOVED;
+import static org.milena.protocol.schema.ControllerSchemas.REPLICAS;
+import static org.milena.protocol.schema.ControllerSchemas.REPLICAS_REQUEST;
+import static org.milena.protocol.schema.ControllerSchemas.RESPONSE;
+import static org.milena.protocol.schema.ControllerSchemas.SEEN;
+import static org.milena.protocol.schema.ControllerSchemas.SENDER_REQUEST;
+import static org.milena.protocol.schema.ControllerSchemas.SIZE_REQUEST;
+import static org.milena.protocol.schema.ControllerSchemas.TOPIC;
+import static org.milena.protocol.schema.ControllerSchemas.VERSION;
+import static org.milena.protocol.schema.ControllerSchemas.WRITABLE;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.KafkaStorageException;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.protocol.types.Field;
+import org.apache.kafka.common.protocol.types.Schema;
+import org.apache.kafka.common.protocol.types.Struct;
+import org.milena.broker.controller.channel.RequestOrder.Stamp;
+import org.milena.broker.replication.Follower;
+import org.milena.broker.replication.HeldReplica;
+import org.milena.broker.replication.InSyncChange;
+import org.milena.broker.replication.PartitionReports.Opened;
+
+/** Reads and writes the messages between brokers and their controller. */
+public final class ControllerMessages {
+
+    private ControllerMessages() {
+    }
+
+    /** A ReportReplicas request. */
+    public record Held(int broker, long incarnation, long seen, boolean intact, boolean allOnline, List<HeldReplica> logs) {
+    }
+
+    /** What was deleted of a topic; see {@code PartitionReports}. */
+    public record Removed(int broker, Uuid topicId, boolean complete, String failure) {
+    }
+
+    /** See {@link #SIZE}. */
+    public record Size(int broker, long bytes) {
+    }
+
+    private static Struct stamped(Schema schema, Stamp stamp) {
+        return new Struct(schema).set(BROKER.name, stamp.broker()).set(INCARNATION.name, stamp.incarnation())
+                .set(CONTROLLER_EPOCH.name, stamp.controllerEpoch()).set(NUMBER.name, stamp.number());
+    }
+
+    public static Stamp stamp(Struct request) {
+        return new Stamp(request.getInt(BROKER.name), request.getLong(INCARNATION.name), request.getLong(CONTROLLER_EPOCH.name),
+                request.getLong(NUMBER.name));
+    }
+
+    public static Struct write(Size size) {
+        return new Struct(SIZE_REQUEST).set(BROKER.name, size.broker).set(BYTES.name, size.bytes);
+    }
+
+    public static Size size(Struct request) {
+        return new Size(request.getInt(BROKER.name), request.getLong(BYTES.name));
+    }
+
+    public static Struct write(Stamp stamp, Held held) {
+        Struct request = stamped(REPLICAS_REQUEST, stamp).set(SEEN.name, held.seen).set(INTACT.name, held.intact)
+                .set(ALL_ONLINE.name, held.allOnline);
+        return request.set(LOGS.name, held.logs.stream().map(log -> request.instance(LOGS.name).set(TOPIC.name, log.topicId())
+                .set(PARTITION.name, log.partition()).set(LATEST_EPOCH.name, log.latestEpoch()).set(LOG_END.name, log.logEnd())
+                .set(LED_EPOCH.name, log.ledEpoch()).set(WRITABLE.name, log.writable()).set(COPIES.name, log.copies())).toArray());
+    }
+
+    public static Held held(Struct request) {
+        return new Held(request.getInt(BROKER.name), request.getLong(INCARNATION.name), request.getLong(SEEN.name),
+                (Boolean) request.get(INTACT.name), (Boolean) request.get(ALL_ONLINE.name),
+                array(request, LOGS).map(log -> new HeldReplica((Uuid) log.get(TOPIC.name), log.getInt(PARTITION.name), log.getInt(LATEST_EPOCH.name),
+                        log.getLong(LOG_END.name), log.getInt(LED_EPOCH.name), (Boolean) log.get(WRITABLE.name), (Boolean) log.get(COPIES.name)))
+                        .toList());
+    }
+
+    public static Struct write(Collection<Opened> opened, Collection<Removed> removed) {
+        Struct request = new Struct(LOGS_REQUEST);
+        request.set(OPENED.name, opened.stream()
+                .map(log -> request.instance(OPENED.name).set(BROKER.name, log.broker()).set(TOPIC.name, log.topicId())
+                .set(PARTITION.name, log.partition()).set(LATEST_EPOCH.name, log.latestEpoch())
+                .set(ERROR.name, log.failure() == null ? null : String.valueOf(log.failure().getMessage()))).toArray());
+        return request.set(REMOVED.name, removed.stream().map(topic -> request.instance(REMOVED.name).set(BROKER.name, topic.broker())
+                .set(TOPIC.name, topic.topicId())
+                .set(COMPLETE.name, topic.complete()).set(ERROR.name, topic.failure())).toArray());
+    }
+
+    public static List<Opened> opened(Struct request) {
+        return array(request, OPENED).map(log ->
+                new Opened(log.getInt(BROKER.name), (Uuid) log.get(TOPIC.name), log.getInt(PARTITION.name), log.getInt(LATEST_EPOCH.name),
+                failure(log))).toList();
+    }
+
+    public static List<Removed> removed(Struct request) {
+        return array(request, REMOVED)
+                .map(topic -> new Removed(topic.getInt(BROKER.name), (Uuid) topic.get(TOPIC.name), (Boolean) topic.get(COMPLETE.name),
+                        topic.getString(ERROR.name)))
+                .toList();
+    }
+
+    private static Throwable failure(Struct log) {
+        return log.getString(ERROR.name) == null ? null : new KafkaStorageException(log.getString(ERROR.name));
+    }
+
+    static Struct write(Stamp stamp, Collection<InSyncChange> changes) {
+        Struct request = stamped(ISR_REQUEST, stamp);
+        return request.set(CHANGES.name, changes.stream().map(change -> {
+            Struct each = request.instance(CHANGES.name);
+            return each.set(TOPIC.name, change.topicId()).set(NAME.name, change.partition().topic())
+                    .set(PARTITION.name, change.partition().partition())
+                    .set(LEADER_EPOCH.name, change.leaderEpoch()).set(VERSION.name, change.version()).set(REPLICAS.name, change.inSync().stream()
+                            .map(member -> each.instance(REPLICAS.name).set(BROKER.name, member.broker()).set(INCARNATION.name, member.incarnation()))
+                            .toArray());
+        }).toArray());
+    }
+
+    public static List<InSyncChange> inSync(Struct request) {
+        return array(request, CHANGES).map(each -> new InSyncChange(new TopicPartition(each.getString(NAME.name), each.getInt(PARTITION.name)),
+                (Uuid) each.get(TOPIC.name), each.getInt(LEADER_EPOCH.name), each.getLong(VERSION.name),
+                array(each, REPLICAS).map(member -> new Follower(member.getInt(BROKER.name), member.getLong(INCARNATION.name))).toList())).toList();
+    }
+
+    public static Struct news(int controller) {
+        return new Struct(SENDER_REQUEST).set(BROKER.name, controller);
+    }
+
+    public static Struct answer(Collection<Errors> errors) {
+        return new Struct(RESPONSE).set(ERRORS.name, errors.stream().map(Errors::code).toArray());
+    }
+
+    public static List<Errors> errors(Struct answer) {
+        List<Errors> errors = new ArrayList<>();
+        for (Object code : answer.getArray(ERRORS.name)) {
+            errors.add(Errors.forCode((short) code));
+        }
+        return errors;
+    }
+
+    private static Stream<Struct> array(Struct struct, Field field) {
+        return Arrays.stream(struct.getArray(field.name)).map(each -> (Struct) each);
+    }
+}

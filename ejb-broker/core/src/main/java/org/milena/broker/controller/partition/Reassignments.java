@@ -1,0 +1,182 @@
+package org.milena.broker.controller.partition;
+
+import java.lang.System.Logger.Level;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.InvalidReplicaAssignmentException;
+import org.apache.kafka.common.errors.InvalidReplicationFactorException;
+import org.apache.kafka.common.errors.InvalidRequestException;
+import org.apache.kafka.common.errors.NoReassignmentInProgressException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignablePartition;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData.ReassignablePartitionResponse;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData.ReassignableTopicResponse;
+import org.apache.kafka.common.message.ListPartitionReassignmentsRequestData;
+import org.apache.kafka.common.message.ListPartitionReassignmentsResponseData;
+import org.apache.kafka.common.message.ListPartitionReassignmentsResponseData.OngoingPartitionReassignment;
+import org.apache.kafka.common.message.ListPartitionReassignmentsResponseData.OngoingTopicReassignment;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ApiError;
+import org.milena.broker.controller.context.AdminContext;
+import org.milena.broker.controller.context.RegisteredBrokers;
+import org.milena.broker.controller.placement.Placement;
+import org.milena.broker.metadata.MetadataImage;
+import org.milena.broker.metadata.MetadataImage.PartitionImage;
+import org.milena.broker.metadata.MetadataImage.TopicImage;
+import org.milena.broker.metadata.Reassignment;
+
+/**
+ * Gives partitions other replicas (KIP-455). New ones are added first; those that are to leave do so when the new ones are in sync, which
+ * {@link StateChanges} sees. Error texts are Kafka's. Called on the serial executor, but for {@link #list}.
+ */
+public final class Reassignments {
+
+    private static final System.Logger LOG = System.getLogger(Reassignments.class.getName());
+
+    private final AdminContext context;
+    private final Failover failover;
+    private final RegisteredBrokers registered;
+
+    /** @param failover null where this broker is alone: then there is nothing to reassign to */
+    public Reassignments(AdminContext context, Failover failover, RegisteredBrokers registered) {
+        this.context = context;
+        this.failover = failover;
+        this.registered = registered;
+    }
+
+    /** One result for each partition; what can be done begins in one transaction. */
+    public AlterPartitionReassignmentsResponseData alter(AlterPartitionReassignmentsRequestData request) {
+        AlterPartitionReassignmentsResponseData response = new AlterPartitionReassignmentsResponseData().setErrorMessage(null)
+                .setAllowReplicationFactorChange(request.allowReplicationFactorChange());
+        StateChanges changes = new StateChanges(context, failover, ChangeReason.REASSIGNMENT);
+        Placement placement = new Placement(context.image(), registered.all(), broker -> 0);
+        Set<TopicPartition> seen = new HashSet<>();
+        request.topics().forEach(topic -> {
+            ReassignableTopicResponse results = new ReassignableTopicResponse().setName(topic.name());
+            topic.partitions().forEach(partition -> {
+                ApiError error = ApiError.NONE;
+                try {
+                    if (!seen.add(new TopicPartition(topic.name(), partition.partitionIndex()))) {
+                        throw new InvalidRequestException("Partition " + topic.name() + "-" + partition.partitionIndex()
+                                + " is named more than once.");
+                    }
+                    alter(topic.name(), partition, request.allowReplicationFactorChange(), placement, changes);
+                } catch (RuntimeException e) {
+                    error = ApiError.fromThrowable(e);
+                }
+                results.partitions().add(new ReassignablePartitionResponse().setPartitionIndex(partition.partitionIndex())
+                        .setErrorCode(error.error().code()).setErrorMessage(error.message()));
+            });
+            response.responses().add(results);
+        });
+        changes.store();
+        return response;
+    }
+
+    private void alter(String name, ReassignablePartition target, boolean mayChangeFactor, Placement placement, StateChanges changes) {
+        TopicImage topic = context.image().topic(name);
+        if (topic == null) {
+            throw new UnknownTopicOrPartitionException("Unable to find a topic named " + name + ".");
+        }
+        if (target.partitionIndex() < 0 || target.partitionIndex() >= topic.partitions().size()) {
+            throw new UnknownTopicOrPartitionException("Unable to find partition " + name + ":" + target.partitionIndex() + ".");
+        }
+        PartitionImage partition = topic.partitions().get(target.partitionIndex());
+        if (target.replicas() == null) {
+            cancel(topic, partition, changes);
+            return;
+        }
+        placement.checkManual(target.replicas(), partition.replicas());
+        int factor = partition.reassignment().after(partition.replicas()).size();
+        if (!mayChangeFactor && factor != target.replicas().size()) {
+            throw new InvalidReplicationFactorException("The replication factor is changed from " + factor + " to " + target.replicas().size());
+        }
+        if (failover != null) {
+            reassign(topic, partition, target.replicas(), changes);
+        } else if (!partition.replicas().equals(target.replicas())) {
+            throw new InvalidReplicaAssignmentException("The replicas of " + name + "-" + target.partitionIndex() + " are " + partition.replicas()
+                    + " and can't be moved: this broker is alone.");
+        }
+    }
+
+    /** @param targets replicas by the partition's number */
+    public void reassign(TopicImage topic, Map<Integer, List<Integer>> targets) {
+        StateChanges changes = new StateChanges(context, failover, ChangeReason.REASSIGNMENT);
+        new TreeMap<>(targets).forEach((index, target) -> reassign(topic, topic.partitions().get(index), target, changes));
+        changes.store();
+    }
+
+    private void reassign(TopicImage topic, PartitionImage partition, List<Integer> target, StateChanges changes) {
+        List<Integer> trusted = trusted(partition);
+        Reassignment next = partition.reassignment().turnTo(target, partition.replicas(), trusted);
+        List<Integer> replicas = next.until(target);
+        if (next.isUnderway()) {
+            LOG.log(Level.INFO, "Partition {0}-{1} is to have replicas {2}; now it has {3}", topic.name(), String.valueOf(partition.index()), target,
+                    partition.replicas());
+        }
+        changes.change(topic, partition, partition.leader(), epoch(partition, replicas), replicas, next, partition.isr(), trusted);
+    }
+
+    private void cancel(TopicImage topic, PartitionImage partition, StateChanges changes) {
+        if (!partition.reassignment().isUnderway()) {
+            throw new NoReassignmentInProgressException(Errors.NO_REASSIGNMENT_IN_PROGRESS.message());
+        }
+        List<Integer> replicas = partition.reassignment().before(partition.replicas());
+        List<Integer> isr = partition.isr().stream().filter(replicas::contains).toList();
+        int leader = partition.leader() < 0 || replicas.contains(partition.leader()) ? partition.leader()
+                : changes.leader(topic, partition, -1, replicas, isr);
+        if (isr.isEmpty() || leader < 0 && partition.leader() >= 0) {
+            throw new InvalidReplicaAssignmentException("Unable to revert partition assignment for " + topic.name() + ":" + partition.index()
+                    + " because it would require an unclean leader election.");
+        }
+        if (isr.size() < Math.min(changes.minInSync(topic), replicas.size())) {
+            LOG.log(Level.INFO, "The reassignment of partition {0}-{1} is cancelled; its new replicas leave when enough of {2} are in sync",
+                    topic.name(), String.valueOf(partition.index()), replicas);
+            reassign(topic, partition, replicas, changes);
+            return;
+        }
+        LOG.log(Level.INFO, "Partition {0}-{1} keeps its replicas {2}, as its reassignment is cancelled", topic.name(),
+                String.valueOf(partition.index()), replicas);
+        changes.change(topic, partition, leader, epoch(partition, replicas), replicas, Reassignment.NONE, isr, trusted(partition));
+    }
+
+    /** Followers that are not to be there any more are refused by the new epoch, and a leader without any begins to have some. */
+    private static int epoch(PartitionImage partition, List<Integer> replicas) {
+        return partition.leaderEpoch() + (Set.copyOf(replicas).equals(Set.copyOf(partition.replicas())) ? 0 : 1);
+    }
+
+    /** Those that have all committed records. */
+    private static List<Integer> trusted(PartitionImage partition) {
+        return Stream.concat(partition.isr().stream(), partition.eligible().stream()).toList();
+    }
+
+    /** Those in progress. */
+    public static ListPartitionReassignmentsResponseData list(MetadataImage image, ListPartitionReassignmentsRequestData request) {
+        ListPartitionReassignmentsResponseData response = new ListPartitionReassignmentsResponseData().setErrorMessage(null);
+        if (request.topics() == null) {
+            image.topicsByName().values().forEach(topic -> list(response, topic, IntStream.range(0, topic.partitions().size())));
+        } else {
+            request.topics().stream().filter(topic -> image.topic(topic.name()) != null).forEach(topic ->
+                    list(response, image.topic(topic.name()), topic.partitionIndexes().stream().mapToInt(Integer::intValue)));
+        }
+        return response;
+    }
+
+    private static void list(ListPartitionReassignmentsResponseData response, TopicImage topic, IntStream indexes) {
+        List<OngoingPartitionReassignment> ongoing = indexes.filter(index -> index >= 0 && index < topic.partitions().size())
+                .mapToObj(topic.partitions()::get).filter(partition -> partition.reassignment().isUnderway())
+                .map(partition -> new OngoingPartitionReassignment().setPartitionIndex(partition.index()).setReplicas(partition.replicas())
+                        .setAddingReplicas(partition.reassignment().adding()).setRemovingReplicas(partition.reassignment().removing())).toList();
+        if (!ongoing.isEmpty()) {
+            response.topics().add(new OngoingTopicReassignment().setName(topic.name()).setPartitions(ongoing));
+        }
+    }
+}

@@ -1,0 +1,106 @@
+package org.milena.broker.controller.recovery;
+
+import static java.lang.System.Logger.Level.WARNING;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.milena.broker.controller.context.AdminContext;
+import org.milena.broker.controller.partition.PartitionChanges;
+import org.milena.broker.controller.topic.TopicChanges;
+import org.milena.broker.log.LogManager;
+import org.milena.broker.metadata.MetadataImage;
+import org.milena.broker.metadata.MetadataImage.PartitionImage;
+import org.milena.broker.metadata.MetadataImage.TopicImage;
+import org.milena.broker.metadata.MetadataImages;
+
+/**
+ * Partitions that the metadata knows and no log directory holds: a disk is not mounted, a directory is missing in {@code log.dirs}, or
+ * their records are gone for good. Only an operator knows which. They have no leader until an unclean election begins them anew,
+ * empty; an empty log made by ourselves would hide the full one, and take over its offsets.
+ */
+public final class LostPartitions {
+
+    /** What an operator is told to do. */
+    public static final String ADVICE = "is a disk not mounted, or a directory missing in log.dirs? Where the records are gone for good, "
+            + "kafka-leader-election --election-type unclean begins a partition anew, empty";
+
+    private static final System.Logger LOG = System.getLogger(LostPartitions.class.getName());
+
+    private final AdminContext context;
+    private final TopicChanges changes;
+    private final PartitionChanges partitions;
+
+    public LostPartitions(AdminContext context, TopicChanges changes, PartitionChanges partitions) {
+        this.context = context;
+        this.changes = changes;
+        this.partitions = partitions;
+    }
+
+    /** In the order of the topics' names. */
+    public static List<TopicPartition> in(MetadataImage image, LogManager logs) {
+        return in(image, logs, partition -> true);
+    }
+
+    /** Only those that {@code expected} accepts: a member of a cluster is not expected to hold every partition. */
+    public static List<TopicPartition> in(MetadataImage image, LogManager logs, Predicate<PartitionImage> expected) {
+        return image.topicsByName().values().stream()
+                .flatMap(topic -> in(topic, logs).stream().filter(expected).map(p -> new TopicPartition(topic.name(), p.index())))
+                .sorted((a, b) -> a.topic().equals(b.topic()) ? Integer.compare(a.partition(), b.partition()) : a.topic().compareTo(b.topic()))
+                .toList();
+    }
+
+    private static List<PartitionImage> in(TopicImage topic, LogManager logs) {
+        return topic.partitions().stream().filter(p -> p.leader() < 0
+                && logs.directory(new TopicPartition(topic.name(), p.index())).isEmpty()).toList();
+    }
+
+    /**
+     * Begins those that are asked for anew, under the epoch that nobody has led them in. Nothing is lost for good while a directory is
+     * offline: then none.
+     *
+     * @return those that have a leader now
+     */
+    public CompletableFuture<Set<TopicPartition>> beginAnew(Collection<TopicImage> topics, Predicate<TopicPartition> asked) {
+        Set<TopicPartition> begun = ConcurrentHashMap.newKeySet();
+        if (!context.allOnline()) {
+            return CompletableFuture.completedFuture(begun);
+        }
+        List<CompletableFuture<?>> all = new ArrayList<>();
+        for (TopicImage topic : topics) {
+            if (in(topic, context.logs()).stream().anyMatch(p -> asked.test(new TopicPartition(topic.name(), p.index())))) {
+                all.add(changes.run(topic.name(), () -> beginAnew(topic.id(), asked, begun)).exceptionally(error -> {
+                    LOG.log(WARNING, "Lost partitions of topic " + topic.name() + " could not be begun anew", TopicChanges.cause(error));
+                    return null;
+                }));
+            }
+        }
+        return CompletableFuture.allOf(all.toArray(CompletableFuture[]::new)).thenApply(done -> begun);
+    }
+
+    private CompletableFuture<Void> beginAnew(Uuid id, Predicate<TopicPartition> asked, Set<TopicPartition> begun) {
+        TopicImage topic = context.image().topic(id);
+        if (topic == null) {
+            return CompletableFuture.completedFuture(null);
+        }
+        TopicImage lost = MetadataImages.withPartitions(topic, in(topic, context.logs()).stream()
+                .filter(p -> asked.test(new TopicPartition(topic.name(), p.index()))).toList());
+        if (lost.partitions().isEmpty()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        CompletableFuture<Void> led = partitions.start(lost);
+        context.broker().makeAnew(lost);
+        return led.thenAccept(shown -> {
+            List<Integer> indexes = lost.partitions().stream().map(PartitionImage::index).toList();
+            LOG.log(WARNING, "Partitions {0} of topic {1} begin anew, empty, as an operator wants it: their records were in no log directory",
+                    indexes, topic.name());
+            indexes.forEach(index -> begun.add(new TopicPartition(topic.name(), index)));
+        });
+    }
+}

@@ -1,0 +1,51 @@
+package org.milena.broker.controller.recovery;
+
+import static java.lang.System.Logger.Level.ERROR;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.apache.kafka.common.Uuid;
+import org.milena.broker.controller.context.AdminContext;
+import org.milena.broker.controller.partition.Failover;
+import org.milena.broker.log.LogManager.FoundTopic;
+import org.milena.broker.metadata.MetadataStore.PartitionRow;
+import org.milena.broker.metadata.MetadataStore.PartitionUpdate;
+import org.milena.broker.metadata.MetadataStore.Snapshot;
+import org.milena.broker.metadata.MetadataStore.TopicRow;
+
+/** What a member of a cluster does at its start with a metadata store that is older than its logs: restored from a backup, say. */
+public final class RestoredMetadata {
+
+    private static final System.Logger LOG = System.getLogger(RestoredMetadata.class.getName());
+
+    private RestoredMetadata() {
+    }
+
+    /**
+     * Who was in sync last is not known any more: nobody counts as such, until {@link Failover} has heard all replicas of a partition.
+     *
+     * @param changesForgotten no more than these
+     */
+    public static void doubt(AdminContext context, Snapshot stored, long changesForgotten) {
+        List<PartitionUpdate> updates = new ArrayList<>();
+        for (TopicRow topic : stored.topics()) {
+            topic.partitions().stream().filter(p -> p.leaderEpoch() >= 0).forEach(p -> updates.add(new PartitionUpdate(topic.id(),
+                    new PartitionRow(p.index(), -1, p.leaderEpoch() + StartupReconciliation.EPOCHS_WITHOUT_RECORDS, p.replicas(), List.of(),
+                            List.of(), p.version() + 1, p.reassignment()), p.version())));
+        }
+        if (!updates.isEmpty() && !context.store().updatePartitions(updates)) {
+            throw new IllegalStateException("Another broker has changed partitions while this one found the metadata database older than its logs");
+        }
+        context.store().countAbove(changesForgotten, 0);
+        Set<Uuid> known = new HashSet<>(stored.deleted());
+        stored.topics().forEach(topic -> known.add(topic.id()));
+        List<String> forgotten = context.logs().found().stream().filter(topic -> !known.contains(topic.id())).map(FoundTopic::name).sorted()
+                .toList();
+        LOG.log(ERROR, "The metadata database is older than the logs of this broker: it was restored from a backup. Each partition has a leader "
+                + "again once all brokers that have it are started. Start them all; where one is gone for good, use kafka-leader-election "
+                + "--election-type unclean. Topics that the database does not know are left alone, with their records: {0}. To have them back, "
+                + "restore a later backup", forgotten);
+    }
+}

@@ -1,0 +1,44 @@
+package org.milena.broker.controller.config;
+
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.errors.InvalidConfigurationException;
+import org.junit.jupiter.api.Test;
+import org.milena.broker.cluster.ClusterView;
+import org.milena.broker.cluster.Member;
+import org.milena.broker.controller.context.RegisteredBrokers;
+
+/** Configs that an earlier release does not know wait for the end of a rolling upgrade. */
+class NewTopicConfigsTest {
+
+    private static final Map<String, String> UNCLEAN = Map.of("unclean.leader.election.enable", "true");
+
+    private static RegisteredBrokers brokers(int clusterLevel, int levelOfOther) {
+        RegisteredBrokers brokers = new RegisteredBrokers(1);
+        brokers.update(new ClusterView(1, 1, 0, clusterLevel, List.of(new Member(1, 1, 0, Member.State.ACTIVE, List.of(), null, 2),
+                new Member(2, 2, 0, Member.State.STOPPED, List.of(), null, levelOfOther))), Map.of());
+        return brokers;
+    }
+
+    @Test
+    void theyAreRefusedWhileAnOlderBrokerCanReturn() {
+        for (Map<String, String> changes : List.of(UNCLEAN, Map.of("preallocate", "false"))) {
+            assertThatThrownBy(() -> NewTopicConfigs.check(changes, brokers(1, 1))).isInstanceOf(InvalidConfigurationException.class)
+                    .hasMessageContaining("brokers [2] run an earlier release");
+        }
+    }
+
+    @Test
+    void everythingElseIsAccepted() {
+        assertThatCode(() -> {
+            NewTopicConfigs.check(UNCLEAN, brokers(1, 2));
+            NewTopicConfigs.check(UNCLEAN, brokers(2, 1));
+            NewTopicConfigs.check(Map.of("retention.ms", "1"), brokers(1, 1));
+            NewTopicConfigs.check(Collections.singletonMap("preallocate", null), brokers(1, 1));
+        }).doesNotThrowAnyException();
+    }
+}

@@ -1,0 +1,56 @@
+package org.milena.broker.controller.placement;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.InvalidReplicationFactorException;
+import org.junit.jupiter.api.Test;
+import org.milena.broker.metadata.MetadataImage;
+import org.milena.broker.metadata.MetadataImage.BrokerImage;
+import org.milena.broker.metadata.MetadataImage.PartitionImage;
+import org.milena.broker.metadata.MetadataImage.TopicImage;
+import org.milena.broker.metadata.MetadataImages;
+
+/** Topics of the first broker get replicas on five others in three racks. */
+class PlacementTest {
+
+    private static final List<String> RACKS = List.of("a", "a", "b", "b", "c", "c");
+
+    private static final TopicImage TOPIC = new TopicImage(Uuid.randomUuid(), "orders", false, IntStream.range(0, 12)
+            .mapToObj(index -> new PartitionImage(index, 1, 0, List.of(1), List.of(1))).toList(), Map.of(), false);
+
+    private final MetadataImage image = MetadataImages.with(MetadataImages.withBrokers(MetadataImages.empty("cluster"), 1,
+            IntStream.rangeClosed(1, 6).mapToObj(id -> new BrokerImage(id, "node-" + id, 9092, RACKS.get(id - 1))).toList()), List.of(TOPIC));
+
+    private static String rack(int broker) {
+        return RACKS.get(broker - 1);
+    }
+
+    @Test
+    void moreReplicasKeepWhatIsThereAndAreInOtherRacks() {
+        Map<Integer, List<Integer>> more = new MoreReplicas(image, List.of()).of(TOPIC, 3);
+        assertThat(more).hasSize(12);
+        assertThat(more.values()).allSatisfy(replicas -> {
+            assertThat(replicas).hasSize(3).doesNotHaveDuplicates().contains(1);
+            assertThat(replicas.stream().map(PlacementTest::rack)).doesNotHaveDuplicates();
+        });
+        Map<Integer, Integer> first = new HashMap<>();
+        more.values().forEach(replicas -> first.merge(replicas.get(0), 1, Integer::sum));
+        assertThat(first.values()).as("leaders are spread over the brokers that can be first: %s", first).containsExactly(4, 4, 4);
+    }
+
+    @Test
+    void onlyTheLackingOnesAreAdded() {
+        PartitionImage partition = new PartitionImage(0, 2, 0, List.of(2, 1), List.of(2, 1)); // both in one rack: no new partition would be there
+        TopicImage pairs = MetadataImages.withPartitions(TOPIC, List.of(partition, new PartitionImage(1, 1, 0, List.of(1, 3, 5), List.of(1, 3, 5))));
+        assertThat(new MoreReplicas(image, List.of()).of(pairs, 3)).containsOnlyKeys(0).hasEntrySatisfying(0, replicas ->
+                assertThat(replicas).hasSize(3).startsWith(2, 1));
+        assertThat(new MoreReplicas(image, List.of()).of(pairs, 2)).isEmpty();
+        assertThatThrownBy(() -> new MoreReplicas(image, List.of()).of(pairs, 7)).isInstanceOf(InvalidReplicationFactorException.class);
+    }
+}

@@ -1,0 +1,91 @@
+package org.milena.protocol;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.types.Schema;
+import org.apache.kafka.common.protocol.types.Struct;
+import org.apache.kafka.common.protocol.types.Type;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.milena.protocol.schema.BacklogSchemas;
+
+/** The private APIs stay compatible with the brokers, connectors and tools of earlier releases. */
+class PrivateApiKeyTest {
+
+    /** One line per API and version, written from the classes of that release: key, version, sender, and the field types in wire order. */
+    private static List<String> released() throws IOException {
+        try (InputStream in = PrivateApiKeyTest.class.getResourceAsStream("/release/700cb6f2-private-apis.txt")) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
+        }
+    }
+
+    private static List<String> current() {
+        List<String> lines = new ArrayList<>();
+        for (PrivateApiKey api : PrivateApiKey.values()) {
+            for (short version = api.oldestVersion(); version <= api.latestVersion(); version++) {
+                lines.add("%d v%d %s %s -> %s".formatted(api.id(), version, api.sender().softwareName(), layout(api.requestSchema(version)),
+                        layout(api.responseSchema(version))));
+            }
+        }
+        return lines;
+    }
+
+    private static String layout(Type type) {
+        if (type instanceof Schema schema) {
+            return Arrays.stream(schema.fields()).map(field -> layout(field.def.type)).collect(Collectors.joining(",", "{", "}"));
+        }
+        return type.arrayElementType().map(element -> (type.isNullable() ? "?[" : "[") + layout(element) + "]").orElse(type.toString());
+    }
+
+    @Test
+    void releasedVersionsAreUnchanged() throws IOException {
+        assertThat(released()).hasSize(19).isSubsetOf(current());
+    }
+
+    /** A broker closes the connection when it receives a key that it does not know. */
+    @ParameterizedTest
+    @EnumSource
+    void anApiThatTheLastReleaseLacksIsOptional(PrivateApiKey api) throws IOException {
+        assertThat(api.isOptional() || released().stream().anyMatch(line -> line.startsWith(api.id() + " "))).isTrue();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void eachIdBelongsToOneApi(PrivateApiKey api) {
+        assertThat(PrivateApiKey.forId(api.id())).isSameAs(api);
+        assertThat(ApiKeys.hasId(api.id())).isFalse();
+    }
+
+    @Test
+    void otherIdsAreNoPrivateApis() {
+        for (int id : new int[] {Short.MIN_VALUE, -1, ApiKeys.PRODUCE.id, 29_999, 30_099, Short.MAX_VALUE}) {
+            assertThat(PrivateApiKey.forId(id)).as("id " + id).isNull();
+        }
+    }
+
+    @Test
+    void anUnknownVersionIsUnsupported() {
+        assertThatThrownBy(() -> PrivateApiKey.XA_BRANCHES.requestSchema((short) 99)).isInstanceOf(UnsupportedVersionException.class)
+                .hasMessage("Version 99 of XaBranches is not supported");
+        assertThatThrownBy(() -> PrivateApiKey.XA_BRANCHES.responseSchema((short) -1)).isInstanceOf(UnsupportedVersionException.class);
+    }
+
+    @Test
+    void aRequestIsSentInTheVersionOfItsSchema() {
+        Struct request = new Struct(BacklogSchemas.REQUEST);
+        assertThat(PrivateApiKey.DESCRIBE_BACKLOGS.versionOf(request)).isZero();
+        assertThatIllegalArgumentException().isThrownBy(() -> PrivateApiKey.PING.versionOf(request));
+    }
+}

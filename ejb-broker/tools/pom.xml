@@ -8,6 +8,7 @@
   <description>What Kafka's tools cannot ask a broker. One jar to run with plain java, from anywhere; nothing of the broker's inside is in it.</description>
   <dependencies>
     <dependency><groupId>org.milena</groupId><artifactId>milena-protocol</artifactId></dependency>
+    <dependency><groupId>org.milena</groupId><artifactId>milena-client</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
     <!-- kafka-clients' log, should it have something to say, goes to stderr -->
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><scope>runtime</scope></dependency>
@@ -36,7 +37,8 @@
               <createDependencyReducedPom>false</createDependencyReducedPom>
               <artifactSet>
                 <!-- of no use to who sends no records -->
-                <excludes><exclude>at.yawk.lz4:*</exclude><exclude>org.xerial.snappy:*</exclude><exclude>com.github.luben:*</exclude></excludes>
+                <excludes><exclude>at.yawk.lz4:*</exclude><exclude>org.xerial.snappy:*</exclude><exclude>com.github.luben:*</exclude>
+                  <exclude>io.airlift:*</exclude></excludes>
               </artifactSet>
               <transformers>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">

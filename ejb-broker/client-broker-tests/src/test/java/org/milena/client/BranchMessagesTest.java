@@ -29,10 +29,8 @@ class BranchMessagesTest {
     void requestsAreTheBrokersBytes(XaBranchSchemas.Action action) {
         Struct brokers = org.milena.broker.handler.transaction.BranchMessages.request(action, "crm", asked("id", 5, (short) 7, XID), asked("id2", -1, (short) 0, BARE))
                 .set("process", "p");
-        ByteBuffer bytes = ByteBuffer.allocate(brokers.sizeOf());
-        brokers.writeTo(bytes);
         assertThat(BranchMessages.request(action, PROCESS, new BranchName("id", 5, (short) 7, XID),
-                new BranchName("id2", -1, (short) 0, BARE))).isEqualTo(bytes.flip());
+                new BranchName("id2", -1, (short) 0, BARE))).isEqualTo(brokers);
     }
 
     @Test
@@ -42,10 +40,8 @@ class BranchMessagesTest {
         Struct brokers = org.milena.broker.handler.transaction.BranchMessages.request(XaBranchSchemas.Action.PREPARE, "crm",
                 List.of(asked("id", 5, (short) 7, XID)), Set.of(new BranchContent.Records(topic, 2, 41), new BranchContent.Offset("g", t3, 9)))
                 .set("process", "p");
-        ByteBuffer bytes = ByteBuffer.allocate(brokers.sizeOf());
-        brokers.writeTo(bytes);
         assertThat(BranchMessages.request(XaBranchSchemas.Action.PREPARE, PROCESS, new BranchName("id", 5, (short) 7, XID), new BranchContents(
-                List.of(new BranchContents.Records(topic, 2, 41)), List.of(new BranchContents.Offset("g", t3, 9))))).isEqualTo(bytes.flip());
+                List.of(new BranchContents.Records(topic, 2, 41)), List.of(new BranchContents.Offset("g", t3, 9))))).isEqualTo(brokers);
     }
 
     private static BranchRequest asked(String id, long producerId, short epoch, BranchXid xid) {
@@ -61,7 +57,7 @@ class BranchMessagesTest {
         response.set("branches", new Object[] {branch});
         ByteBuffer bytes = ByteBuffer.allocate(response.sizeOf());
         response.writeTo(bytes);
-        BranchMessages.Response read = BranchMessages.response(bytes.flip());
+        BranchMessages.Response read = BranchMessages.response(XaBranchSchemas.RESPONSE.read(bytes.flip()));
         assertThat(read.code()).isZero();
         assertThat(read.branches()).containsExactly(new BranchMessages.Answer(XAException.XA_HEURCOM, new BranchName("id", 5, (short) 7, XID), false));
         assertThat(bytes.hasRemaining()).isFalse();

@@ -18,7 +18,6 @@ import static org.milena.protocol.schema.XaBranchSchemas.QUALIFIER;
 import static org.milena.protocol.schema.XaBranchSchemas.RECORDS;
 import static org.milena.protocol.schema.XaBranchSchemas.REQUEST;
 import static org.milena.protocol.schema.XaBranchSchemas.RESOURCE_MANAGER;
-import static org.milena.protocol.schema.XaBranchSchemas.RESPONSE;
 import static org.milena.protocol.schema.XaBranchSchemas.RESULTS;
 import static org.milena.protocol.schema.XaBranchSchemas.TOPIC;
 import static org.milena.protocol.schema.XaBranchSchemas.TOPIC_ID;
@@ -54,25 +53,23 @@ final class BranchMessages {
     }
 
     /** About no branch, or one of which nothing need be there. */
-    static ByteBuffer request(Action action, ServerProcess process, BranchName... branch) {
+    static Struct request(Action action, ServerProcess process, BranchName... branch) {
         return request(action, process, List.of(branch), BranchContents.NONE);
     }
 
     /** @param acknowledged all that the branch is to hold, for prepare and commit in one phase */
-    static ByteBuffer request(Action action, ServerProcess process, BranchName branch, BranchContents acknowledged) {
+    static Struct request(Action action, ServerProcess process, BranchName branch, BranchContents acknowledged) {
         return request(action, process, List.of(branch), acknowledged);
     }
 
-    private static ByteBuffer request(Action action, ServerProcess process, List<BranchName> branches, BranchContents acknowledged) {
+    private static Struct request(Action action, ServerProcess process, List<BranchName> branches, BranchContents acknowledged) {
         Struct request = new Struct(REQUEST).set(ACTION.name, (byte) action.ordinal()).set(RESOURCE_MANAGER.name, process.server())
                 .set(PROCESS.name, process.process());
         request.set(BRANCHES.name, branches.stream().map(branch -> fill(request.instance(BRANCHES.name).set(TRANSACTIONAL_ID.name, branch.transactionalId())
                 .set(PRODUCER_ID.name, branch.producerId()).set(PRODUCER_EPOCH.name, branch.producerEpoch())
                 .set(FORMAT_ID.name, branch.xid().getFormatId()).set(GLOBAL_ID.name, ByteBuffer.wrap(branch.xid().getGlobalTransactionId()))
                 .set(QUALIFIER.name, ByteBuffer.wrap(branch.xid().getBranchQualifier())), acknowledged)).toArray());
-        ByteBuffer bytes = ByteBuffer.allocate(request.sizeOf());
-        request.writeTo(bytes);
-        return bytes.flip();
+        return request;
     }
 
     private static Struct fill(Struct branch, BranchContents acknowledged) {
@@ -83,9 +80,7 @@ final class BranchMessages {
                         .set(OFFSET.name, each.offset())).toArray());
     }
 
-    /** @throws RuntimeException these are other bytes */
-    static Response response(ByteBuffer bytes) {
-        Struct response = RESPONSE.read(bytes);
+    static Response response(Struct response) {
         List<Answer> answers = new ArrayList<>();
         for (Object each : response.getArray(RESULTS.name)) {
             Struct answer = (Struct) each;

@@ -1,10 +1,11 @@
 package org.milena.client;
 
-import java.nio.ByteBuffer;
 import java.util.List;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.protocol.types.Struct;
+import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.schema.XaBranchSchemas.Action;
 
 /** Asks brokers about branches, again and again until there is an answer or the time is over. Thread-safe. */
@@ -42,7 +43,7 @@ final class BranchRequests {
 
     /** The same, of a branch that is to hold all this: for prepare and commit in one phase. */
     int ask(Action action, BranchName branch, BranchContents acknowledged) {
-        ByteBuffer request = BranchMessages.request(action, process, branch, acknowledged);
+        Struct request = BranchMessages.request(action, process, branch, acknowledged);
         Deadline patience = Deadline.after(cluster.config().deliveryTimeoutMs());
         try {
             return code(Uninterrupted.ask(patience, () -> repeat(patience, deadline -> askCoordinator(branch.transactionalId(), request, deadline))));
@@ -61,7 +62,7 @@ final class BranchRequests {
         return response.code() != XAResource.XA_OK ? response.code() : response.branches().get(0).code();
     }
 
-    private BranchMessages.Response askCoordinator(String transactionalId, ByteBuffer request, Deadline deadline) throws ClientException {
+    private BranchMessages.Response askCoordinator(String transactionalId, Struct request, Deadline deadline) throws ClientException {
         try {
             return check(send(cluster.transactionCoordinator(transactionalId, deadline), request, deadline));
         } catch (ClientException e) {
@@ -87,7 +88,7 @@ final class BranchRequests {
     }
 
     private List<BranchMessages.Answer> listed(boolean patient) throws ClientException {
-        ByteBuffer request = BranchMessages.request(Action.RECOVER, process);
+        Struct request = BranchMessages.request(Action.RECOVER, process);
         Deadline all = Deadline.after(cluster.config().deliveryTimeoutMs());
         BranchMessages.Response response = relayed(patient ? all : all.within(RECOVER_MS), patience ->
                 repeat(patience, deadline -> check(send(cluster.relay(deadline), request, deadline))));
@@ -103,7 +104,7 @@ final class BranchRequests {
 
     /** Takes the resource manager's name for this process. @throws ClientException another keeps it, or nobody can be asked now */
     void takeName(Deadline patience) throws ClientException {
-        ByteBuffer request = BranchMessages.request(Action.TAKE_NAME, process);
+        Struct request = BranchMessages.request(Action.TAKE_NAME, process);
         for (int i = 0; relayed(patience, deadline -> send(cluster.relay(deadline), request, deadline)).code() == XAException.XAER_DUPID; i++) {
             patience.pause(cluster.config().backoff(i));
             if (patience.over()) {
@@ -122,11 +123,11 @@ final class BranchRequests {
         }
     }
 
-    private static BranchMessages.Response send(BrokerConnection broker, ByteBuffer request, Deadline deadline) throws ClientException {
+    private static BranchMessages.Response send(BrokerConnection broker, Struct request, Deadline deadline) throws ClientException {
         if (!broker.servesBranches()) {
             throw ClientException.noBranches(broker.endpoint());
         }
-        return broker.sendBranches(request.duplicate()).await(deadline);
+        return broker.send(PrivateApiKey.XA_BRANCHES, request, BranchMessages::response).await(deadline);
     }
 
     private static BranchMessages.Response check(BranchMessages.Response response) throws ClientException {

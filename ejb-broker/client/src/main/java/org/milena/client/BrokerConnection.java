@@ -16,10 +16,11 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.MessageUtil;
+import org.apache.kafka.common.protocol.types.Struct;
 import org.apache.kafka.common.requests.RequestUtils;
 import org.milena.protocol.ClientSoftware;
 import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.StructMessage;
 
 /**
  * Requests and answers over one {@link Transport}. Begins with ApiVersions, where this client reports its software name (KIP-511).
@@ -48,9 +49,14 @@ final class BrokerConnection implements AutoCloseable {
 
     /** @throws ClientException nobody there, or it does not speak as we do; the transport is closed then */
     static BrokerConnection open(Endpoint endpoint, Transport transport, ClientConfig config, Deadline deadline) throws ClientException {
+        return open(endpoint, transport, ClientSoftware.CONNECTOR, config, deadline);
+    }
+
+    static BrokerConnection open(Endpoint endpoint, Transport transport, ClientSoftware software, ClientConfig config, Deadline deadline)
+            throws ClientException {
         BrokerConnection connection = new BrokerConnection(endpoint, transport, config);
         try {
-            connection.introduce(deadline);
+            connection.introduce(software, deadline);
             return connection;
         } catch (ClientException | RuntimeException | Error e) {
             connection.close();
@@ -58,9 +64,9 @@ final class BrokerConnection implements AutoCloseable {
         }
     }
 
-    private void introduce(Deadline deadline) throws ClientException {
+    private void introduce(ClientSoftware software, Deadline deadline) throws ClientException {
         String version = BrokerConnection.class.getPackage().getImplementationVersion();
-        ApiVersionsRequestData request = new ApiVersionsRequestData().setClientSoftwareName(ClientSoftware.CONNECTOR.softwareName())
+        ApiVersionsRequestData request = new ApiVersionsRequestData().setClientSoftwareName(software.softwareName())
                 .setClientSoftwareVersion(version == null ? "unknown" : version);
         ApiVersionsResponseData answer;
         try {
@@ -111,7 +117,11 @@ final class BrokerConnection implements AutoCloseable {
 
     /** Does it prepare branches of distributed transactions? Apache Kafka does not. */
     boolean servesBranches() {
-        return introduction.apiKeys().find(PrivateApiKey.XA_BRANCHES.id()) != null;
+        return serves(PrivateApiKey.XA_BRANCHES);
+    }
+
+    boolean serves(PrivateApiKey api) {
+        return introduction.apiKeys().find(api.id()) != null;
     }
 
     /** Sends; {@link Answer#await} waits. */
@@ -126,13 +136,13 @@ final class BrokerConnection implements AutoCloseable {
                 });
     }
 
-    /** Sends Milena's private request; the headers are Kafka's, in their versions before tagged fields. */
-    Answer<BranchMessages.Response> sendBranches(ByteBuffer request) {
-        RequestHeaderData header = header(PrivateApiKey.XA_BRANCHES.id(), (short) 0);
-        ByteBuffer head = MessageUtil.toByteBufferAccessor(header, (short) 1).buffer();
-        ByteBuffer frame = ByteBuffer.allocate(head.remaining() + request.remaining()).put(head).put(request).flip();
-        return new Answer<>("XaBranches", (short) 0, header.correlationId(), Deadline.after(requestTimeoutMs),
-                sent(frame), BranchMessages::response);
+    /** Sends a private request, in the version of its schema. */
+    <T> Answer<T> send(PrivateApiKey api, Struct request, Function<Struct, T> response) {
+        short version = api.versionOf(request);
+        RequestHeaderData header = header(api.id(), version);
+        ByteBuffer frame = RequestUtils.serialize(header, PrivateApiKey.REQUEST_HEADER_VERSION, new StructMessage(api, request), version);
+        return new Answer<>(api.apiName(), PrivateApiKey.RESPONSE_HEADER_VERSION, header.correlationId(), Deadline.after(requestTimeoutMs),
+                sent(frame), bytes -> response.apply(api.responseSchema(version).read(bytes)));
     }
 
     private CompletableFuture<ByteBuffer> sent(ByteBuffer frame) {

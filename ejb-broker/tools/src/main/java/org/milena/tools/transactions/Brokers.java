@@ -1,10 +1,13 @@
 package org.milena.tools.transactions;
 
-import java.io.IOException;
-import java.nio.ByteBuffer;
+import java.io.EOFException;
+import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
@@ -14,119 +17,133 @@ import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData.Coordinator;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
+import org.milena.client.AdminConnection;
+import org.milena.client.ClientConfig;
+import org.milena.client.ClientException;
+import org.milena.client.Endpoint;
+import org.milena.client.SocketIo;
+import org.milena.protocol.ClientSoftware;
 import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.schema.XaAdminSchemas.Action;
 import org.milena.tools.transactions.Arguments.HostPort;
 import org.milena.tools.transactions.OperatorMessages.Response;
 
-/** The brokers that can be asked: any of them for the list, the coordinator of its transactional id for a branch. */
-final class Brokers {
+/** Sends the tool's requests: a list to any broker, a change to the coordinator of the branch's transactional id. */
+final class Brokers implements AutoCloseable {
 
-    private static final byte TRANSACTION = 1;
     private static final short FIND_COORDINATOR_VERSION = 4;
-    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long RETRY_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final List<HostPort> bootstrap;
-    private final int timeoutMs;
+    private final ClientConfig config;
+    private final SocketIo sockets = new SocketIo(List.of(), task -> new Thread(task, "milena-transactions-io").start());
 
-    /** @param timeoutMs of each answer, and for how long the same is asked again while nobody can say */
+    /** @param timeoutMs for each response, and for the retries of a request that a broker cannot serve yet */
     Brokers(List<HostPort> bootstrap, int timeoutMs) {
+        ClientConfig defaults = ClientConfig.DEFAULT;
         this.bootstrap = bootstrap;
-        this.timeoutMs = timeoutMs;
+        this.config = new ClientConfig(ClientSoftware.TRANSACTIONS_TOOL.softwareName(), timeoutMs, timeoutMs, defaults.retryBackoffMs(),
+                defaults.metadataMaxAgeMs(), defaults.maxRequestBytes());
     }
 
-    private interface Question<T> {
-        /** Null: ask again. */
-        T ask(BrokerConnection broker) throws IOException, ToolException;
+    private interface Attempt<T> {
+        /** Returns null to be retried. */
+        T run() throws ClientException, ToolException;
     }
 
     /** All branches that wait for a transaction manager. */
     List<WaitingBranch> list() throws ToolException {
-        try (BrokerConnection broker = any()) {
-            return insist(broker, "which branches wait: its coordinators are being loaded, or a disk fails", each -> {
-                Response response = send(each, Action.LIST);
+        try (AdminConnection broker = any()) {
+            return retry(broker, "which branches wait: its coordinators are being loaded, or a disk fails", () -> {
+                Response response = send(broker, Action.LIST);
                 return response == null ? null : response.branches();
             });
-        } catch (IOException e) {
-            throw new ToolException(e.getMessage());
         }
     }
 
-    /** @return XA's code of the answer; never XAER_RMFAIL */
+    /** @return the XA result; never XAER_RMFAIL */
     int change(Action action, WaitingBranch branch) throws ToolException {
-        HostPort coordinator = coordinator(branch.transactionalId());
-        try (BrokerConnection broker = open(coordinator)) {
+        try (AdminConnection broker = open(coordinator(branch.transactionalId()))) {
             String what = action == Action.FORGET ? "whether the branch can be forgotten: markers are being written, or its partitions are offline"
                     : "what becomes of the branch: its coordinator is being loaded, or a disk fails. Later, list shows it";
-            return insist(broker, what, each -> {
-                Response response = send(each, action, branch);
+            return retry(broker, what, () -> {
+                Response response = send(broker, action, branch);
                 return response == null || response.codes().get(0) == XAException.XAER_RMFAIL ? null : response.codes().get(0);
             });
-        } catch (IOException e) {
-            throw new ToolException(e.getMessage());
         }
     }
 
     private HostPort coordinator(String transactionalId) throws ToolException {
-        FindCoordinatorRequestData request = new FindCoordinatorRequestData().setKeyType(TRANSACTION).setCoordinatorKeys(List.of(transactionalId));
-        try (BrokerConnection broker = any()) {
-            return insist(broker, "who coordinates transactional id " + transactionalId, each -> {
-                Coordinator found = ((FindCoordinatorResponseData) each.call(ApiKeys.FIND_COORDINATOR, FIND_COORDINATOR_VERSION, request))
+        FindCoordinatorRequestData request = new FindCoordinatorRequestData().setKeyType(CoordinatorType.TRANSACTION.id())
+                .setCoordinatorKeys(List.of(transactionalId));
+        try (AdminConnection broker = any()) {
+            return retry(broker, "who coordinates transactional id " + transactionalId, () -> {
+                Coordinator found = ((FindCoordinatorResponseData) broker.call(ApiKeys.FIND_COORDINATOR, FIND_COORDINATOR_VERSION, request))
                         .coordinators().get(0);
                 Errors error = Errors.forCode(found.errorCode());
                 if (error != Errors.NONE && !(error.exception() instanceof RetriableException)) {
-                    throw new ToolException(each.address() + " names no coordinator of transactional id " + transactionalId + ": " + error.message());
+                    throw new ToolException(address(broker) + " names no coordinator of transactional id " + transactionalId + ": "
+                            + error.message());
                 }
                 return error == Errors.NONE ? new HostPort(found.host(), found.port()) : null;
             });
-        } catch (IOException e) {
-            throw new ToolException(e.getMessage());
         }
     }
 
-    /** Null: nothing can be said yet. */
-    private static Response send(BrokerConnection broker, Action action, WaitingBranch... branches) throws IOException, ToolException {
-        ByteBuffer answer = broker.callPrivate(PrivateApiKey.OPERATE_XA_BRANCHES, OperatorMessages.request(action, branches));
-        Response response = OperatorMessages.response(action, answer);
+    /** Returns null if the broker cannot serve the request yet. */
+    private static Response send(AdminConnection broker, Action action, WaitingBranch... branches) throws ClientException, ToolException {
+        Response response = OperatorMessages.response(action,
+                broker.call(PrivateApiKey.OPERATE_XA_BRANCHES, OperatorMessages.request(action, branches)));
         if (response.code() == XAException.XAER_RMFAIL) {
             return null;
         }
         if (response.code() != XAResource.XA_OK) {
-            throw new ToolException(broker.address() + " refuses the request: XA code " + response.code());
+            throw new ToolException(address(broker) + " refuses the request: XA code " + response.code());
         }
         return response;
     }
 
-    /** Asks until there is an answer. @throws ToolException there is none in time, or none any more */
-    private <T> T insist(BrokerConnection broker, String what, Question<T> question) throws ToolException {
-        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
+    private <T> T retry(AdminConnection broker, String what, Attempt<T> attempt) throws ToolException {
+        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(config.requestTimeoutMs());
         try {
             while (true) {
-                T answer = question.ask(broker);
-                if (answer != null) {
-                    return answer;
+                T result = attempt.run();
+                if (result != null) {
+                    return result;
                 }
                 if (System.nanoTime() - deadline > 0) {
-                    throw new ToolException(broker.address() + " can't say within " + timeoutMs + " ms " + what);
+                    throw new ToolException(address(broker) + " can't say within " + config.requestTimeoutMs() + " ms " + what);
                 }
-                LockSupport.parkNanos(PAUSE_NANOS);
+                LockSupport.parkNanos(RETRY_BACKOFF_NANOS);
             }
-        } catch (IOException e) {
-            throw new ToolException(broker.address() + " gave no answer: " + BrokerConnection.why(e) + ". Look with list what has happened");
-        } catch (RuntimeException e) {
-            throw new ToolException(broker.address() + " gave an answer that can't be read: " + e);
+        } catch (ClientException | RuntimeException e) {
+            Throwable cause = rootCause(e);
+            throw new ToolException(address(broker) + (cause instanceof RuntimeException ? " gave an answer that can't be read: " + cause
+                    : " gave no answer: " + describe(cause) + ". Look with list what has happened"));
         }
     }
 
-    private BrokerConnection open(HostPort address) throws ToolException {
+    private AdminConnection open(HostPort address) throws ToolException {
+        AdminConnection broker;
         try {
-            return BrokerConnection.open(address, timeoutMs);
-        } catch (IOException e) {
-            throw new ToolException("Can't connect to " + address + ": " + BrokerConnection.why(e));
+            broker = AdminConnection.open(sockets, new Endpoint(Endpoint.UNKNOWN, address.host(), address.port()), ClientSoftware.TRANSACTIONS_TOOL,
+                    config);
+        } catch (ClientException e) {
+            Throwable cause = rootCause(e);
+            boolean unreachable = cause instanceof ConnectException || cause instanceof NoRouteToHostException
+                    || cause instanceof UnknownHostException || cause instanceof TimeoutException;
+            throw new ToolException(unreachable ? "Can't connect to " + address + ": " + describe(cause)
+                    : address + " is no broker: it does not answer in Kafka's protocol");
         }
+        if (!broker.serves(PrivateApiKey.OPERATE_XA_BRANCHES)) {
+            broker.close();
+            throw new ToolException(address + " knows no XA branches: it is no Milena, or an older one");
+        }
+        return broker;
     }
 
-    private BrokerConnection any() throws ToolException {
+    private AdminConnection any() throws ToolException {
         List<String> failures = new ArrayList<>();
         for (HostPort each : bootstrap) {
             try {
@@ -136,5 +153,28 @@ final class Brokers {
             }
         }
         throw new ToolException(String.join("; ", failures));
+    }
+
+    private static HostPort address(AdminConnection broker) {
+        return new HostPort(broker.endpoint().host(), broker.endpoint().port());
+    }
+
+    private static Throwable rootCause(Throwable error) {
+        return error.getCause() == null ? error : rootCause(error.getCause());
+    }
+
+    private String describe(Throwable cause) {
+        if (cause instanceof UnknownHostException) {
+            return "the host is unknown";
+        }
+        if (cause instanceof TimeoutException) {
+            return "timed out after " + config.requestTimeoutMs() + " ms";
+        }
+        return cause instanceof EOFException ? "the connection was closed" : String.valueOf(cause.getMessage());
+    }
+
+    @Override
+    public void close() {
+        sockets.close();
     }
 }

@@ -6,7 +6,6 @@ import static org.milena.protocol.schema.XaAdminSchemas.PARTITION;
 import static org.milena.protocol.schema.XaAdminSchemas.PARTITIONS;
 import static org.milena.protocol.schema.XaAdminSchemas.PREPARED_TIME;
 import static org.milena.protocol.schema.XaAdminSchemas.REQUEST;
-import static org.milena.protocol.schema.XaAdminSchemas.RESPONSE;
 import static org.milena.protocol.schema.XaAdminSchemas.RESULTS;
 import static org.milena.protocol.schema.XaAdminSchemas.STATE;
 import static org.milena.protocol.schema.XaAdminSchemas.TIME;
@@ -42,20 +41,16 @@ final class OperatorMessages {
     private OperatorMessages() {
     }
 
-    static ByteBuffer request(Action action, WaitingBranch... branches) {
+    static Struct request(Action action, WaitingBranch... branches) {
         Struct request = new Struct(REQUEST).set(ACTION.name, (byte) action.ordinal());
         request.set(BRANCHES.name, Arrays.stream(branches).map(branch -> request.instance(BRANCHES.name)
                 .set(RESOURCE_MANAGER.name, branch.resourceManager()).set(TRANSACTIONAL_ID.name, branch.transactionalId())
                 .set(PRODUCER_ID.name, branch.producerId()).set(PRODUCER_EPOCH.name, branch.producerEpoch()).set(FORMAT_ID.name, branch.formatId())
                 .set(GLOBAL_ID.name, ByteBuffer.wrap(branch.globalId())).set(QUALIFIER.name, ByteBuffer.wrap(branch.qualifier()))).toArray());
-        ByteBuffer bytes = ByteBuffer.allocate(request.sizeOf());
-        request.writeTo(bytes);
-        return bytes.flip();
+        return request;
     }
 
-    /** @throws RuntimeException these are other bytes */
-    static Response response(Action action, ByteBuffer bytes) {
-        Struct response = RESPONSE.read(bytes);
+    static Response response(Action action, Struct response) {
         List<Integer> codes = new ArrayList<>();
         List<WaitingBranch> found = new ArrayList<>();
         for (Object each : response.getArray(RESULTS.name)) {

@@ -54,8 +54,16 @@ public final class TransactionsCommand {
         return new Brokers(wanted.bootstrap(), wanted.timeoutMs());
     }
 
+    private static int complete(Arguments wanted, Action action, WaitingBranch branch) throws ToolException {
+        try (Brokers brokers = brokers(wanted)) {
+            return brokers.change(action, branch);
+        }
+    }
+
     private static List<WaitingBranch> find(Arguments wanted) throws ToolException {
-        return brokers(wanted).list().stream().filter(each -> each.fits(wanted)).toList();
+        try (Brokers brokers = brokers(wanted)) {
+            return brokers.list().stream().filter(each -> each.fits(wanted)).toList();
+        }
     }
 
     private void list(Arguments wanted) throws ToolException {
@@ -112,7 +120,7 @@ public final class TransactionsCommand {
                 + "them, and at the log of the transaction manager, first. If that decided otherwise, or does, the transaction is torn, and\n"
                 + "people have to mend it. When the transaction manager asks for the branch it is answered "
                 + (commit ? "XA_HEURCOM" : "XA_HEURRB") + ", until it forgets it.");
-        int code = brokers(wanted).change(commit ? Action.COMMIT : Action.ROLLBACK, branch);
+        int code = complete(wanted, commit ? Action.COMMIT : Action.ROLLBACK, branch);
         switch (code) {
             case XAResource.XA_OK -> out.println("Branch " + branch.xid() + " is " + (commit ? "committed" : "rolled back")
                     + ". Its transaction manager is answered " + (commit ? "XA_HEURCOM" : "XA_HEURRB") + " until it forgets the branch.");
@@ -139,7 +147,7 @@ public final class TransactionsCommand {
                 + " of resource manager " + branch.resourceManager() + " (transactional id " + branch.transactionalId() + ").\n\n"
                 + "This takes away the memory of it. A transaction manager that still knows the branch is answered XAER_NOTA then, and believes\n"
                 + "that all went as it decided. Forget what the transaction manager has been told, or what belongs to one that is gone for good.");
-        int code = brokers(wanted).change(Action.FORGET, branch);
+        int code = complete(wanted, Action.FORGET, branch);
         if (code != XAResource.XA_OK && code != XAException.XAER_NOTA) {
             throw new ToolException("Nothing was done: XA code " + code);
         }

@@ -19,6 +19,11 @@ class WallsTest {
     }
 
     @Test
+    void connectionsAreOpenedByTheClientModule() {
+        noClasses().should().dependOnClassesThat().haveNameMatching("java\\.net\\.Socket|java\\.nio\\.channels\\..*").check(product);
+    }
+
+    @Test
     void ofKafkaOnlyItsProtocol() {
         noClasses().should().dependOnClassesThat().resideInAnyPackage("org.apache.kafka.clients..", "org.apache.kafka.server..").check(product);
     }

@@ -31,6 +31,8 @@
     <milena.long>false</milena.long>
     <!-- JUnit tags, read by Surefire and Failsafe. By default the first tier runs: see docs/testing.md. -->
     <excludedGroups>second-tier,long</excludedGroups>
+    <!-- Tests append a line for each server start and EAR deployment; .ci/run counts them. -->
+    <milena.test.starts>${maven.multiModuleProjectDirectory}/target/server-starts.log</milena.test.starts>
 
     <version.jakartaee>10.0.0</version.jakartaee>
     <version.microprofile.config>3.1</version.microprofile.config>
@@ -145,10 +147,21 @@
           <artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
           <configuration>
             <trimStackTrace>false</trimStackTrace>
-            <systemPropertyVariables><milena.long>${milena.long}</milena.long></systemPropertyVariables>
+            <systemPropertyVariables>
+              <milena.long>${milena.long}</milena.long>
+              <milena.test.starts>${milena.test.starts}</milena.test.starts>
+            </systemPropertyVariables>
           </configuration>
         </plugin>
-        <plugin><artifactId>maven-failsafe-plugin</artifactId><version>3.5.4</version></plugin>
+        <plugin>
+          <artifactId>maven-failsafe-plugin</artifactId><version>3.5.4</version>
+          <configuration>
+            <systemPropertyVariables>
+              <milena.long>${milena.long}</milena.long>
+              <milena.test.starts>${milena.test.starts}</milena.test.starts>
+            </systemPropertyVariables>
+          </configuration>
+        </plugin>
         <plugin><artifactId>maven-jar-plugin</artifactId><version>3.4.2</version><configuration><skipIfEmpty>true</skipIfEmpty></configuration></plugin>
         <plugin><artifactId>maven-war-plugin</artifactId><version>3.4.0</version></plugin>
         <plugin><artifactId>maven-ejb-plugin</artifactId><version>3.2.1</version><configuration><ejbVersion>3.2</ejbVersion></configuration></plugin>
@@ -180,6 +193,18 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- The README's start command compiles no tests. Maven still resolves the test jars that modules share, so empty ones are built. -->
+      <id>no-tests</id>
+      <activation><property><name>maven.test.skip</name></property></activation>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin><artifactId>maven-jar-plugin</artifactId><configuration><skip>false</skip><skipIfEmpty>false</skipIfEmpty></configuration></plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
     <profile>
       <id>second-tier</id>
       <properties><groups>second-tier</groups><excludedGroups>long</excludedGroups></properties>

@@ -30,7 +30,10 @@ import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.replication.StalledReplicas.Obstacle;
 
-/** The partitions this broker leads, by topic name and by topic id, and those that it follows. */
+/**
+ * Owns the replicas of this broker: a {@link Partition} for each one that it leads, and a {@link FollowedPartition} for each one that it follows. A
+ * new leader epoch replaces the object and ends the previous one. Request handlers look partitions up on any thread, without a lock.
+ */
 public final class ReplicaManager implements PartitionLifecycle {
 
     private record Topic(String name, Uuid id, TopicCounters counters, Map<Integer, Partition> partitions) {
@@ -52,30 +55,35 @@ public final class ReplicaManager implements PartitionLifecycle {
     private final Map<TopicPartition, String> unopened = new ConcurrentHashMap<>();
     private final StalledReplicas stalled = new StalledReplicas();
     private final LeaderContext context;
-    /** Null where there are no others. */
-    private final ReplicaFetchers fetchers;
+    private final ReplicationMode mode;
     /** What topics that are gone had counted, so that the broker's totals never go back. Guarded by this. */
     private TopicCounters.Sums retired = TopicCounters.Sums.ZERO;
 
-    /** @param metadata tells a partition that is not led here from one that does not exist */
+    /**
+     * For a standalone broker.
+     *
+     * @param metadata distinguishes a partition that is not led here from one that does not exist
+     */
     public ReplicaManager(LogManager logs, AppendGate gate, Supplier<MetadataImage> metadata) {
-        this(logs, gate, metadata, LeaderContext.ALONE, null);
+        this(logs, gate, metadata, LeaderContext.ALONE, new ReplicationMode.Standalone(logs));
     }
 
-    /** Beside other brokers. */
+    /** For a broker in a cluster. */
     public ReplicaManager(LogManager logs, AppendGate gate, Supplier<MetadataImage> metadata, LeaderContext context, ReplicaFetchers fetchers) {
+        this(logs, gate, metadata, context, new ReplicationMode.Clustered(fetchers));
+        logs.logs().forEach(log -> { // until it is led or followed, a log may end in records that were never committed
+            long checkpointed = log.lastHighWatermark();
+            log.boundBy(() -> checkpointed);
+        });
+        logs.removeTombstonesWhile(this::isFullyReplicated);
+    }
+
+    private ReplicaManager(LogManager logs, AppendGate gate, Supplier<MetadataImage> metadata, LeaderContext context, ReplicationMode mode) {
         this.logs = logs;
         this.gate = gate;
         this.metadata = metadata;
         this.context = context;
-        this.fetchers = fetchers;
-        if (fetchers != null) {
-            logs.logs().forEach(log -> { // until it is led or followed, a log may end in records that were never committed
-                long checkpointed = log.lastHighWatermark();
-                log.boundBy(() -> checkpointed);
-            });
-            logs.removeTombstonesWhile(this::isFullyReplicated);
-        }
+        this.mode = mode;
     }
 
     @Override
@@ -153,15 +161,15 @@ public final class ReplicaManager implements PartitionLifecycle {
         now.begin();
         followed.put(tp, now);
         if (log.directory().online()) {
-            fetchers.follow(now);
+            mode.startFetching(now);
         }
     }
 
-    /** A log directory has failed. Where nobody writes, its followers would seem to be in sync for as long as they ask for more. */
+    /** A log directory has failed. Its followers stop fetching, or they would stay in the ISR of idle partitions. */
     public void leaveFailedDirectories() {
-        for (FollowedPartition partition : followed.values()) { // none where this broker is alone
+        for (FollowedPartition partition : followed.values()) {
             if (!partition.log().directory().online()) {
-                fetchers.leave(partition);
+                mode.stopFetching(partition);
             }
         }
     }
@@ -169,7 +177,7 @@ public final class ReplicaManager implements PartitionLifecycle {
     private void leave(FollowedPartition partition) {
         partition.end();
         retireReads(partition);
-        fetchers.leave(partition);
+        mode.stopFetching(partition);
     }
 
     private static NotLeaderOrFollowerException notLeader(TopicPartition partition, int epoch) {
@@ -268,9 +276,9 @@ public final class ReplicaManager implements PartitionLifecycle {
                         + " in epoch " + leaderEpoch));
     }
 
-    /** Then what no directory holds is nowhere; or other brokers have it, and the metadata is not lost with a disk of this one. */
+    /** See {@link ReplicationMode#allOnline}. */
     boolean allOnline() {
-        return fetchers != null || logs.directories().stream().allMatch(LogDirectory::online);
+        return mode.allOnline();
     }
 
     @Override

@@ -1,0 +1,229 @@
+package org.milena.broker.replication;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.milena.broker.log.LogAppendInfo;
+import org.milena.broker.log.PartitionLog;
+import org.milena.broker.metadata.MetadataImage.PartitionImage;
+import org.milena.broker.replication.Partition.CommitListener;
+
+/**
+ * Commits the appends of a partition with followers: a record is committed once every replica in the ISR has it.
+ *
+ * <p>{@link ReplicatedCommits} holds the ISR, the high watermark and the waiting appends under one lock. This class has no lock of its own and
+ * performs the effects outside that one: it flushes, wakes waiting fetches, and sends ISR proposals to the controller.
+ */
+final class IsrCommit implements CommitProtocol {
+
+    private final Partition partition;
+    private final PartitionLog log;
+    private final LeaderContext context;
+    private final Waiters consumers;
+    private final Waiters followers;
+    private final long epochStartOffset;
+    private final ReplicatedCommits commits;
+    private final DeletedRecords deleted = new DeletedRecords();
+
+    /**
+     * @param consumers woken when the high watermark advances
+     * @param followers woken when the log end offset advances
+     */
+    IsrCommit(Partition partition, PartitionImage state, LeaderContext context, Waiters consumers, Waiters followers) {
+        this.partition = partition;
+        this.log = partition.log();
+        this.context = context;
+        this.consumers = consumers;
+        this.followers = followers;
+        this.epochStartOffset = log.logEndOffset();
+        this.commits = new ReplicatedCommits(context, state, epochStartOffset, log.lastHighWatermark(), () -> log.config().minInsyncReplicas());
+    }
+
+    @Override
+    public boolean hasFollowers() {
+        return true;
+    }
+
+    @Override
+    public long highWatermark() {
+        return commits.highWatermark();
+    }
+
+    @Override
+    public boolean hasCommittedEpochStart() {
+        return commits.highWatermark() >= epochStartOffset;
+    }
+
+    @Override
+    public boolean holdsLease() {
+        return context.lease().covers(commits);
+    }
+
+    @Override
+    public void ensureMinIsr() {
+        commits.ensureEnough();
+    }
+
+    @Override
+    public void commit(LogAppendInfo info, boolean flush, int acks, CommitListener listener) {
+        long end = info.lastOffset() + 1;
+        if (!flush || end <= log.recoveryPoint()) {
+            writtenOnLeader(end, acks, listener);
+        } else {
+            log.directory().groupCommit().await(log, info.lastOffset(), error -> {
+                if (error == null) {
+                    writtenOnLeader(end, acks, listener);
+                } else {
+                    listener.committed(error);
+                }
+            });
+        }
+        followers.wake();
+    }
+
+    private void writtenOnLeader(long endOffset, int acks, CommitListener listener) {
+        if (commits.written(endOffset)) {
+            consumers.wake();
+        }
+        if (acks < 0) {
+            commits.await(endOffset, listener); // a duplicate batch waits like the original
+        } else {
+            listener.committed(null);
+        }
+    }
+
+    @Override
+    public void commitDurably(LogAppendInfo info, CommitListener listener) {
+        commit(info, true, -1, error -> {
+            if (error == null) {
+                flush(log.logEndOffset()).whenComplete((done, failure) -> listener.committed(failure));
+            } else {
+                listener.committed(error);
+            }
+        });
+    }
+
+    @Override
+    public CompletableFuture<Void> flush(long endOffset) {
+        CompletableFuture<Void> local = PartitionDurability.flush(log, endOffset);
+        CompletableFuture<Void> replicated = new CompletableFuture<>();
+        commits.await(endOffset, error -> PartitionDurability.complete(replicated, null, error));
+        return CompletableFuture.allOf(local, replicated.thenCompose(done -> flushFollowers(endOffset))).thenRun(partition::ensureNotEnded);
+    }
+
+    private CompletableFuture<Void> flushFollowers(long endOffset) {
+        return CompletableFuture.allOf(commits.promise(endOffset).stream().map(broker -> flushFollower(broker, endOffset))
+                .toArray(CompletableFuture[]::new));
+    }
+
+    private CompletableFuture<Void> flushFollower(int broker, long endOffset) {
+        return context.flushes().flush(broker, partition.topicId(), partition.topicPartition().partition(), partition.leaderEpoch(), endOffset);
+    }
+
+    @Override
+    public void expireCommits(long defaultTimeoutMs) {
+        checkLowWatermark();
+        if (holdsLease()) {
+            ToLongFunction<CommitListener> timeoutMs = listener -> listener.timeoutMs() < 0 ? defaultTimeoutMs : listener.timeoutMs();
+            commits.expire(timeoutMs, listener -> timedOut(timeoutMs.applyAsLong(listener)));
+        } else {
+            commits.expire(listener -> 0, listener -> partition.leaseLost());
+        }
+    }
+
+    @Override
+    public void expireCommit(CommitListener late) {
+        commits.expire(listener -> listener == late ? 0 : Long.MAX_VALUE, listener -> timedOut(late.timeoutMs()));
+    }
+
+    private static TimeoutException timedOut(long timeoutMs) {
+        return new TimeoutException("The in-sync replicas did not have the records within " + timeoutMs + " ms");
+    }
+
+    @Override
+    public CompletableFuture<Long> awaitLowWatermark(long logStartOffset, long timeoutMs) {
+        CompletableFuture<Long> reached = deleted.await(logStartOffset, context.clock().nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs));
+        checkLowWatermark();
+        return reached;
+    }
+
+    private void checkLowWatermark() {
+        if (!deleted.isAwaited()) {
+            return;
+        }
+        List<Integer> inSyncFollowers = commits.state().isr().stream().filter(replica -> replica != context.broker()).toList();
+        deleted.review(deleted.least(inSyncFollowers, log.logStartOffset()), context.clock().nanoTime(), partition.endReason());
+    }
+
+    @Override
+    public void updateFollower(Follower follower, long logStartOffset, long logEndOffset) {
+        deleted.told(follower.broker(), logStartOffset);
+        checkLowWatermark();
+        if (commits.reported(follower, logEndOffset, log.logEndOffset())) {
+            consumers.wake();
+        }
+        maybeProposeIsr();
+    }
+
+    @Override
+    public void maybeProposeIsr() {
+        List<Follower> isr = commits.wish(log.logEndOffset());
+        if (isr != null) {
+            context.proposals().propose(
+                    new InSyncChange(partition.topicPartition(), partition.topicId(), partition.leaderEpoch(), commits.state().version(), isr));
+        }
+        commits.unflushed().forEach(this::flushBeforeJoiningIsr);
+    }
+
+    /** A follower joins the ISR only with everything on disk that was reported as flushed on all replicas. */
+    private void flushBeforeJoiningIsr(Follower follower) {
+        long endOffset = commits.promisedEnd();
+        flushFollower(follower.broker(), endOffset).whenComplete((done, error) -> {
+            commits.flushed(follower, error == null ? endOffset : 0);
+            if (error == null) {
+                maybeProposeIsr();
+            }
+        });
+    }
+
+    @Override
+    public void isrProposalRejected(long version) {
+        commits.refused(version);
+    }
+
+    @Override
+    public void update(PartitionImage state) {
+        if (commits.update(state)) {
+            consumers.wake();
+        }
+    }
+
+    @Override
+    public List<Integer> followersAt(long offset) {
+        long end = log.logEndOffset();
+        List<Integer> isr = commits.state().isr();
+        return commits.lags(end).entrySet().stream().filter(lag -> isr.contains(lag.getKey()) && lag.getValue() >= 0
+                && end - lag.getValue() >= offset && deleted.start(lag.getKey()) <= offset).sorted(Map.Entry.comparingByValue())
+                .map(Map.Entry::getKey).toList();
+    }
+
+    @Override
+    public Map<Integer, Long> lags() {
+        return commits.lags(log.logEndOffset());
+    }
+
+    @Override
+    public void end(ApiException reason) {
+        commits.end(reason);
+        checkLowWatermark();
+    }
+
+    @Override
+    public String toString() {
+        return commits.toString();
+    }
+}

@@ -13,6 +13,7 @@
   </properties>
   <dependencies>
     <dependency><groupId>org.milena</groupId><artifactId>milena-ejb-broker</artifactId><type>ejb</type></dependency>
+    <dependency><groupId>org.milena</groupId><artifactId>milena-records</artifactId></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-web-admin</artifactId><type>war</type></dependency>
     <!-- A server that brings slf4j (WildFly) wins over these; on one that doesn't, kafka-clients' log goes to java.util.logging, which is the server's. -->
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId></dependency>
@@ -33,6 +34,11 @@
           <modules>
             <ejbModule><groupId>org.milena</groupId><artifactId>milena-ejb-broker</artifactId></ejbModule>
             <webModule><groupId>org.milena</groupId><artifactId>milena-web-admin</artifactId><contextRoot>/milena</contextRoot></webModule>
+            <!-- CEL's artifact ids alone are too general for a shared directory. -->
+            <jarModule><groupId>dev.cel</groupId><artifactId>common</artifactId><bundleFileName>cel-common.jar</bundleFileName></jarModule>
+            <jarModule><groupId>dev.cel</groupId><artifactId>compiler</artifactId><bundleFileName>cel-compiler.jar</bundleFileName></jarModule>
+            <jarModule><groupId>dev.cel</groupId><artifactId>protobuf</artifactId><bundleFileName>cel-protobuf.jar</bundleFileName></jarModule>
+            <jarModule><groupId>dev.cel</groupId><artifactId>runtime</artifactId><bundleFileName>cel-runtime.jar</bundleFileName></jarModule>
           </modules>
         </configuration>
       </plugin>

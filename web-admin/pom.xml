@@ -8,18 +8,11 @@
   <name>Milena: web console</name>
   <dependencies>
     <dependency><groupId>org.milena</groupId><artifactId>milena-broker-api</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.milena</groupId><artifactId>milena-records</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>jakarta.platform</groupId><artifactId>jakarta.jakartaee-api</artifactId></dependency>
     <dependency><groupId>org.primefaces</groupId><artifactId>primefaces</artifactId><classifier>jakarta</classifier></dependency>
     <dependency><groupId>org.primefaces</groupId><artifactId>primefaces-themes</artifactId></dependency>
     <dependency><groupId>org.omnifaces</groupId><artifactId>omnifaces</artifactId></dependency>
-    <dependency><groupId>dev.cel</groupId><artifactId>compiler</artifactId></dependency>
-    <dependency><groupId>dev.cel</groupId><artifactId>runtime</artifactId></dependency>
-    <dependency><groupId>org.apache.avro</groupId><artifactId>avro</artifactId></dependency>
-    <!-- What these need of the broker's own libraries, in the EAR's lib. -->
-    <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>1.8</version><scope>provided</scope></dependency>
-    <dependency><groupId>org.antlr</groupId><artifactId>antlr4-runtime</artifactId><version>4.13.2</version><scope>provided</scope></dependency>
-    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>2.19.1</version><scope>provided</scope></dependency>
-    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><scope>test</scope></dependency>
     <!-- JSON as the servers have it -->
     <dependency><groupId>org.eclipse.parsson</groupId><artifactId>parsson</artifactId><version>1.1.7</version><scope>test</scope></dependency>
@@ -33,10 +26,6 @@
   </dependencies>
   <build>
     <plugins>
-      <plugin><!-- CEL's classes carry annotations whose libraries are left out -->
-        <artifactId>maven-compiler-plugin</artifactId>
-        <configuration><compilerArgs combine.children="append"><arg>-Xlint:-classfile</arg></compilerArgs></configuration>
-      </plugin>
       <plugin><artifactId>maven-war-plugin</artifactId><configuration><failOnMissingWebXml>true</failOnMissingWebXml></configuration></plugin>
     </plugins>
   </build>

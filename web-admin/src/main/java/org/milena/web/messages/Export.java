@@ -12,9 +12,10 @@ import java.time.format.DateTimeFormatter;
 import java.util.Map;
 import org.milena.broker.api.operation.RecordOperations.Header;
 import org.milena.broker.api.operation.RecordOperations.StoredRecord;
-import org.milena.web.messages.content.Content;
-import org.milena.web.messages.content.ContentReader;
-import org.milena.web.messages.content.Exported;
+import org.milena.records.Message;
+import org.milena.records.content.Content;
+import org.milena.records.content.ContentReader;
+import org.milena.records.content.Exported;
 import org.milena.web.page.Csv;
 
 /** A file of messages, one a line. */

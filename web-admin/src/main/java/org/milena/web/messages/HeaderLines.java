@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import org.milena.broker.api.operation.RecordOperations.Header;
-import org.milena.web.messages.content.ContentWriter;
-import org.milena.web.messages.content.Format;
+import org.milena.records.content.ContentWriter;
+import org.milena.records.content.Format;
 
 /**
  * Headers as lines that a user can change: {@code name=value}, {@code name=base64:AAE=} for what is no text, and the name alone for a header without

@@ -1,5 +1,5 @@
 /**
- * Looks into topics: searches their records, follows new ones, sends some, and writes what was found to a file. Plain Java over the broker's
- * {@link org.milena.broker.api.operation.RecordOperations}; pages and servlets are not here.
+ * The console's text formats for records: export files, and headers as editable lines. Scanning and decoding are in {@link org.milena.records}.
+ * The pages are in {@link org.milena.web.messages.page}.
  */
 package org.milena.web.messages;

@@ -1,9 +1,8 @@
 package org.milena.web.messages;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.milena.web.messages.Records.bytes;
-import static org.milena.web.messages.Records.header;
-import static org.milena.web.messages.Records.record;
+import static org.milena.web.messages.HeaderLinesTest.bytes;
+import static org.milena.web.messages.HeaderLinesTest.header;
 
 import java.io.IOException;
 import java.io.StringWriter;
@@ -12,8 +11,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.milena.broker.api.operation.RecordOperations.Header;
 import org.milena.broker.api.operation.RecordOperations.StoredRecord;
-import org.milena.web.messages.content.ContentReader;
+import org.milena.records.Message;
+import org.milena.records.content.ContentReader;
 
 class ExportTest {
 
@@ -65,5 +66,13 @@ class ExportTest {
         StringWriter out = new StringWriter();
         export.write(List.of(records).stream().map(stored -> new Message(3, stored)).toList(), new ContentReader(null), out);
         return out.toString();
+    }
+
+    private static StoredRecord record(long offset, Instant time, String key, String value, Header... headers) {
+        return record(offset, time, bytes(key), bytes(value), headers);
+    }
+
+    private static StoredRecord record(long offset, Instant time, byte[] key, byte[] value, Header... headers) {
+        return new StoredRecord(offset, time, key, key.length, value, value == null ? -1 : value.length, List.of(headers));
     }
 }

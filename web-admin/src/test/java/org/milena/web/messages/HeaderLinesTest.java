@@ -2,9 +2,8 @@ package org.milena.web.messages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.milena.web.messages.Records.bytes;
-import static org.milena.web.messages.Records.header;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.api.operation.RecordOperations.Header;
@@ -28,5 +27,13 @@ class HeaderLinesTest {
         assertThatThrownBy(() -> HeaderLines.read("a=1\n=2")).hasMessage("A header needs a name: =2");
         assertThatThrownBy(() -> HeaderLines.read("a=base64:?")).hasMessageStartingWith("This is no base64: ");
         assertThat(HeaderLines.read(" trace : x = y \n\n")).usingRecursiveComparison().isEqualTo(List.of(new Header("trace : x", bytes("y"))));
+    }
+
+    static Header header(String name, String value) {
+        return new Header(name, bytes(value));
+    }
+
+    static byte[] bytes(String text) {
+        return text == null ? null : text.getBytes(StandardCharsets.UTF_8);
     }
 }

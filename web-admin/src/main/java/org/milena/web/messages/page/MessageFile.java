@@ -11,12 +11,12 @@ import java.io.OutputStreamWriter;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import org.milena.records.BusyException;
+import org.milena.records.Search;
+import org.milena.records.SearchQuery;
+import org.milena.records.filter.ExpressionException;
 import org.milena.web.login.CurrentUser;
-import org.milena.web.messages.BusyException;
 import org.milena.web.messages.Export;
-import org.milena.web.messages.Search;
-import org.milena.web.messages.SearchQuery;
-import org.milena.web.messages.filter.ExpressionException;
 
 /** What a search has found, as a file. Its address has the parameters of the page; a search that is no longer kept is done again. */
 @WebServlet({"/messages.csv", "/messages.jsonl"})

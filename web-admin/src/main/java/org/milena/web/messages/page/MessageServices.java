@@ -9,10 +9,10 @@ import jakarta.enterprise.context.ApplicationScoped;
 import org.milena.broker.api.Configuration;
 import org.milena.broker.api.operation.RecordOperations;
 import org.milena.broker.api.operation.TopicOperations;
-import org.milena.web.messages.Searches;
-import org.milena.web.messages.Tails;
-import org.milena.web.messages.content.ContentReader;
-import org.milena.web.messages.content.SchemaRegistry;
+import org.milena.records.Searches;
+import org.milena.records.Tails;
+import org.milena.records.content.ContentReader;
+import org.milena.records.content.SchemaRegistry;
 
 /** What all pages of messages share. Its threads come from the server, and end with the application. */
 @ApplicationScoped

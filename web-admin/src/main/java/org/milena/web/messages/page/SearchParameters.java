@@ -8,9 +8,9 @@ import java.time.format.DateTimeFormatter;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
-import org.milena.web.messages.SearchQuery;
-import org.milena.web.messages.SearchQuery.Start;
-import org.milena.web.messages.filter.Filter;
+import org.milena.records.SearchQuery;
+import org.milena.records.SearchQuery.Start;
+import org.milena.records.filter.Filter;
 
 /** A search as an address says it. */
 final class SearchParameters {

@@ -10,9 +10,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.milena.web.messages.SearchQuery;
-import org.milena.web.messages.SearchQuery.Start;
-import org.milena.web.messages.filter.Filter;
+import org.milena.records.SearchQuery;
+import org.milena.records.SearchQuery.Start;
+import org.milena.records.filter.Filter;
 
 class SearchParametersTest {
 

@@ -1,0 +1,35 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent><groupId>org.milena</groupId><artifactId>milena-ejb-broker-parent</artifactId><version>0.1.0-SNAPSHOT</version></parent>
+  <artifactId>milena-records</artifactId>
+  <name>Milena: record scanning and decoding</name>
+  <dependencies>
+    <dependency><groupId>org.milena</groupId><artifactId>milena-broker-api</artifactId></dependency>
+    <dependency><groupId>dev.cel</groupId><artifactId>compiler</artifactId></dependency>
+    <dependency><groupId>dev.cel</groupId><artifactId>runtime</artifactId></dependency>
+    <dependency><groupId>org.apache.avro</groupId><artifactId>avro</artifactId></dependency>
+    <!-- Needed by CEL and Avro, in the versions that the broker and its libraries use: the EAR has one copy of each. -->
+    <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>1.8</version></dependency>
+    <dependency><groupId>org.antlr</groupId><artifactId>antlr4-runtime</artifactId><version>4.13.2</version></dependency>
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>2.19.1</version></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
+    <!-- An application server provides JSON-P. Elsewhere, add an implementation such as Parsson. -->
+    <dependency><groupId>jakarta.json</groupId><artifactId>jakarta.json-api</artifactId><version>2.1.3</version><scope>provided</scope></dependency>
+    <dependency><groupId>org.eclipse.parsson</groupId><artifactId>parsson</artifactId><version>1.1.7</version><scope>test</scope></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.milena</groupId><artifactId>milena-test-support</artifactId></dependency>
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId></dependency>
+    <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId></dependency>
+  </dependencies>
+  <build>
+    <plugins>
+      <plugin><!-- The classes of CEL and of the broker's API carry annotations whose libraries are left out -->
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration><compilerArgs combine.children="append"><arg>-Xlint:-classfile</arg></compilerArgs></configuration>
+      </plugin>
+    </plugins>
+  </build>
+</project>

@@ -1,0 +1,167 @@
+package org.milena.records.filter;
+
+import dev.cel.checker.CelStandardDeclarations;
+import dev.cel.checker.CelStandardDeclarations.StandardFunction.Overload;
+import dev.cel.common.CelAbstractSyntaxTree;
+import dev.cel.common.CelIssue;
+import dev.cel.common.CelOptions;
+import dev.cel.common.CelValidationException;
+import dev.cel.common.types.CelType;
+import dev.cel.common.types.MapType;
+import dev.cel.common.types.SimpleType;
+import dev.cel.common.values.CelByteString;
+import dev.cel.common.values.NullValue;
+import dev.cel.compiler.CelCompiler;
+import dev.cel.compiler.CelCompilerFactory;
+import dev.cel.parser.CelStandardMacro;
+import dev.cel.runtime.CelEvaluationException;
+import dev.cel.runtime.CelRuntime;
+import dev.cel.runtime.CelRuntimeFactory;
+import dev.cel.runtime.CelStandardFunctions;
+import dev.cel.runtime.CelVariableResolver;
+import dev.cel.runtime.standard.AddOperator.AddOverload;
+import dev.cel.runtime.standard.BytesFunction.BytesOverload;
+import dev.cel.runtime.standard.MatchesFunction.MatchesOverload;
+import dev.cel.runtime.standard.StringFunction.StringOverload;
+import java.math.BigDecimal;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.milena.broker.api.operation.RecordOperations.Header;
+import org.milena.broker.api.operation.RecordOperations.StoredRecord;
+import org.milena.records.content.Content;
+import org.milena.records.content.ContentReader;
+
+/**
+ * An expression in CEL, the Common Expression Language, about a record. CEL has no endless loops, but nested ones, and text that doubles at each
+ * step: so what makes new text or lists is left out, steps are counted, and regular expressions take linear time.
+ */
+final class Expression {
+
+    private static final int MAX_LENGTH = 4000;
+    private static final int MAX_STEPS = 10_000;
+    private static final long MAX_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private static final CelOptions OPTIONS = CelOptions.current().maxExpressionCodePointSize(MAX_LENGTH).maxParseRecursionDepth(50)
+            .comprehensionMaxIterations(MAX_STEPS).enableHeterogeneousNumericComparisons(true).build();
+
+    private static final Set<?> LEFT_OUT = Set.of(Overload.Arithmetic.ADD_STRING, Overload.Arithmetic.ADD_BYTES, Overload.Arithmetic.ADD_LIST,
+            Overload.Conversions.STRING_TO_BYTES, Overload.Conversions.BYTES_TO_STRING);
+    private static final Set<?> LEFT_OUT_AT_RUNTIME = Set.of(AddOverload.ADD_STRING, AddOverload.ADD_BYTES, AddOverload.ADD_LIST,
+            BytesOverload.STRING_TO_BYTES, StringOverload.BYTES_TO_STRING, MatchesOverload.MATCHES, MatchesOverload.MATCHES_STRING);
+
+    private static final CelCompiler COMPILER = CelCompilerFactory.standardCelCompilerBuilder().setOptions(OPTIONS)
+            .setStandardDeclarations(CelStandardDeclarations.newBuilder().filterFunctions((function, overload) -> !LEFT_OUT.contains(overload))
+                    .build())
+            .setStandardMacros(CelStandardMacro.HAS, CelStandardMacro.ALL, CelStandardMacro.EXISTS, CelStandardMacro.EXISTS_ONE)
+            .addVar("key", SimpleType.DYN).addVar("value", SimpleType.DYN).addVar("headers", MapType.create(SimpleType.STRING, SimpleType.DYN))
+            .addVar("offset", SimpleType.INT).addVar("partition", SimpleType.INT).addVar("timestamp", SimpleType.TIMESTAMP).build();
+
+    private static final CelStandardFunctions FUNCTIONS = CelStandardFunctions.newBuilder()
+            .filterFunctions((function, overload) -> !LEFT_OUT_AT_RUNTIME.contains(overload)).build();
+
+    private final CelRuntime.Program program;
+    private final ContentReader reader;
+    private final BooleanSupplier cancelled;
+    /** Of the evaluation in progress, by {@link System#nanoTime}. */
+    private long deadline;
+
+    /** @param cancelled asked while the expression runs, which ends when it is true */
+    Expression(String text, ContentReader reader, BooleanSupplier cancelled) throws ExpressionException {
+        this.reader = reader;
+        this.cancelled = cancelled;
+        this.program = compile(text);
+    }
+
+    private CelRuntime.Program compile(String text) throws ExpressionException {
+        try {
+            CelAbstractSyntaxTree tree = COMPILER.compile(text).getAst();
+            CelType result = tree.getResultType();
+            if (!result.equals(SimpleType.BOOL) && !result.equals(SimpleType.DYN)) {
+                throw new ExpressionException(1, 1, "This gives " + result.name() + ", not true or false");
+            }
+            return CelRuntimeFactory.plannerRuntimeBuilder().setOptions(OPTIONS).setStandardFunctions(FUNCTIONS)
+                    .addFunctionBindings(new RegexMatches(tree, this::checkpoint).bindings()).build().createProgram(tree);
+        } catch (CelValidationException e) {
+            CelIssue issue = e.getErrors().get(0);
+            throw new ExpressionException(Math.max(1, issue.getSourceLocation().getLine()), Math.max(0, issue.getSourceLocation().getColumn()) + 1,
+                    issue.getMessage().replace(" (in container '')", ""));
+        } catch (CelEvaluationException e) {
+            throw new ExpressionException(1, 1, e.getMessage());
+        }
+    }
+
+    /** @throws ExpressionException it can't be said of this record, which may lack a field */
+    boolean matches(int partition, StoredRecord stored) throws ExpressionException {
+        deadline = System.nanoTime() + MAX_NANOS;
+        try {
+            Map<String, Optional<Object>> variables = new HashMap<>();
+            CelVariableResolver resolver = name ->
+                    variables.computeIfAbsent(name, wanted -> Optional.ofNullable(variable(wanted, partition, stored)));
+            Object result = program.trace(resolver, (part, value) -> checkpoint());
+            if (result instanceof Boolean found) {
+                return found;
+            }
+            throw new ExpressionException(1, 1, "it gives no true or false");
+        } catch (CelEvaluationException e) {
+            throw new ExpressionException(1, 1, e.getCause() == null ? e.getMessage() : e.getCause().getMessage());
+        } catch (CancellationException e) {
+            throw new ExpressionException(1, 1, e.getMessage());
+        }
+    }
+
+    private void checkpoint() {
+        if (cancelled.getAsBoolean() || System.nanoTime() - deadline > 0) {
+            throw new CancellationException("it takes longer than a second");
+        }
+    }
+
+    private Object variable(String name, int partition, StoredRecord stored) {
+        switch (name) {
+            case "key":
+                return celValue(reader.value(Content.ofKey(stored)));
+            case "value":
+                return celValue(reader.value(Content.ofValue(stored)));
+            case "headers":
+                Map<String, Object> headers = new HashMap<>();
+                for (Header header : stored.headers()) {
+                    headers.put(header.name(), celValue(reader.value(Content.of(header))));
+                }
+                return headers;
+            case "offset":
+                return stored.offset();
+            case "partition":
+                return (long) partition;
+            case "timestamp":
+                return stored.timestamp();
+            default:
+                return null;
+        }
+    }
+
+    /** Replaces in place what CEL has another type for. */
+    private static Object celValue(Object value) {
+        if (value == null) {
+            return NullValue.NULL_VALUE;
+        }
+        if (value instanceof Map<?, ?>) {
+            @SuppressWarnings("unchecked")
+            Map<String, Object> map = (Map<String, Object>) value;
+            map.replaceAll((name, member) -> celValue(member));
+        } else if (value instanceof List<?>) {
+            @SuppressWarnings("unchecked")
+            List<Object> list = (List<Object>) value;
+            list.replaceAll(Expression::celValue);
+        } else if (value instanceof byte[] bytes) {
+            return CelByteString.of(bytes);
+        } else if (value instanceof BigDecimal decimal) {
+            return decimal.doubleValue();
+        }
+        return value;
+    }
+}

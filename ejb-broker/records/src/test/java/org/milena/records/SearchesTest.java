@@ -1,0 +1,129 @@
+package org.milena.records;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.milena.records.SearchTest.orders;
+import static org.milena.records.SearchTest.query;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.milena.broker.api.operation.Caller;
+import org.milena.records.SearchQuery.Start;
+import org.milena.records.content.ContentReader;
+import org.milena.records.filter.ExpressionException;
+import org.milena.records.filter.Filter;
+
+@Timeout(60)
+class SearchesTest {
+
+    private static final Filter NOWHERE = new Filter("nowhere", "", "", "", "");
+
+    private final MemoryTopic topic = orders(1, 10_000);
+    private final AtomicLong nanos = new AtomicLong();
+    private final Semaphore pages = new Semaphore(0);
+    private final AtomicInteger atATime = new AtomicInteger();
+    private final AtomicInteger mostAtATime = new AtomicInteger();
+    private final ConcurrentLinkedQueue<Thread> threads = new ConcurrentLinkedQueue<>();
+    private final Searches searches = new Searches(topic, topic.topics(), new ContentReader(null), task -> {
+        Thread thread = new Thread(task);
+        threads.add(thread);
+        return thread;
+    }, worked -> {
+        mostAtATime.accumulateAndGet(atATime.incrementAndGet(), Math::max);
+        pages.acquire();
+        atATime.decrementAndGet();
+    }, nanos::get);
+
+    @AfterEach
+    void close() throws InterruptedException {
+        searches.close();
+        for (Thread thread : threads) {
+            thread.join(TimeUnit.SECONDS.toMillis(30)); // it has done its work, and may not have ended yet
+        }
+        assertThat(threads).as("threads end with the application").noneMatch(Thread::isAlive);
+    }
+
+    @Test
+    void twoAreDoneAtATimeAndEachHasItsTurn() throws Exception {
+        List<Search> all = new ArrayList<>();
+        for (int i = 0; i < 4; i++) {
+            all.add(start("kim", NOWHERE));
+        }
+        await(() -> atATime.get() == 2);
+        assertThat(all.stream().map(Search::state))
+                .containsExactly(Search.State.RUNNING, Search.State.RUNNING, Search.State.WAITING, Search.State.WAITING);
+        assertThat(all.stream().map(searches::place)).containsExactly(0, 0, 1, 2);
+
+        nanos.addAndGet(3_000_000_000L);
+        pages.release(2);
+        await(() -> all.get(2).state() == Search.State.RUNNING && all.get(3).state() == Search.State.RUNNING);
+        assertThat(all.get(0).state()).isEqualTo(Search.State.WAITING);
+
+        pages.release(1000);
+        await(() -> all.stream().allMatch(search -> search.state() == Search.State.DONE));
+        assertThat(all).allSatisfy(search -> assertThat(search.progress().records()).isEqualTo(10_000));
+        assertThat(mostAtATime).hasValue(2);
+    }
+
+    @Test
+    void aSearchIsFoundAgainByItsUserOnlyAndForgottenAfterAWhile() throws Exception {
+        pages.release(1000);
+        Search search = start("kim", Filter.NONE);
+        await(() -> search.state() == Search.State.DONE);
+
+        assertThat(searches.find("kim", search.id())).containsSame(search);
+        assertThat(searches.find("kim", query(Start.OLDEST, 50, Filter.NONE))).containsSame(search);
+        assertThat(searches.find("lee", search.id())).isEmpty();
+        assertThat(searches.find("lee", search.query())).isEmpty();
+
+        nanos.addAndGet(9 * 60_000_000_000L);
+        searches.forgetOld();
+        assertThat(searches.find("kim", search.id())).isPresent();
+        nanos.addAndGet(11 * 60_000_000_000L);
+        searches.forgetOld();
+        assertThat(searches.find("kim", search.id())).isEmpty();
+    }
+
+    @Test
+    void aUserHasFiveAndAllHaveTwenty() throws Exception {
+        Search first = start("kim", NOWHERE);
+        for (int i = 0; i < 5; i++) {
+            start("kim", NOWHERE);
+        }
+        assertThat(first.state()).isEqualTo(Search.State.CANCELLED);
+        assertThat(searches.find("kim", first.id())).isEmpty();
+        for (int i = 5; i < Searches.MAX_UNFINISHED; i++) {
+            start("user" + i, NOWHERE);
+        }
+        assertThatThrownBy(() -> start("lee", NOWHERE)).isInstanceOf(BusyException.class).hasMessageStartingWith("20 searches are not done yet.");
+    }
+
+    @Test
+    void anErrorEndsTheSearchWithAWord() throws Exception {
+        topic.beforeRead = () -> {
+            throw new IllegalStateException("broken");
+        };
+        Search search = start("kim", NOWHERE);
+        await(() -> search.state() == Search.State.FAILED);
+        assertThat(search.progress().problems()).containsExactly("java.lang.IllegalStateException: broken");
+    }
+
+    private Search start(String user, Filter filter) throws ExpressionException {
+        return searches.start(new Caller(user, Caller.Origin.CONSOLE, null), query(Start.OLDEST, 50, filter));
+    }
+
+    private static void await(BooleanSupplier condition) throws InterruptedException {
+        while (!condition.getAsBoolean()) {
+            Thread.sleep(1);
+        }
+    }
+}

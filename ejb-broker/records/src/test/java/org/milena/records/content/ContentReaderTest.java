@@ -1,0 +1,97 @@
+package org.milena.records.content;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.milena.records.Records.bytes;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class ContentReaderTest {
+
+    private final ContentReader reader = new ContentReader(null);
+
+    @Test
+    void guessesWhatItIs() {
+        assertThat(auto("{\"b\":1,\"a\":[],\"c\":[true,{}]}")).isEqualTo(Shown.as(Format.JSON, """
+                {
+                  "b": 1,
+                  "a": [],
+                  "c": [
+                    true,
+                    {}
+                  ]
+                }"""));
+        assertThat(auto("주문 7")).isEqualTo(Shown.as(Format.TEXT, "주문 7"));
+        assertThat(auto("42").format()).isEqualTo(Format.TEXT);
+        assertThat(auto("{not json}").format()).isEqualTo(Format.TEXT);
+        assertThat(show(ByteBuffer.allocate(8).putLong(65).array(), Format.AUTO)).isEqualTo(Shown.as(Format.HEX, "00 00 00 00 00 00 00 41"));
+        assertThat(show(null, Format.AUTO).text()).isNull();
+        assertThat(show(new byte[0], Format.AUTO)).isEqualTo(Shown.as(Format.TEXT, ""));
+    }
+
+    @Test
+    void jsonStaysAsItIsWritten() {
+        assertThat(auto("{\"n\":1.50,\"n\":12345678901234567890123,\"s\":\"a\\\"[,]:{ \\u0041\"}").text()).isEqualTo("""
+                {
+                  "n": 1.50,
+                  "n": 12345678901234567890123,
+                  "s": "a\\"[,]:{ \\u0041"
+                }""");
+    }
+
+    @Test
+    void nothingIsHiddenInText() {
+        assertThat(auto("8=FIX.4.4\u00019=12\u0001\n\u001b[31m \u202egnp.exe \u200b \u0085 👩‍💻").text())
+                .isEqualTo("8=FIX.4.4␁9=12␁\n␛[31m <U+202E>gnp.exe <U+200B> <U+0085> 👩‍💻");
+    }
+
+    @Test
+    void saysWhyItIsNotShownAsWanted() {
+        byte[] latin = {'K', (byte) 0xe4, 's', 'e'};
+        assertThat(show(latin, Format.TEXT)).isEqualTo(Shown.as(Format.HEX, "4b e4 73 65").with("This is not text in UTF-8"));
+        assertThat(show(bytes("{\"a\":}"), Format.JSON).problem()).startsWith("This can't be read as JSON: ").contains("line");
+        assertThat(show(bytes("x"), Format.SCHEMA).problem()).isEqualTo("No schema registry is set (milena.schema.registry.url)");
+    }
+
+    @Test
+    void showsLongBytesWithPlaceAndLetters() {
+        assertThat(show(bytes("Hello, records!\n+"), Format.HEX).text()).isEqualTo("""
+                00000000  48 65 6c 6c 6f 2c 20 72 65 63 6f 72 64 73 21 0a  Hello, records!.
+                00000010  2b                                               +""");
+        assertThat(show(bytes("Hi?>"), Format.BASE64).text()).isEqualTo("SGk/Pg==");
+    }
+
+    @Test
+    void whatWasCutInACharacterIsText() {
+        byte[] bytes = bytes("가나다");
+        Content cut = new Content(Arrays.copyOf(bytes, 7), bytes.length);
+        assertThat(reader.show(cut, Format.AUTO)).isEqualTo(Shown.as(Format.TEXT, "가나"));
+        assertThat(reader.show(Content.of(cut.bytes()), Format.AUTO).format()).isEqualTo(Format.HEX);
+    }
+
+    @Test
+    void endlessBracketsAreText() {
+        assertThat(auto("[".repeat(500_000)).format()).isEqualTo(Format.TEXT);
+        assertThat(auto("[".repeat(1000) + "]".repeat(1000)).format()).isEqualTo(Format.TEXT);
+        assertThat(reader.value(Content.of(bytes("[".repeat(1000) + "]".repeat(1000))))).isInstanceOf(String.class);
+    }
+
+    @Test
+    void expressionsSeeJsonAsValuesAndNumbersInTextAsText() {
+        assertThat(reader.value(Content.of(bytes(" {\"a\":[1,2.5,null,1e999,99999999999999999999]}"))))
+                .isEqualTo(Map.of("a", Arrays.asList(1L, 2.5, null, Double.POSITIVE_INFINITY, 1e20)));
+        assertThat(reader.value(Content.of(bytes("42")))).isEqualTo("42");
+        assertThat(reader.value(Content.of(bytes("[1] and more")))).isEqualTo("[1] and more");
+        assertThat(reader.value(Content.of(new byte[] {0, 1}))).isEqualTo(new byte[] {0, 1});
+    }
+
+    private Shown auto(String text) {
+        return show(bytes(text), Format.AUTO);
+    }
+
+    private Shown show(byte[] bytes, Format format) {
+        return reader.show(Content.of(bytes), format);
+    }
+}

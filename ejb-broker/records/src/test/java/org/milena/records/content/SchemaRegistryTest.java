@@ -1,0 +1,201 @@
+package org.milena.records.content;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpServer;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.avro.Schema;
+import org.apache.avro.generic.GenericData;
+import org.apache.avro.generic.GenericDatumWriter;
+import org.apache.avro.generic.GenericRecord;
+import org.apache.avro.io.BinaryEncoder;
+import org.apache.avro.io.EncoderFactory;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class SchemaRegistryTest {
+
+    private static final String MONEY = """
+            {"type":"record","name":"Money","namespace":"shop","fields":[
+              {"name":"amount","type":{"type":"bytes","logicalType":"decimal","precision":9,"scale":2}},
+              {"name":"currency","type":"string"}]}""";
+    private static final String ORDER = """
+            {"type":"record","name":"Order","namespace":"shop","fields":[
+              {"name":"id","type":"long"},
+              {"name":"note","type":["null","string"]},
+              {"name":"at","type":{"type":"long","logicalType":"timestamp-millis"}},
+              {"name":"tags","type":{"type":"array","items":"string"}},
+              {"name":"price","type":"shop.Money"}]}""";
+
+    private final Map<String, String> answers = new ConcurrentHashMap<>();
+    private final List<String> asked = new CopyOnWriteArrayList<>();
+    private final AtomicLong nanos = new AtomicLong();
+    private HttpServer server;
+    private SchemaRegistry registry;
+    private ContentReader reader;
+
+    @BeforeEach
+    void start() throws IOException {
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> {
+            String path = exchange.getRequestURI().getRawPath();
+            asked.add(path);
+            String answer = answers.get(path);
+            byte[] body = (answer == null ? "{\"error_code\":40403}" : answer).getBytes(StandardCharsets.UTF_8);
+            if (path.endsWith("/302")) {
+                exchange.getResponseHeaders().add("Location", "http://127.0.0.1:" + server.getAddress().getPort() + "/elsewhere");
+            }
+            exchange.sendResponseHeaders(path.endsWith("/302") ? 302 : answer == null ? 404 : 200, body.length);
+            exchange.getResponseBody().write(body);
+            exchange.close();
+        });
+        server.start();
+        registry = new SchemaRegistry("http://127.0.0.1:" + server.getAddress().getPort() + "/registry/", Executors.defaultThreadFactory(),
+                nanos::get);
+        reader = new ContentReader(registry);
+    }
+
+    @AfterEach
+    void stop() {
+        registry.close();
+        server.stop(0);
+    }
+
+    @Test
+    void readsAvroWithASchemaThatRefersToAnother() throws IOException {
+        answers.put("/registry/schemas/ids/7", answer(ORDER, ",\"references\":[{\"name\":\"shop.Money\",\"subject\":\"shop/money\",\"version\":3}]"));
+        answers.put("/registry/subjects/shop%2Fmoney/versions/3", answer(MONEY, ""));
+        Content order = order();
+
+        Shown shown = reader.show(order, Format.AUTO);
+
+        assertThat(shown).isEqualTo(new Shown(Format.SCHEMA, """
+                {
+                  "id": 5,
+                  "note": null,
+                  "at": "2026-12-24T06:00:00Z",
+                  "tags": [
+                    "new",
+                    "=1+1"
+                  ],
+                  "price": {
+                    "amount": 12.30,
+                    "currency": "EUR"
+                  }
+                }""", "Avro, schema 7", null));
+        assertThat(reader.value(order)).isInstanceOfSatisfying(Map.class, value -> assertThat(value.get("id")).isEqualTo(5L));
+        assertThat(asked).as("each schema is asked for once").hasSize(2);
+    }
+
+    @Test
+    void readsJsonSchema() {
+        answers.put("/registry/schemas/ids/8", answer("{}", ",\"schemaType\":\"JSON\""));
+        Content content = framed(8, "{\"a\":1}".getBytes(StandardCharsets.UTF_8));
+
+        assertThat(reader.show(content, Format.AUTO)).isEqualTo(new Shown(Format.SCHEMA, "{\n  \"a\": 1\n}", "JSON Schema, schema 8", null));
+        assertThat(reader.value(content)).isEqualTo(Map.of("a", 1L));
+    }
+
+    @Test
+    void aNumberIsNoSchema() {
+        Content number = Content.of(ByteBuffer.allocate(8).putLong(65).array());
+
+        assertThat(reader.show(number, Format.AUTO)).isEqualTo(Shown.as(Format.HEX, "00 00 00 00 00 00 00 41"));
+        assertThat(reader.show(number, Format.SCHEMA).problem()).isEqualTo("The schema registry has no schema 0");
+    }
+
+    @Test
+    void bytesThatDontGoWithTheirSchemaAreShownWithTheReason() {
+        answers.put("/registry/schemas/ids/9", answer("\"string\"", ""));
+        answers.put("/registry/schemas/ids/10", answer("{\"type\":\"array\",\"items\":\"null\"}", ""));
+
+        assertThat(reader.show(framed(9, zigzag(1L << 30)), Format.AUTO).problem()).isEqualTo(
+                "Avro, schema 9: the bytes don't go with it (a field of 1073741824 bytes in 10)");
+        assertThat(reader.show(framed(10, zigzag(1L << 29)), Format.AUTO).problem()).contains("more than 1000000 values");
+    }
+
+    @Test
+    void aRegistryThatIsDownIsSaidOnceAndTheBytesAreShown() {
+        server.stop(0);
+        Content content = framed(11, new byte[] {2, 'x'});
+
+        Shown shown = reader.show(content, Format.AUTO);
+
+        assertThat(shown.format()).isEqualTo(Format.HEX);
+        assertThat(shown.text()).isEqualTo("00 00 00 00 0b 02 78");
+        assertThat(shown.problem()).startsWith("The schema registry at http://127.0.0.1:").endsWith("/registry doesn't answer (no connection)");
+        assertThat(reader.show(framed(12, new byte[1]), Format.AUTO).problem()).as("of another schema, without asking again")
+                .isEqualTo(shown.problem());
+    }
+
+    @Test
+    void asksAgainAfterAWhile() throws RegistryException {
+        assertThatThrownBy(() -> registry.schema(13)).hasMessage("The schema registry has no schema 13");
+        answers.put("/registry/schemas/ids/13", answer("\"long\"", ""));
+        assertThatThrownBy(() -> registry.schema(13)).isInstanceOf(RegistryException.class);
+        nanos.addAndGet(16_000_000_000L);
+
+        assertThat(registry.schema(13).description()).isEqualTo("Avro, schema 13");
+    }
+
+    @Test
+    void followsNoRedirect() {
+        assertThatThrownBy(() -> registry.schema(302)).hasMessage("The schema registry answered 302 when asked for schema 302");
+        assertThat(asked).containsExactly("/registry/schemas/ids/302");
+    }
+
+    @Test
+    void refusesWhatIsNoAddress() {
+        for (String url : List.of("registry:8081", "file:/etc/passwd", "http://user:secret@registry")) {
+            assertThatThrownBy(() -> new SchemaRegistry(url, Thread::new, System::nanoTime)).isInstanceOf(IllegalArgumentException.class)
+                    .hasMessageContaining("http://registry:8081").hasMessageNotContaining("secret");
+        }
+    }
+
+    private static Content order() throws IOException {
+        Schema.Parser parser = new Schema.Parser();
+        Schema money = parser.parse(MONEY);
+        GenericRecord price = new GenericData.Record(money);
+        price.put("amount", ByteBuffer.wrap(new byte[] {4, (byte) 0xce}));
+        price.put("currency", "EUR");
+        GenericRecord order = new GenericData.Record(parser.parse(ORDER));
+        order.put("id", 5L);
+        order.put("at", 1798092000000L);
+        order.put("tags", List.of("new", "=1+1"));
+        order.put("price", price);
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        BinaryEncoder encoder = EncoderFactory.get().binaryEncoder(out, null);
+        new GenericDatumWriter<GenericRecord>(order.getSchema()).write(order, encoder);
+        encoder.flush();
+        return framed(7, out.toByteArray());
+    }
+
+    private static Content framed(int schema, byte[] payload) {
+        return Content.of(ByteBuffer.allocate(5 + payload.length).put((byte) 0).putInt(schema).put(payload).array());
+    }
+
+    private static byte[] zigzag(long value) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        for (long left = value << 1; left != 0; left >>>= 7) {
+            out.write((int) (left & 0x7f | (left > 0x7f ? 0x80 : 0)));
+        }
+        return out.toByteArray();
+    }
+
+    private static String answer(String schema, String more) {
+        return "{\"schema\":\"" + schema.replace("\"", "\\\"").replace("\n", " ") + "\"" + more + "}";
+    }
+}

@@ -12,13 +12,19 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.milena.broker.api.operation.RecordOperations.RecordQuery;
-import org.milena.web.rest.PartitionReader.Found;
+import org.milena.records.NewestRecords;
+import org.milena.records.Position;
+import org.milena.records.RecordWalk;
+import org.milena.records.TopicReader;
+import org.milena.records.TopicReader.Found;
 import org.milena.web.rest.json.InvalidFieldException;
 
 /** Which records of a topic a caller wants to see. */
 public class Place {
 
     private static final int NORMAL_LIMIT = 100;
+    /** A request for a whole topic covers at most this many partitions, because the URL of the next page holds an offset for each. */
+    private static final int MAX_PARTITIONS = 100;
 
     @QueryParam("partition")
     private String partition;
@@ -32,7 +38,7 @@ public class Place {
     @QueryParam("last")
     private String last;
 
-    @QueryParam(Position.PARAMETER)
+    @QueryParam(Positions.PARAMETER)
     private String positions;
 
     @QueryParam("limit")
@@ -50,7 +56,18 @@ public class Place {
         return text == null ? null : (Integer) Parameters.number("partition", text, 0, 0, Integer.MAX_VALUE);
     }
 
-    CompletionStage<Records> read(PartitionReader reader, Executor threads) {
+    /** @param one null for all partitions of the topic */
+    static CompletionStage<List<Integer>> partitions(TopicReader reader, Integer one) {
+        return one != null ? CompletableFuture.completedStage(List.of(one)) : reader.partitions().thenApply(all -> {
+            if (all.size() > MAX_PARTITIONS) {
+                throw new ProblemException(Problem.of(400, "partition is missing: topic " + reader.topic() + " has " + all.size() + ", and at most "
+                        + MAX_PARTITIONS + " are served together").with("partition"));
+            }
+            return all;
+        });
+    }
+
+    CompletionStage<Records> read(TopicReader reader, Executor threads) {
         if (Stream.of(offset, time, last, positions).filter(Objects::nonNull).count() > 1) {
             throw new InvalidFieldException("offset", "must stand alone, or time, last or positions in its place");
         } else if (last != null && limit != null) {
@@ -61,18 +78,18 @@ public class Place {
         int most = Parameters.number("limit", limit, NORMAL_LIMIT, 1, RecordQuery.MAX_RECORDS);
         if (last != null) {
             int newest = Parameters.number("last", last, 0, 1, RecordQuery.MAX_RECORDS);
-            return reader.partitions(partition(partition)).thenCompose(new NewestRecords(reader, threads, newest)::of)
+            return partitions(reader, partition(partition)).thenCompose(new NewestRecords(reader, threads, newest)::of)
                     .thenApply(found -> new Records(found, true, Optional.empty()));
         }
-        String path = Links.with(address, Position.PARAMETER, "", "partition", "offset", "time");
+        String path = Links.with(address, Positions.PARAMETER, "", "partition", "offset", "time");
         return start(reader).thenCompose(from -> new RecordWalk(reader, threads, from, most).read())
-                .thenApply(walk -> new Records(walk.found(), walk.isAtEnd(), Optional.of(path + Position.text(walk.positions()))));
+                .thenApply(walk -> new Records(walk.found(), walk.isAtEnd(), Optional.of(path + Positions.text(walk.positions()))));
     }
 
-    private CompletionStage<List<Position>> start(PartitionReader reader) {
+    private CompletionStage<List<Position>> start(TopicReader reader) {
         Integer one = partition(partition);
         if (positions != null) {
-            return CompletableFuture.completedStage(Position.parse(positions));
+            return CompletableFuture.completedStage(Positions.parse(positions));
         } else if (offset != null) {
             if (one == null) {
                 throw new InvalidFieldException("partition", "is missing: an offset is one of a partition");
@@ -80,6 +97,6 @@ public class Place {
             return CompletableFuture.completedStage(List.of(new Position(one, Parameters.number("offset", offset, 0, 0, Long.MAX_VALUE), false)));
         }
         Instant from = Parameters.time("time", time);
-        return reader.partitions(one).thenCompose(all -> Stages.all(all, each -> reader.start(each, from)));
+        return partitions(reader, one).thenCompose(all -> Stages.all(all, each -> reader.start(each, from)));
     }
 }

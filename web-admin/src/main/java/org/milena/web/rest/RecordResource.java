@@ -23,6 +23,7 @@ import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.RecordOperations;
 import org.milena.broker.api.operation.RecordOperations.NewRecord;
 import org.milena.broker.api.operation.TopicOperations;
+import org.milena.records.TopicReader;
 import org.milena.web.login.CurrentUser;
 import org.milena.web.rest.json.InvalidFieldException;
 import org.milena.web.rest.view.RemainderView;
@@ -54,7 +55,7 @@ public class RecordResource {
     @GET
     public CompletionStage<RecordPageView> fetch(@PathParam("topic") String topic, @BeanParam Place place, @BeanParam Formats formats,
                                                  @QueryParam("committed") String committed) {
-        PartitionReader reader = new PartitionReader(topics, records, me.caller(), topic, Parameters.truth("committed", committed, true));
+        TopicReader reader = new TopicReader(topics, records, me.caller(), topic, Parameters.truth("committed", committed, true));
         return replies.of(place.read(reader, replies.threads()), formats.records());
     }
 
@@ -95,8 +96,8 @@ public class RecordResource {
         } else {
             throw new InvalidFieldException("beforeOffset", "must say what to delete, or beforeTime, or all=true; one of them");
         }
-        PartitionReader reader = new PartitionReader(topics, records, caller, topic, false);
-        return replies.of(reader.partitions(one).thenCompose(partitions -> Stages.all(partitions, index -> before.apply(index)
+        TopicReader reader = new TopicReader(topics, records, caller, topic, false);
+        return replies.of(Place.partitions(reader, one).thenCompose(partitions -> Stages.all(partitions, index -> before.apply(index)
                 .thenCompose(offset -> records.deleteBefore(caller, topic, index, offset)).thenApply(first -> new RemainderView(index, first)))),
                 Listed::whole);
     }

@@ -1,17 +1,14 @@
-package org.milena.web.rest;
+package org.milena.records;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.milena.broker.api.operation.RecordOperations.NewRecord;
-import org.milena.web.rest.PartitionReader.Found;
-import org.milena.web.rest.view.SentRecordView;
+import org.milena.records.TopicReader.Found;
 
+/** Reading pages forwards, and the newest records. */
 class RecordReadingTest {
 
     private static final Executor HERE = Runnable::run;
@@ -36,8 +33,8 @@ class RecordReadingTest {
         RecordWalk first = walk(7, at(0, 1), at(1, 0));
         assertThat(names(first.found())).containsExactly("0:1", "0:2", "0:3", "0:4", "1:0", "1:2", "1:4");
         assertThat(first.isAtEnd()).isFalse();
-        assertThat(Position.text(first.positions())).isEqualTo("0:5,1:5");
-        RecordWalk rest = walk(7, Position.parse(Position.text(first.positions())).toArray(Position[]::new));
+        assertThat(first.positions()).containsExactly(new Position(0, 5, true), at(1, 5));
+        RecordWalk rest = walk(7, at(0, 5), at(1, 5));
         assertThat(names(rest.found())).containsExactly("1:6", "1:8");
         assertThat(rest.isAtEnd()).isTrue();
     }
@@ -72,19 +69,5 @@ class RecordReadingTest {
     void keepsTheLastOfLargeRecords() {
         IntStream.range(0, 20).forEach(i -> stored.add(0, i, i, 3 << 20));
         assertThat(newest(10, 0)).containsExactly("0:18", "0:19");
-    }
-
-    @Test
-    void sendsInOrderAndTellsWhatWasSentWhenOneFails() {
-        List<NewRecord> records = IntStream.of(1, 1, 2, 1).mapToObj(bytes -> new NewRecord(-1, null, null, new byte[bytes], List.of())).toList();
-        assertThat(new RecordSending(stored, StoredPartitions.SOMEBODY, "topic", records.subList(0, 2), HERE).send().toCompletableFuture().join())
-                .containsExactly(new SentRecordView(0, 0), new SentRecordView(0, 1));
-        assertThatThrownBy(() -> new RecordSending(stored, StoredPartitions.SOMEBODY, "topic", records, HERE).send().toCompletableFuture().join())
-                .isInstanceOfSatisfying(CompletionException.class, failed -> {
-                    Problem problem = Problems.of(failed).orElseThrow();
-                    assertThat(problem.status()).isEqualTo(413);
-                    assertThat(problem.error()).hasValue("MESSAGE_TOO_LARGE");
-                    assertThat(problem.sent()).hasValue(List.of(new SentRecordView(0, 2), new SentRecordView(0, 3)));
-                });
     }
 }

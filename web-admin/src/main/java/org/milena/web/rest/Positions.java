@@ -3,20 +3,19 @@ package org.milena.web.rest;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.milena.records.Position;
 import org.milena.web.rest.json.InvalidFieldException;
 
-/**
- * Where to read on in a partition.
- *
- * @param end nothing more was there when it was read last
- */
-record Position(int partition, long offset, boolean end) {
+/** The query parameter that holds the next offset of each partition: {@code 0:15,1:20}. */
+final class Positions {
 
     static final String PARAMETER = "positions";
 
-    /** As {@link #text} writes it: {@code 0:15,1:20}. */
+    private Positions() {
+    }
+
     static List<Position> parse(String text) {
-        return Arrays.stream(text.split(",")).map(Position::one).toList();
+        return Arrays.stream(text.split(",")).map(Positions::one).toList();
     }
 
     private static Position one(String pair) {
@@ -27,6 +26,6 @@ record Position(int partition, long offset, boolean end) {
     }
 
     static String text(List<Position> positions) {
-        return positions.stream().map(position -> position.partition + ":" + position.offset).collect(Collectors.joining(","));
+        return positions.stream().map(position -> position.partition() + ":" + position.offset()).collect(Collectors.joining(","));
     }
 }

@@ -1,4 +1,4 @@
-package org.milena.web.rest;
+package org.milena.records;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -7,15 +7,15 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.milena.broker.api.operation.RecordOperations.RecordPage;
 import org.milena.broker.api.operation.RecordOperations.RecordQuery;
-import org.milena.web.rest.PartitionReader.Found;
+import org.milena.records.TopicReader.Found;
 
 /** Reads on in partitions, one after the other, until there are enough records or no more. */
-final class RecordWalk {
+public final class RecordWalk {
 
     /** So an answer comes soon, also where little of much is to be shown: the caller can read on. */
     private static final int MOST_PAGES = 50;
 
-    private final PartitionReader reader;
+    private final TopicReader reader;
     private final Executor threads;
     private final List<Position> positions;
     private final int most;
@@ -24,14 +24,14 @@ final class RecordWalk {
     private int pages;
 
     /** @param most as many records at most */
-    RecordWalk(PartitionReader reader, Executor threads, List<Position> from, int most) {
+    public RecordWalk(TopicReader reader, Executor threads, List<Position> from, int most) {
         this.reader = reader;
         this.threads = threads;
         this.positions = new ArrayList<>(from);
         this.most = most;
     }
 
-    CompletionStage<RecordWalk> read() {
+    public CompletionStage<RecordWalk> read() {
         for (int i = 0; i < positions.size(); i++) {
             if (!positions.get(i).end() && found.size() < most && bytes < RecordQuery.MAX_SHOWN_BYTES && pages < MOST_PAGES) {
                 int at = i;
@@ -53,16 +53,16 @@ final class RecordWalk {
         return read();
     }
 
-    List<Found> found() {
+    public List<Found> found() {
         return found;
     }
 
     /** Where to read on. */
-    List<Position> positions() {
+    public List<Position> positions() {
         return positions;
     }
 
-    boolean isAtEnd() {
+    public boolean isAtEnd() {
         return positions.stream().allMatch(Position::end);
     }
 }

@@ -1,4 +1,4 @@
-package org.milena.web.rest;
+package org.milena.records;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -9,13 +9,11 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.milena.broker.api.operation.Caller;
-import org.milena.broker.api.operation.OperationException;
 import org.milena.broker.api.operation.RecordOperations;
 
 /** Partitions in memory. A page of them has few records, so that it takes several. */
 final class StoredPartitions implements RecordOperations {
 
-    static final Caller SOMEBODY = new Caller("somebody", Caller.Origin.REST, null);
     private static final int PAGE = 3;
 
     final Map<Integer, TreeMap<Long, StoredRecord>> records = new TreeMap<>();
@@ -38,8 +36,8 @@ final class StoredPartitions implements RecordOperations {
         return this;
     }
 
-    PartitionReader reader() {
-        return new PartitionReader(null, this, SOMEBODY, "topic", true);
+    TopicReader reader() {
+        return new TopicReader(null, this, MemoryTopic.CALLER, "topic", true);
     }
 
     @Override
@@ -68,15 +66,9 @@ final class StoredPartitions implements RecordOperations {
         throw new UnsupportedOperationException();
     }
 
-    /** Takes values of one byte. */
     @Override
     public CompletionStage<SentRecord> send(Caller caller, String topic, NewRecord content) {
-        if (content.value().length > 1) {
-            return CompletableFuture.failedStage(new OperationException(10, "MESSAGE_TOO_LARGE", false, "The record can't be sent: it is too large"));
-        }
-        long offset = ends.getOrDefault(0, 0L);
-        add(0, offset, 0, 1);
-        return CompletableFuture.completedStage(new SentRecord(0, offset));
+        throw new UnsupportedOperationException();
     }
 
     @Override

@@ -1,4 +1,4 @@
-package org.milena.web.rest;
+package org.milena.records;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -9,13 +9,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.milena.broker.api.operation.RecordOperations.RecordQuery;
-import org.milena.web.rest.PartitionReader.Found;
+import org.milena.records.TopicReader.Found;
 
 /**
  * Finds the newest records of a topic. Offsets have gaps, where records were compacted or transactions ended: so it looks back from the end,
  * further each time, until there are enough.
  */
-final class NewestRecords {
+public final class NewestRecords {
 
     private static final int WIDER = 4;
     /** With four times the width each time, the last look spans four million offsets for a hundred records. */
@@ -23,19 +23,19 @@ final class NewestRecords {
     private static final Comparator<Found> BY_TIME = Comparator.comparing((Found found) -> found.record().timestamp()).thenComparing(Found::partition)
             .thenComparing(found -> found.record().offset());
 
-    private final PartitionReader reader;
+    private final TopicReader reader;
     private final Executor threads;
     private final int most;
 
     /** @param most as many records at most; fewer when they are large */
-    NewestRecords(PartitionReader reader, Executor threads, int most) {
+    public NewestRecords(TopicReader reader, Executor threads, int most) {
         this.reader = reader;
         this.threads = threads;
         this.most = most;
     }
 
     /** The newest last. */
-    CompletionStage<List<Found>> of(List<Integer> partitions) {
+    public CompletionStage<List<Found>> of(List<Integer> partitions) {
         CompletionStage<List<Found>> all = CompletableFuture.completedStage(List.of());
         for (int partition : partitions) { // one after the other: so many at most are in memory
             all = all.thenCompose(kept -> of(partition).thenApply(more -> newest(kept, more)));

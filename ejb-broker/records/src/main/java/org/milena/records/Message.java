@@ -1,12 +1,21 @@
 package org.milena.records;
 
+import java.util.Comparator;
 import org.milena.broker.api.operation.RecordOperations.Header;
 import org.milena.broker.api.operation.RecordOperations.StoredRecord;
 
-/** A record that was found, and where. */
+/** A record with its partition. */
 public record Message(int partition, StoredRecord stored) {
 
-    /** About what it takes in memory. */
+    static final Comparator<Message> BY_OFFSET = Comparator.comparingInt(Message::partition).thenComparingLong(message -> message.stored.offset());
+    static final Comparator<Message> BY_TIME = Comparator.comparing((Message message) -> message.stored.timestamp()).thenComparing(BY_OFFSET);
+
+    /** The size of the key, the value and the header values, as a page counts it. */
+    int payloadBytes() {
+        return length(stored.key()) + length(stored.value()) + stored.headers().stream().mapToInt(header -> length(header.value())).sum();
+    }
+
+    /** An estimate of its size on the heap. */
     int bytes() {
         int bytes = 200 + length(stored.key()) + length(stored.value());
         for (Header header : stored.headers()) {

@@ -1,94 +1,106 @@
 package org.milena.records;
 
 import java.util.List;
-import org.milena.broker.api.operation.OperationException;
 import org.milena.broker.api.operation.RecordOperations.RecordPage;
 import org.milena.broker.api.operation.RecordOperations.RecordQuery;
 import org.milena.broker.api.operation.RecordOperations.StoredRecord;
 
 /**
- * Where a search is in a partition, between the offsets {@code first} and {@code end}. Going back it takes one stretch of offsets after the other,
- * each from its beginning on, as records can be read in their order only.
+ * The position of a scan over a range of one partition, forwards or backwards. It does no I/O, so blocking and asynchronous callers share it: they
+ * fetch {@link #fetchLimit} records from {@link #fetchOffset} and pass the page to {@link #advance}, until {@link #isDone}.
+ *
+ * <p>A log can only be fetched forwards. A backward scan therefore reads windows of offsets, the newest window first and each one in offset order.
+ * The window adapts to about one page: it shrinks where records are large, and grows where compaction or transactions have left gaps.
+ *
+ * <p>Not thread-safe.
  */
 final class PartitionCursor {
 
-    private static final String OUT_OF_RANGE = "OFFSET_OUT_OF_RANGE";
-    private static final int MAX_STRETCH = 1 << 20;
+    private static final int MAX_WINDOW = 1 << 20;
 
     private final int partition;
     private final boolean backward;
     private final int pageSize;
-    private final long first;
-    private final long end;
-    /** The stretch that is being read, and where; going on, it is the whole partition. */
-    private long from;
-    private long to;
-    private long next;
-    private int stretch;
-    private int pages;
-    private long recordsInStretch;
+    private final long startOffset;
+    private final long endOffset;
+    /** A forward scan has one window: the whole range. */
+    private long windowStart;
+    private long windowEnd;
+    private long fetchOffset;
+    private int windowSize;
+    private int pagesInWindow;
+    private long recordsInWindow;
     private long earliestTime = Long.MAX_VALUE;
     private long reachedTime;
     private boolean knowsTime;
 
-    PartitionCursor(int partition, long first, long end, boolean backward, int pageSize) {
+    /**
+     * @param endOffset exclusive
+     * @param pageSize  the number of records that the caller wants at a time
+     */
+    PartitionCursor(int partition, long startOffset, long endOffset, boolean backward, int pageSize) {
         this.partition = partition;
         this.backward = backward;
         this.pageSize = pageSize;
-        this.first = first;
-        this.end = Math.max(first, end);
-        this.stretch = pageSize;
-        this.to = this.end;
-        this.from = backward ? Math.max(first, this.end - stretch) : first;
-        this.next = from;
+        this.startOffset = startOffset;
+        this.endOffset = Math.max(startOffset, endOffset);
+        this.windowSize = pageSize;
+        this.windowEnd = this.endOffset;
+        this.windowStart = backward ? Math.max(startOffset, windowEnd - windowSize) : startOffset;
+        this.fetchOffset = windowStart;
     }
 
     int partition() {
         return partition;
     }
 
-    /** Too little was read to know how far it has come. */
+    long fetchOffset() {
+        return fetchOffset;
+    }
+
+    /** A backward scan must read its whole window, so it does that in as few pages as possible. */
+    int fetchLimit() {
+        return (int) Math.min(backward ? RecordQuery.MAX_RECORDS : pageSize, windowEnd - fetchOffset);
+    }
+
+    boolean isDone() {
+        return backward ? windowEnd <= startOffset : fetchOffset >= endOffset;
+    }
+
+    /** Whether no window is partly read, so that the records returned so far are contiguous. */
+    boolean isBetweenWindows() {
+        return pagesInWindow == 0;
+    }
+
+    /** Whether too little has been read for {@link #reachedTime} to be known. */
     boolean isNew() {
         return !knowsTime;
     }
 
-    boolean isDone() {
-        return backward ? to <= first : next >= end;
-    }
-
-    /** How many offsets the search has behind it. */
+    /** The number of offsets scanned so far. */
     long passed() {
-        return backward ? end - to + (next - from) : next - first;
+        return backward ? endOffset - windowEnd + (fetchOffset - windowStart) : fetchOffset - startOffset;
     }
 
     long total() {
-        return end - first;
+        return endOffset - startOffset;
     }
 
-    /** The offset, and the timestamp, that the search has come to: further records lie beyond it, as far as timestamps go with offsets. */
+    /** All records still to come are at this offset or beyond it, in the direction of the scan. */
     long reachedOffset() {
-        return backward ? to - 1 : next;
+        return backward ? windowEnd - 1 : fetchOffset;
     }
 
+    /** As {@link #reachedOffset}, provided that timestamps increase with offsets. */
     long reachedTime() {
         return reachedTime;
     }
 
-    /** Reads a page. */
-    List<StoredRecord> read(RecordSource source) throws InterruptedException {
-        RecordPage page;
-        try {
-            page = source.read(partition, next, (int) Math.min(pageSize, to - next));
-        } catch (OperationException e) {
-            if (!e.error().equals(OUT_OF_RANGE)) {
-                throw e;
-            }
-            passDeleted(source);
-            return List.of();
-        }
-        List<StoredRecord> records = page.records().stream().filter(stored -> stored.offset() < to).toList();
-        pages++;
-        recordsInStretch += records.size();
+    /** Moves past the page that was fetched from {@link #fetchOffset}, and returns its records that are in the window. */
+    List<StoredRecord> advance(RecordPage page) {
+        List<StoredRecord> records = page.records().stream().filter(stored -> stored.offset() < windowEnd).toList();
+        pagesInWindow++;
+        recordsInWindow += records.size();
         if (!records.isEmpty()) {
             earliestTime = Math.min(earliestTime, records.get(0).timestamp().toEpochMilli());
             if (!backward) {
@@ -96,41 +108,35 @@ final class PartitionCursor {
                 knowsTime = true;
             }
         }
-        next = page.next() <= next ? to : Math.min(to, page.next());
-        if (backward && next >= to) {
-            goBack();
+        fetchOffset = page.next() <= fetchOffset ? windowEnd : Math.min(windowEnd, page.next());
+        if (backward && fetchOffset >= windowEnd) {
+            openPreviousWindow();
         }
         return records;
     }
 
-    /** Retention was faster, or somebody deleted records. */
-    private void passDeleted(RecordSource source) throws InterruptedException {
-        next = Math.min(to, Math.max(next + 1, source.offsets(partition).first()));
-        if (backward && next >= to) {
-            to = first;
+    /** Skips the records that were deleted after the scan began. */
+    void skipTo(long logStartOffset) {
+        fetchOffset = Math.min(windowEnd, Math.max(fetchOffset + 1, logStartOffset));
+        if (backward && fetchOffset >= windowEnd) {
+            windowEnd = startOffset;
         }
     }
 
-    /** To the stretch before. It is to be one page: shorter where records are long, longer where most offsets are empty. */
-    private void goBack() {
-        if (pages > 1) {
-            stretch = Math.max(1, stretch / pages);
-        } else if (recordsInStretch < pageSize / 2) {
-            stretch = Math.min(MAX_STRETCH, stretch * 2);
+    private void openPreviousWindow() {
+        if (pagesInWindow > 1) {
+            windowSize = Math.max(1, windowSize / pagesInWindow);
+        } else if (2 * recordsInWindow < pageSize) {
+            windowSize = Math.min(MAX_WINDOW, windowSize * 2);
         }
-        if (recordsInStretch > 0) {
+        if (recordsInWindow > 0) {
             reachedTime = earliestTime;
             knowsTime = true;
         }
-        to = from;
-        from = Math.max(first, to - stretch);
-        next = from;
-        pages = 0;
-        recordsInStretch = 0;
-    }
-
-    /** So many records are asked for when the filter lets only some of them through. */
-    static int pageSize(SearchQuery query) {
-        return query.filter().isEmpty() ? Math.min(query.limit(), RecordQuery.MAX_RECORDS) : RecordQuery.MAX_RECORDS;
+        windowEnd = windowStart;
+        windowStart = Math.max(startOffset, windowEnd - windowSize);
+        fetchOffset = windowStart;
+        pagesInWindow = 0;
+        recordsInWindow = 0;
     }
 }

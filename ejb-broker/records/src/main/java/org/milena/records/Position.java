@@ -1,9 +1,9 @@
 package org.milena.records;
 
 /**
- * Where to read on in a partition.
+ * The next offset to read in a partition.
  *
- * @param end nothing more was there when it was read last
+ * @param end the previous read reached the end of the partition
  */
 public record Position(int partition, long offset, boolean end) {
 }

@@ -15,40 +15,35 @@ import org.milena.broker.api.operation.OperationException;
 import org.milena.broker.api.operation.RecordOperations;
 import org.milena.broker.api.operation.RecordOperations.Offsets;
 import org.milena.broker.api.operation.RecordOperations.RecordPage;
-import org.milena.broker.api.operation.RecordOperations.RecordQuery;
+import org.milena.broker.api.operation.RecordOperations.StoredRecord;
 import org.milena.broker.api.operation.TopicOperations;
 
-/** The records of a topic for one who waits for each answer, on a thread of his own. All methods throw {@link OperationException}. */
+/** A blocking {@link TopicReader} of committed records, for callers with a thread of their own. All methods throw {@link OperationException}. */
 final class RecordSource {
 
-    /** The broker answers within 40. */
+    /** The broker responds within 40 seconds. */
     private static final int MAX_SECONDS = 45;
     private static final int QUICK_SECONDS = 5;
+    private static final String OUT_OF_RANGE = "OFFSET_OUT_OF_RANGE";
 
-    private final RecordOperations records;
-    private final TopicOperations topics;
-    private final Caller caller;
-    private final String topic;
+    private final TopicReader reader;
 
     RecordSource(RecordOperations records, TopicOperations topics, Caller caller, String topic) {
-        this.records = records;
-        this.topics = topics;
-        this.caller = caller;
-        this.topic = topic;
+        this.reader = new TopicReader(topics, records, caller, topic, true);
     }
 
     List<Integer> partitions() throws InterruptedException {
-        return await(topics.describe(caller, topic)).partitions().stream().map(TopicOperations.Partition::index).toList();
+        return await(reader.partitions());
     }
 
     Offsets offsets(int partition) throws InterruptedException {
-        return await(records.offsets(caller, topic, partition));
+        return await(reader.offsets(partition));
     }
 
-    /** Asks for all of them at once. What can't be had within seconds is not in the map. */
+    /** Requests all partitions at once, and leaves out those that fail or take more than a few seconds. */
     Map<Integer, Offsets> offsets(Collection<Integer> partitions) throws InterruptedException {
         Map<Integer, CompletionStage<Offsets>> asked = new LinkedHashMap<>();
-        partitions.forEach(partition -> asked.put(partition, records.offsets(caller, topic, partition)));
+        partitions.forEach(partition -> asked.put(partition, reader.offsets(partition)));
         Map<Integer, Offsets> known = new LinkedHashMap<>();
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(QUICK_SECONDS);
         for (Map.Entry<Integer, CompletionStage<Offsets>> answer : asked.entrySet()) {
@@ -62,12 +57,24 @@ final class RecordSource {
     }
 
     long offsetAt(int partition, Instant time) throws InterruptedException {
-        return await(records.offsetAt(caller, topic, partition, time));
+        return await(reader.offsetAt(partition, time));
     }
 
-    /** Committed records. */
     RecordPage read(int partition, long from, int limit) throws InterruptedException {
-        return await(records.read(caller, new RecordQuery(topic, partition, from, limit, true)));
+        return await(reader.read(partition, from, limit));
+    }
+
+    /** Reads the cursor's next page. Records that were deleted in the meantime are skipped. */
+    List<StoredRecord> read(PartitionCursor cursor) throws InterruptedException {
+        try {
+            return cursor.advance(read(cursor.partition(), cursor.fetchOffset(), cursor.fetchLimit()));
+        } catch (OperationException e) {
+            if (!e.error().equals(OUT_OF_RANGE)) {
+                throw e;
+            }
+            cursor.skipTo(offsets(cursor.partition()).first());
+            return List.of();
+        }
     }
 
     private static <T> T await(CompletionStage<T> answer) throws InterruptedException {

@@ -7,36 +7,35 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.milena.broker.api.operation.RecordOperations.RecordPage;
 import org.milena.broker.api.operation.RecordOperations.RecordQuery;
-import org.milena.records.TopicReader.Found;
 
-/** Reads on in partitions, one after the other, until there are enough records or no more. */
+/** Reads partitions forwards without blocking, one after the other, until it has enough records or reaches their ends. Used once. */
 public final class RecordWalk {
 
-    /** So an answer comes soon, also where little of much is to be shown: the caller can read on. */
-    private static final int MOST_PAGES = 50;
+    /** Bounds the time where pages hold few visible records. The caller can continue from {@link #positions}. */
+    private static final int MAX_PAGES = 50;
 
     private final TopicReader reader;
-    private final Executor threads;
+    private final Executor executor;
     private final List<Position> positions;
-    private final int most;
-    private final List<Found> found = new ArrayList<>();
+    private final int limit;
+    private final List<Message> found = new ArrayList<>();
     private long bytes;
     private int pages;
 
-    /** @param most as many records at most */
-    public RecordWalk(TopicReader reader, Executor threads, List<Position> from, int most) {
+    /** @param limit the maximum number of records */
+    public RecordWalk(TopicReader reader, Executor executor, List<Position> from, int limit) {
         this.reader = reader;
-        this.threads = threads;
+        this.executor = executor;
         this.positions = new ArrayList<>(from);
-        this.most = most;
+        this.limit = limit;
     }
 
     public CompletionStage<RecordWalk> read() {
         for (int i = 0; i < positions.size(); i++) {
-            if (!positions.get(i).end() && found.size() < most && bytes < RecordQuery.MAX_SHOWN_BYTES && pages < MOST_PAGES) {
+            if (!positions.get(i).end() && found.size() < limit && bytes < RecordQuery.MAX_SHOWN_BYTES && pages < MAX_PAGES) {
                 int at = i;
-                return reader.read(positions.get(i).partition(), positions.get(i).offset(), most - found.size())
-                        .thenComposeAsync(page -> add(at, page), threads);
+                return reader.read(positions.get(i).partition(), positions.get(i).offset(), limit - found.size())
+                        .thenComposeAsync(page -> add(at, page), executor);
             }
         }
         return CompletableFuture.completedStage(this);
@@ -44,20 +43,20 @@ public final class RecordWalk {
 
     private CompletionStage<RecordWalk> add(int at, RecordPage page) {
         int partition = positions.get(at).partition();
-        page.records().stream().map(record -> new Found(partition, record)).forEach(record -> {
+        page.records().stream().map(record -> new Message(partition, record)).forEach(record -> {
             found.add(record);
-            bytes += record.bytes();
+            bytes += record.payloadBytes();
         });
         pages++;
         positions.set(at, new Position(partition, page.next(), page.next() >= page.end()));
         return read();
     }
 
-    public List<Found> found() {
+    public List<Message> found() {
         return found;
     }
 
-    /** Where to read on. */
+    /** Where the next read continues. */
     public List<Position> positions() {
         return positions;
     }

@@ -12,6 +12,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.milena.broker.api.operation.OperationException;
 import org.milena.broker.api.operation.RecordOperations.Offsets;
+import org.milena.broker.api.operation.RecordOperations.RecordQuery;
 import org.milena.broker.api.operation.RecordOperations.StoredRecord;
 import org.milena.records.content.ContentReader;
 import org.milena.records.filter.ExpressionException;
@@ -93,9 +94,7 @@ public final class Search {
 
     /** By time over several partitions, by offset within one. */
     private Comparator<Message> order(boolean single) {
-        Comparator<Message> byOffset = Comparator.comparingInt(Message::partition).thenComparingLong(message -> message.stored().offset());
-        Comparator<Message> order = single ? byOffset : Comparator.comparing((Message message) -> message.stored().timestamp())
-                .thenComparing(byOffset);
+        Comparator<Message> order = single ? Message.BY_OFFSET : Message.BY_TIME;
         return query.isBackward() ? order.reversed() : order;
     }
 
@@ -238,7 +237,8 @@ public final class Search {
             first = Math.max(first, source.offsetAt(partition, query.since()));
         }
         long end = query.until() == null ? offsets.stableEnd() : Math.min(offsets.stableEnd(), source.offsetAt(partition, query.until()));
-        return new PartitionCursor(partition, Math.min(first, end), end, query.isBackward(), PartitionCursor.pageSize(query));
+        int pageSize = query.filter().isEmpty() ? Math.min(query.limit(), RecordQuery.MAX_RECORDS) : RecordQuery.MAX_RECORDS;
+        return new PartitionCursor(partition, Math.min(first, end), end, query.isBackward(), pageSize);
     }
 
     /** The partition to go on with; null when there is nothing more to be found. */
@@ -272,7 +272,7 @@ public final class Search {
         List<StoredRecord> page = List.of();
         String problem = null;
         try {
-            page = cursor.read(source);
+            page = source.read(cursor);
             attempts = 0;
         } catch (OperationException e) {
             attempts = e.retriable() && attempts < MAX_ATTEMPTS ? attempts + 1 : 0;

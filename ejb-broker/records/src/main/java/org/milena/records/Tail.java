@@ -2,7 +2,6 @@ package org.milena.records;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -27,9 +26,6 @@ public final class Tail {
     private static final int FIRST = 20;
     private static final int MAX_READ_BYTES = 4 << 20;
     private static final int MAX_KEPT_BYTES = 1 << 20;
-
-    private static final Comparator<Message> BY_TIME = Comparator.comparing((Message message) -> message.stored().timestamp())
-            .thenComparingInt(Message::partition).thenComparingLong(message -> message.stored().offset());
 
     private final SearchQuery query;
     private final RecordSource source;
@@ -84,7 +80,7 @@ public final class Tail {
                 break;
             }
         }
-        news.sort(BY_TIME);
+        news.sort(Message.BY_TIME);
         news.forEach(this::show);
         return new View(List.copyOf(shown), skipped, unavailable);
     }

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.milena.records.TopicReader.Found;
 
 /** Reading pages forwards, and the newest records. */
 class RecordReadingTest {
@@ -23,8 +22,8 @@ class RecordReadingTest {
         return new Position(partition, offset, false);
     }
 
-    private static List<String> names(List<Found> found) {
-        return found.stream().map(record -> record.partition() + ":" + record.record().offset()).toList();
+    private static List<String> names(List<Message> found) {
+        return found.stream().map(record -> record.partition() + ":" + record.stored().offset()).toList();
     }
 
     @Test
@@ -63,6 +62,13 @@ class RecordReadingTest {
         stored.add(0, 3, 1, 1).add(0, 5, 2, 1).add(0, 1000, 3, 1).end(0, 5000);
         assertThat(newest(2, 0)).containsExactly("0:5", "0:1000");
         assertThat(newest(3, 0)).containsExactly("0:3", "0:5", "0:1000");
+    }
+
+    @Test
+    void crossesALongGapInFewReadsAndStopsAtItsBound() {
+        stored.add(0, 0, 1, 1).end(0, 20_000).add(1, 0, 1, 1).end(1, 1_000_000);
+        assertThat(newest(1, 0, 1)).containsExactly("0:0");
+        assertThat(stored.reads).isLessThanOrEqualTo(30);
     }
 
     @Test

@@ -43,6 +43,16 @@ class SearchTest {
         assertThat(search.progress().records()).isBetween(14_993L, 17_500L);
     }
 
+    @Test
+    void findsTheOneNewestRecordBehindALongGapInFewReads() throws Exception {
+        MemoryTopic topic = orders(1, 5000);
+        topic.add(0, record(100_000, "open", "transaction"));
+        topic.heldBack = 1;
+
+        assertThat(offsets(search(topic, query(Start.NEWEST, 1, Filter.NONE)))).containsExactly("0:4999");
+        assertThat(topic.reads).hasSizeLessThan(30);
+    }
+
     /** Whatever the pages, gaps and times: as if all records had been sorted and cut. */
     @Test
     void findsWhatASortWouldFind() throws Exception {

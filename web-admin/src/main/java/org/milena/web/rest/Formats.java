@@ -31,7 +31,7 @@ public class Formats {
         ContentFormat keys = keys();
         ContentFormat values = values();
         return found -> new RecordPageView(found.items().stream()
-                .map(record -> RecordView.of(record.partition(), record.record(), keys, values)).toList(),
+                .map(record -> RecordView.of(record.partition(), record.stored(), keys, values)).toList(),
                 found.end(), found.next());
     }
 

@@ -12,11 +12,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.milena.broker.api.operation.RecordOperations.RecordQuery;
+import org.milena.records.Message;
 import org.milena.records.NewestRecords;
 import org.milena.records.Position;
 import org.milena.records.RecordWalk;
 import org.milena.records.TopicReader;
-import org.milena.records.TopicReader.Found;
 import org.milena.web.rest.json.InvalidFieldException;
 
 /** Which records of a topic a caller wants to see. */
@@ -48,7 +48,7 @@ public class Place {
     private UriInfo address;
 
     /** What was read. */
-    record Records(List<Found> items, boolean end, Optional<String> next) {
+    record Records(List<Message> items, boolean end, Optional<String> next) {
     }
 
     /** Null when none is named. */

@@ -18,6 +18,7 @@ import org.milena.records.SearchQuery.Start;
 import org.milena.records.content.ContentReader;
 import org.milena.records.filter.ExpressionException;
 import org.milena.records.filter.Filter;
+import org.milena.testing.Seeds;
 
 @Timeout(60)
 class SearchTest {
@@ -56,7 +57,7 @@ class SearchTest {
     /** Whatever the pages, gaps and times: as if all records had been sorted and cut. */
     @Test
     void findsWhatASortWouldFind() throws Exception {
-        long seed = System.nanoTime();
+        long seed = Seeds.one();
         Random random = new Random(seed);
         for (int round = 0; round < 200; round++) {
             MemoryTopic topic = new MemoryTopic(1 + random.nextInt(4));

@@ -12,7 +12,6 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -21,6 +20,7 @@ import org.milena.records.SearchQuery.Start;
 import org.milena.records.content.ContentReader;
 import org.milena.records.filter.ExpressionException;
 import org.milena.records.filter.Filter;
+import org.milena.testing.Wait;
 
 @Timeout(60)
 class SearchesTest {
@@ -58,18 +58,19 @@ class SearchesTest {
         for (int i = 0; i < 4; i++) {
             all.add(start("kim", NOWHERE));
         }
-        await(() -> atATime.get() == 2);
+        Wait.until("two searches are running", () -> atATime.get() == 2);
         assertThat(all.stream().map(Search::state))
                 .containsExactly(Search.State.RUNNING, Search.State.RUNNING, Search.State.WAITING, Search.State.WAITING);
         assertThat(all.stream().map(searches::place)).containsExactly(0, 0, 1, 2);
 
         nanos.addAndGet(3_000_000_000L);
         pages.release(2);
-        await(() -> all.get(2).state() == Search.State.RUNNING && all.get(3).state() == Search.State.RUNNING);
+        Wait.until("the waiting searches have their turn",
+                () -> all.get(2).state() == Search.State.RUNNING && all.get(3).state() == Search.State.RUNNING);
         assertThat(all.get(0).state()).isEqualTo(Search.State.WAITING);
 
         pages.release(1000);
-        await(() -> all.stream().allMatch(search -> search.state() == Search.State.DONE));
+        Wait.until("all searches are done", () -> all.stream().allMatch(search -> search.state() == Search.State.DONE));
         assertThat(all).allSatisfy(search -> assertThat(search.progress().records()).isEqualTo(10_000));
         assertThat(mostAtATime).hasValue(2);
     }
@@ -78,7 +79,7 @@ class SearchesTest {
     void aSearchIsFoundAgainByItsUserOnlyAndForgottenAfterAWhile() throws Exception {
         pages.release(1000);
         Search search = start("kim", Filter.NONE);
-        await(() -> search.state() == Search.State.DONE);
+        Wait.until("the search is done", () -> search.state() == Search.State.DONE);
 
         assertThat(searches.find("kim", search.id())).containsSame(search);
         assertThat(searches.find("kim", query(Start.OLDEST, 50, Filter.NONE))).containsSame(search);
@@ -113,17 +114,11 @@ class SearchesTest {
             throw new IllegalStateException("broken");
         };
         Search search = start("kim", NOWHERE);
-        await(() -> search.state() == Search.State.FAILED);
+        Wait.until("the search has failed", () -> search.state() == Search.State.FAILED);
         assertThat(search.progress().problems()).containsExactly("java.lang.IllegalStateException: broken");
     }
 
     private Search start(String user, Filter filter) throws ExpressionException {
         return searches.start(new Caller(user, Caller.Origin.CONSOLE, null), query(Start.OLDEST, 50, filter));
-    }
-
-    private static void await(BooleanSupplier condition) throws InterruptedException {
-        while (!condition.getAsBoolean()) {
-            Thread.sleep(1);
-        }
     }
 }

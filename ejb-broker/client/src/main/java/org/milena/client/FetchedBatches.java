@@ -4,19 +4,13 @@ import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.Deque;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Set;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.CompressionType;
-import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.DefaultRecord;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -25,6 +19,7 @@ import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.utils.Utils;
 import org.milena.connector.RecordHeader;
+import org.milena.protocol.CommittedBatchFilter;
 
 /**
  * What one fetch brought of a partition, read record by record as a {@code read_committed} consumer does: without the records of aborted
@@ -40,8 +35,7 @@ final class FetchedBatches {
     private final long from;
     private final long next;
     private final Iterator<MutableRecordBatch> batches;
-    private final Deque<AbortedTransaction> aborted;
-    private final Set<Long> abortedProducers = new HashSet<>();
+    private final CommittedBatchFilter committed;
     private MutableRecordBatch batch;
     /** All before it in the batch was read. */
     private long position;
@@ -62,9 +56,7 @@ final class FetchedBatches {
         }
         this.next = end;
         this.batches = fetched.batches().iterator();
-        List<AbortedTransaction> inOrder = new ArrayList<>(aborted);
-        inOrder.sort(Comparator.comparingLong(AbortedTransaction::firstOffset));
-        this.aborted = new ArrayDeque<>(inOrder);
+        this.committed = new CommittedBatchFilter(aborted);
     }
 
     /** The offset that follows the last batch; the one that was asked for where there is none. */
@@ -109,7 +101,7 @@ final class FetchedBatches {
     private boolean isWanted() throws IOException {
         try {
             batch.ensureValid();
-            return isCommitted() && batch.nextOffset() > from;
+            return committed.accept(batch) && batch.nextOffset() > from;
         } catch (RuntimeException e) {
             damage = new IOException(message(e), e);
             throw damage;
@@ -130,20 +122,6 @@ final class FetchedBatches {
     private String message(Exception why) {
         return "The batch of " + topic + "-" + partition + " at offset " + batch.baseOffset() + " can't be read: "
                 + (why.getMessage() == null ? why : why.getMessage());
-    }
-
-    private boolean isCommitted() {
-        while (!aborted.isEmpty() && aborted.getFirst().firstOffset() <= batch.lastOffset()) {
-            abortedProducers.add(aborted.removeFirst().producerId());
-        }
-        if (batch.isControlBatch()) {
-            Iterator<Record> marker = batch.iterator();
-            if (marker.hasNext() && ControlRecordType.parse(marker.next().key()) == ControlRecordType.ABORT) {
-                abortedProducers.remove(batch.producerId());
-            }
-            return false;
-        }
-        return !batch.isTransactional() || !abortedProducers.contains(batch.producerId());
     }
 
     private ConsumedRecord consumed(Record record) {

@@ -1,23 +1,15 @@
 package org.milena.broker.operation;
 
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
-import java.util.PriorityQueue;
-import java.util.Set;
-import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MutableRecordBatch;
-import org.apache.kafka.common.record.internal.Record;
-import org.apache.kafka.common.utils.internals.BufferSupplier;
-import org.apache.kafka.common.utils.internals.CloseableIterator;
 import org.milena.broker.api.operation.RecordOperations.RecordPage;
 import org.milena.broker.api.operation.RecordOperations.RecordQuery;
 import org.milena.broker.api.operation.RecordOperations.StoredRecord;
+import org.milena.protocol.CommittedBatchFilter;
 
 /**
  * Makes a page of the batches that a fetch gave. As a consumer does, it leaves out control records and, for readers of committed ones, what
@@ -28,8 +20,7 @@ final class RecordPageReader {
     private final RecordQuery query;
     private final PartitionData fetched;
     private final List<StoredRecord> records = new ArrayList<>();
-    private final PriorityQueue<AbortedTransaction> aborted = new PriorityQueue<>(Comparator.comparingLong(AbortedTransaction::firstOffset));
-    private final Set<Long> abortedProducers = new HashSet<>();
+    private final CommittedBatchFilter visible;
     private long bytes;
     private long next;
 
@@ -37,9 +28,7 @@ final class RecordPageReader {
         this.query = query;
         this.fetched = fetched;
         this.next = query.from();
-        if (query.committed() && fetched.abortedTransactions() != null) {
-            aborted.addAll(fetched.abortedTransactions());
-        }
+        this.visible = new CommittedBatchFilter(query.committed() ? fetched.abortedTransactions() : List.of());
     }
 
     RecordPage read() {
@@ -51,32 +40,13 @@ final class RecordPageReader {
         }
         if (!empty) {
             for (MutableRecordBatch batch : batches.batches()) {
-                if (!isLeftOut(batch) && !add(batch)) {
+                if (visible.accept(batch) && !add(batch)) {
                     return new RecordPage(records, next, end);
                 }
                 next = Math.max(next, batch.nextOffset());
             }
         }
         return new RecordPage(records, next, end);
-    }
-
-    private boolean isLeftOut(MutableRecordBatch batch) {
-        while (!aborted.isEmpty() && aborted.peek().firstOffset() <= batch.lastOffset()) {
-            abortedProducers.add(aborted.poll().producerId());
-        }
-        if (batch.isControlBatch()) {
-            if (isAbort(batch)) {
-                abortedProducers.remove(batch.producerId());
-            }
-            return true;
-        }
-        return batch.isTransactional() && abortedProducers.contains(batch.producerId());
-    }
-
-    private static boolean isAbort(MutableRecordBatch batch) {
-        try (CloseableIterator<Record> markers = batch.streamingIterator(BufferSupplier.NO_CACHING)) {
-            return markers.hasNext() && ControlRecordType.parse(markers.next().key()) == ControlRecordType.ABORT;
-        }
     }
 
     /** False when the page is full. */

@@ -13,7 +13,14 @@
   </properties>
   <dependencies>
     <dependency><groupId>org.milena</groupId><artifactId>milena-ejb-broker</artifactId><type>ejb</type></dependency>
-    <dependency><groupId>org.milena</groupId><artifactId>milena-records</artifactId></dependency>
+    <dependency>
+      <groupId>org.milena</groupId><artifactId>milena-records</artifactId>
+      <!-- Infinispan, Flyway and Hibernate bring these too, and decide their versions. -->
+      <exclusions>
+        <exclusion><groupId>com.fasterxml.jackson.core</groupId><artifactId>*</artifactId></exclusion>
+        <exclusion><groupId>org.antlr</groupId><artifactId>*</artifactId></exclusion>
+      </exclusions>
+    </dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-web-admin</artifactId><type>war</type></dependency>
     <!-- A server that brings slf4j (WildFly) wins over these; on one that doesn't, kafka-clients' log goes to java.util.logging, which is the server's. -->
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId></dependency>

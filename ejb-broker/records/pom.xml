@@ -10,7 +10,7 @@
     <dependency><groupId>dev.cel</groupId><artifactId>compiler</artifactId></dependency>
     <dependency><groupId>dev.cel</groupId><artifactId>runtime</artifactId></dependency>
     <dependency><groupId>org.apache.avro</groupId><artifactId>avro</artifactId></dependency>
-    <!-- Needed by CEL and Avro, in the versions that the broker and its libraries use: the EAR has one copy of each. -->
+    <!-- Needed by CEL and Avro. In the EAR they are shared with the broker. -->
     <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>1.8</version></dependency>
     <dependency><groupId>org.antlr</groupId><artifactId>antlr4-runtime</artifactId><version>4.13.2</version></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>2.19.1</version></dependency>

@@ -1,0 +1,67 @@
+package org.milena.records;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import org.milena.broker.api.operation.RecordOperations.RecordPage;
+import org.milena.broker.api.operation.RecordOperations.RecordQuery;
+
+/** Reads partitions forwards without blocking, one after the other, until it has enough records or reaches their ends. Used once. */
+public final class RecordWalk {
+
+    /** Bounds the time where pages hold few visible records. The caller can continue from {@link #positions}. */
+    private static final int MAX_PAGES = 50;
+
+    private final TopicReader reader;
+    private final Executor executor;
+    private final List<Position> positions;
+    private final int limit;
+    private final List<Message> found = new ArrayList<>();
+    private long bytes;
+    private int pages;
+
+    /** @param limit the maximum number of records */
+    public RecordWalk(TopicReader reader, Executor executor, List<Position> from, int limit) {
+        this.reader = reader;
+        this.executor = executor;
+        this.positions = new ArrayList<>(from);
+        this.limit = limit;
+    }
+
+    public CompletionStage<RecordWalk> read() {
+        for (int i = 0; i < positions.size(); i++) {
+            if (!positions.get(i).end() && found.size() < limit && bytes < RecordQuery.MAX_SHOWN_BYTES && pages < MAX_PAGES) {
+                int at = i;
+                return reader.read(positions.get(i).partition(), positions.get(i).offset(), limit - found.size())
+                        .thenComposeAsync(page -> add(at, page), executor);
+            }
+        }
+        return CompletableFuture.completedStage(this);
+    }
+
+    private CompletionStage<RecordWalk> add(int at, RecordPage page) {
+        int partition = positions.get(at).partition();
+        page.records().stream().map(record -> new Message(partition, record)).forEach(record -> {
+            found.add(record);
+            bytes += record.payloadBytes();
+        });
+        pages++;
+        positions.set(at, new Position(partition, page.next(), page.next() >= page.end()));
+        return read();
+    }
+
+    public List<Message> found() {
+        return found;
+    }
+
+    /** Where the next read continues. */
+    public List<Position> positions() {
+        return positions;
+    }
+
+    public boolean isAtEnd() {
+        return positions.stream().allMatch(Position::end);
+    }
+}

@@ -14,33 +14,19 @@ import org.apache.kafka.common.message.ElectLeadersResponseData.ReplicaElectionR
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 import org.milena.broker.controller.context.AdminContext;
-import org.milena.broker.controller.partition.LeaderChoices;
-import org.milena.broker.controller.partition.PartitionChanges;
-import org.milena.broker.controller.recovery.LostPartitions;
-import org.milena.broker.controller.topic.TopicChanges;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 
-/**
- * Elections that an operator asks for. On a broker that is alone every partition's only replica is its preferred leader; an unclean election gives a
- * partition that was lost a new, empty log.
- */
+/** Serves ElectLeaders: the {@link ControllerMode} holds the elections, and this class derives each partition's result from the next image. */
 final class Leadership {
 
     private final AdminContext context;
-    private final LostPartitions lost;
-    /** Null where this broker is alone. */
-    private Controllership controllership;
+    private final ControllerMode mode;
 
-    Leadership(AdminContext context, TopicChanges changes, PartitionChanges partitions) {
+    Leadership(AdminContext context, ControllerMode mode) {
         this.context = context;
-        this.lost = new LostPartitions(context, changes, partitions);
-    }
-
-    /** There are others beside this broker. */
-    void beside(Controllership decides) {
-        controllership = decides;
+        this.mode = mode;
     }
 
     /** Called on the serial executor. */
@@ -51,27 +37,21 @@ final class Leadership {
         } catch (IllegalArgumentException e) {
             throw new InvalidRequestException("Unknown election type " + request.electionType());
         }
-        if (controllership != null) {
-            LeaderChoices choices = controllership.choices();
-            return CompletableFuture.completedFuture(answer(request, type, controllership.decide(() ->
-                    type == ElectionType.PREFERRED ? choices.prefer(asked(request)) : controllership.unclean().onRequest(asked(request)))));
-        }
-        return type == ElectionType.PREFERRED ? CompletableFuture.completedFuture(answer(request, type, Set.of()))
-                : lost.beginAnew(context.image().topicsByName().values(), asked(request)).thenApply(elected -> answer(request, type, elected));
+        return mode.electLeaders(type, requested(request)).thenApply(elected -> response(request, type, elected));
     }
 
-    private static Predicate<TopicPartition> asked(ElectLeadersRequestData request) {
+    private static Predicate<TopicPartition> requested(ElectLeadersRequestData request) {
         return tp -> request.topicPartitions() == null
                 || request.topicPartitions().find(tp.topic()) != null && request.topicPartitions().find(tp.topic()).partitions()
                         .contains(tp.partition());
     }
 
-    private ElectLeadersResponseData answer(ElectLeadersRequestData request, ElectionType type, Set<TopicPartition> elected) {
+    private ElectLeadersResponseData response(ElectLeadersRequestData request, ElectionType type, Set<TopicPartition> elected) {
         ElectLeadersResponseData response = new ElectLeadersResponseData();
         MetadataImage image = context.image();
         if (request.topicPartitions() == null) {
             image.topicsByName().values().forEach(topic -> {
-                List<PartitionResult> results = topic.partitions().stream().map(p -> result(p.index(), elect(topic, p, type, elected)))
+                List<PartitionResult> results = topic.partitions().stream().map(p -> result(p.index(), outcome(topic, p, type, elected)))
                         .filter(r -> r.errorCode() != Errors.ELECTION_NOT_NEEDED.code()).toList();
                 if (!results.isEmpty()) {
                     response.replicaElectionResults().add(new ReplicaElectionResult().setTopic(topic.name()).setPartitionResult(results));
@@ -79,17 +59,17 @@ final class Leadership {
             });
             return response;
         }
-        request.topicPartitions().forEach(asked -> {
-            ReplicaElectionResult results = new ReplicaElectionResult().setTopic(asked.topic());
-            for (int index : asked.partitions()) {
-                results.partitionResult().add(result(index, elect(image, asked.topic(), index, type, elected)));
+        request.topicPartitions().forEach(requested -> {
+            ReplicaElectionResult results = new ReplicaElectionResult().setTopic(requested.topic());
+            for (int index : requested.partitions()) {
+                results.partitionResult().add(result(index, outcome(image, requested.topic(), index, type, elected)));
             }
             response.replicaElectionResults().add(results);
         });
         return response;
     }
 
-    private ApiError elect(MetadataImage image, String name, int index, ElectionType type, Set<TopicPartition> elected) {
+    private ApiError outcome(MetadataImage image, String name, int index, ElectionType type, Set<TopicPartition> elected) {
         TopicImage topic = image.topic(name);
         if (topic == null) {
             return new ApiError(Errors.UNKNOWN_TOPIC_OR_PARTITION, "No such topic as " + name);
@@ -97,10 +77,10 @@ final class Leadership {
         if (index < 0 || index >= topic.partitions().size()) {
             return new ApiError(Errors.UNKNOWN_TOPIC_OR_PARTITION, "No such partition as " + name + "-" + index);
         }
-        return elect(topic, topic.partitions().get(index), type, elected);
+        return outcome(topic, topic.partitions().get(index), type, elected);
     }
 
-    private ApiError elect(TopicImage topic, PartitionImage partition, ElectionType type, Set<TopicPartition> elected) {
+    private ApiError outcome(TopicImage topic, PartitionImage partition, ElectionType type, Set<TopicPartition> elected) {
         if (elected.contains(new TopicPartition(topic.name(), partition.index()))) {
             return ApiError.NONE;
         }
@@ -109,9 +89,7 @@ final class Leadership {
             return new ApiError(Errors.ELECTION_NOT_NEEDED);
         }
         return new ApiError(type == ElectionType.PREFERRED ? Errors.PREFERRED_LEADER_NOT_AVAILABLE : Errors.ELIGIBLE_LEADERS_NOT_AVAILABLE,
-                controllership == null ? "The only replica of " + topic.name() + "-" + partition.index()
-                        + " is in an offline log directory."
-                        : "No replica of " + topic.name() + "-" + partition.index() + " that could lead is there.");
+                mode.noCandidateMessage(new TopicPartition(topic.name(), partition.index())));
     }
 
     private static PartitionResult result(int index, ApiError error) {

@@ -2,7 +2,6 @@ package org.milena.broker.controller;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
@@ -83,12 +81,12 @@ import org.milena.broker.time.BrokerClock;
 import org.milena.broker.time.Timer;
 
 /**
- * Everything that changes topics and settings: the one service behind the protocol's handlers and the console. Requests and answers
- * are the protocol's own messages; each entry has its own error there.
+ * The one service that changes topics and configs, behind both the protocol's handlers and the console. Requests and responses are Kafka's own
+ * messages, with an error for each entry. What differs between a standalone broker and a member of a cluster is left to a {@link ControllerMode}.
  *
- * <p>Changes begin one after the other on the context's serial executor, which may block on the database; the disks' share of them
- * is done by the directories' own threads, so that one that hangs holds up only the topics in it. No method here blocks but
- * {@link #start}. A returned future fails with {@link TimeoutException} when the request's time was over before its turn came.
+ * <p>Changes start in order on the context's serial executor, which may block on the database. Disk work runs on the thread of each log directory,
+ * so a stalled directory delays only its own topics. Only {@link #start} and {@link #join} block. A returned future fails with
+ * {@link TimeoutException} if the request's timeout expired while it was queued.
  */
 public final class TopicAdministration {
 
@@ -107,13 +105,12 @@ public final class TopicAdministration {
     private final TopicDeletion deletion;
     private final SettingsBesideLogs settings;
     private final ConfigAlteration configs;
-    private final Leadership leadership;
     private final RecordDeletion records;
     private final LogDirs logDirs;
-    /** Null where this broker is alone. */
-    private volatile Controllership controllership;
+    /** Standalone until {@link #join}. */
+    private volatile ControllerMode mode;
     private final Set<String> beingCreated = ConcurrentHashMap.newKeySet();
-    /** Being created. */
+    /** The internal topics that are being created. */
     private final Map<String, CompletableFuture<TopicImage>> internalTopics = new ConcurrentHashMap<>();
     private volatile long incarnation;
     private volatile ControllerRequests controller = ControllerRequests.alone();
@@ -132,14 +129,14 @@ public final class TopicAdministration {
         deletion = new TopicDeletion(context, changes, partitions);
         settings = new SettingsBesideLogs(context);
         configs = new ConfigAlteration(context, settings, registered);
-        leadership = new Leadership(context, changes, partitions);
+        mode = new StandaloneMode(context, changes, partitions);
         records = new RecordDeletion(context);
         logDirs = new LogDirs(context);
     }
 
     /**
-     * Loads the metadata, brings it together with the log directories, opens every partition and publishes the first image.
-     * Blocks; called once, before anything else here.
+     * Loads the metadata, reconciles it with the log directories, opens every partition and publishes the first image.
+     * Blocks; called once, before any other method.
      *
      * @return this start's incarnation
      */
@@ -170,13 +167,13 @@ public final class TopicAdministration {
     }
 
     /**
-     * In place of {@link #start}, where the metadata store is shared: this broker leads nothing until it is elected.
+     * Replaces {@link #start} if the metadata store is shared. This broker leads no partition until the controller elects it.
      *
-     * @param joined brokers that have joined before; when there is none, this one was alone until now, and brings its topics along
-     * @param look   has {@code Membership} look now
+     * @param joined           the registered brokers; if there is none, this broker was standalone and brings its topics into the cluster
+     * @param requestHeartbeat causes a heartbeat now, ahead of its schedule
      */
     public Controllership join(String clusterId, List<Member> joined, LastStop lastStop, ReplicaManager replicas, Peers peers, Timer timer,
-                               Runnable look) {
+                               Runnable requestHeartbeat) {
         LogDirsOfLastStart directories = new LogDirsOfLastStart(context);
         Snapshot snapshot = settings.load();
         directories.check(snapshot);
@@ -203,27 +200,27 @@ public final class TopicAdministration {
         incarnation = settings.begun(true);
         restored.begin(incarnation);
         directories.remember();
-        controllership =
-                new Controllership(context, partitions, new Controllership.Start(self, incarnation, lastStop, replicas::held, former, restored),
-                peers, timer, clock, refused -> Optional.ofNullable(replicas.led(refused.partition().topic(), refused.partition().partition()))
-                        .ifPresent(partition -> partition.refused(refused.version())), look);
-        leadership.beside(controllership);
-        context.broker().reportTo(controllership);
-        context.broker().beside(!settings.databaseIsOlder(), retry -> timer.schedule(RETRY_MS, () -> submit(() -> {
+        Controllership controllership = new Controllership(context, partitions,
+                new BrokerStart(self, incarnation, lastStop, replicas::held, former, restored), peers, timer, clock,
+                refused -> Optional.ofNullable(replicas.led(refused.partition().topic(), refused.partition().partition()))
+                        .ifPresent(partition -> partition.refused(refused.version())), requestHeartbeat);
+        mode = new ClusteredMode(controllership, settings);
+        context.broker().reportTo(controllership.reporter());
+        context.broker().beside(!settings.databaseIsOlder(), retry -> timer.schedule(RETRY_MS, () -> context.submit(() -> {
             retry.run();
             return null;
         })));
-        context.cache().addFollower(controllership::tellNews); // of what clients are not shown, too
+        context.cache().addFollower(controllership::onImagePublished); // Unlike a listener, a follower also sees planned partitions.
         controller = new ControllerRequests(self, context.cache()::image, peers, timer, clock, controllership::catchUp);
         return controllership;
     }
 
-    /** This member of a cluster stops, and has given away what it led. */
+    /** The broker is shutting down and has handed over its leaderships. */
     public void leave() {
-        settings.stopped(controllership.seenChanges());
+        mode.onShutdown();
     }
 
-    /** Logs that the metadata doesn't know are left alone: the copies of a former member may lack what others have. */
+    /** Logs of unknown topics are not adopted, because a former member's replicas may lack records that other replicas have. */
     private void checkForgotten(Snapshot snapshot, List<Member> joined) {
         if (joined.stream().anyMatch(member -> member.id() == context.config().get().nodeId())) {
             return;
@@ -241,12 +238,12 @@ public final class TopicAdministration {
         }
     }
 
-    /** Of this start; larger than that of any before. */
+    /** The incarnation of this start, which is larger than all earlier ones. */
     public long incarnation() {
         return incarnation;
     }
 
-    /** The way of requests to the broker that decides; known for good after {@link #start} or {@link #join}. */
+    /** Forwards requests to the active controller; final after {@link #start} or {@link #join}. */
     public ControllerRequests controller() {
         return controller;
     }
@@ -256,47 +253,22 @@ public final class TopicAdministration {
                 brokers.stream().map(b -> new BrokerImage(b.id(), b.addresses(), b.rack(), incarnation)).toList());
     }
 
-    /** Tells clients of other addresses: the listener's port, say, once it is known. */
+    /** Publishes new advertised addresses, for example once the listener's port is known. */
     public CompletableFuture<Void> advertise(List<BrokerImage> brokers) {
-        return submit(() -> {
+        return context.submit(() -> {
             context.cache().publish(withBrokers(brokers));
             return null;
         });
     }
 
-    /** A disk is full or has space again: in a cluster leaders go where there is space. */
+    /** A log directory is full or has space again. In a cluster, leaders move to brokers with space. */
     public void spaceChanged() {
-        Controllership cluster = controllership;
-        if (cluster != null) {
-            cluster.reportAgain();
-        }
+        mode.onDiskSpaceChanged();
     }
 
-    /** A log directory failed: its partitions have no leader any more, or another broker leads them. */
+    /** A log directory has failed. Its partitions go offline, or get a leader on another broker. */
     public CompletableFuture<Void> offline(Collection<TopicPartition> partitions) {
-        Controllership cluster = controllership;
-        if (cluster != null) {
-            cluster.reportAgain();
-            return CompletableFuture.completedFuture(null);
-        }
-        Set<TopicPartition> gone = Set.copyOf(partitions);
-        return submit(() -> {
-            Map<String, TopicImage> changed = new HashMap<>();
-            Set<String> names = new HashSet<>();
-            gone.forEach(tp -> names.add(tp.topic()));
-            for (String name : names) {
-                TopicImage topic = context.image().topic(name);
-                if (topic != null) {
-                    changed.put(name, MetadataImages.withPartitions(topic, topic.partitions().stream()
-                            .map(p -> gone.contains(new TopicPartition(name, p.index()))
-                                    ? p.withoutLeader() : p).toList()));
-                }
-            }
-            if (!changed.isEmpty()) {
-                context.cache().publish(MetadataImages.with(context.image(), changed.values()));
-            }
-            return null;
-        });
+        return mode.onPartitionsOffline(partitions);
     }
 
     public CompletableFuture<CreateTopicsResponseData> createTopics(CreateTopicsRequestData request) {
@@ -304,19 +276,19 @@ public final class TopicAdministration {
     }
 
     /**
-     * Creates topics that clients asked for without creating them, and our own; with the settings that befit each.
-     * Names that are being created already are left to whoever began.
+     * Auto-creates topics, internal ones included, each with its default configs.
+     * A topic whose creation is already in progress is skipped.
      */
     public CompletableFuture<CreateTopicsResponseData> autoCreate(Collection<String> names) {
         List<String> mine = names.stream().filter(beingCreated::add).toList();
         if (mine.isEmpty()) {
             return CompletableFuture.completedFuture(new CreateTopicsResponseData());
         }
-        return createAsBefits(mine).whenComplete((done, error) -> mine.forEach(beingCreated::remove));
+        return createWithDefaults(mine).whenComplete((done, error) -> mine.forEach(beingCreated::remove));
     }
 
-    /** Here, or by the controller. */
-    private CompletableFuture<CreateTopicsResponseData> createAsBefits(Collection<String> names) {
+    /** Creates the topics here if this broker is the controller, and otherwise forwards the request. */
+    private CompletableFuture<CreateTopicsResponseData> createWithDefaults(Collection<String> names) {
         Supplier<CreateTopicsRequestData> request = () -> {
             CreateTopicsRequestData wanted = new CreateTopicsRequestData();
             Placement placement = new Placement(context.image(), registered.all(), broker -> 0);
@@ -330,8 +302,8 @@ public final class TopicAdministration {
     }
 
     /**
-     * A topic of the broker's own, as {@code __consumer_offsets}, created if it is not there; fails with Kafka's error if it can't be.
-     * Whoever asks while it is being created waits for the same creation.
+     * Returns an internal topic such as {@code __consumer_offsets}, and creates it if necessary; fails with Kafka's error if that fails.
+     * Concurrent callers share one creation.
      */
     public CompletableFuture<TopicImage> internalTopic(String name) {
         TopicImage existing = context.image().topic(name);
@@ -343,7 +315,7 @@ public final class TopicAdministration {
         if (earlier != null) {
             return earlier;
         }
-        makeInternalTopic(name).whenComplete((topic, error) -> {
+        createInternalTopic(name).whenComplete((topic, error) -> {
             internalTopics.remove(name);
             if (error == null) {
                 mine.complete(topic);
@@ -354,8 +326,8 @@ public final class TopicAdministration {
         return mine;
     }
 
-    private CompletableFuture<TopicImage> makeInternalTopic(String name) {
-        return createAsBefits(List.of(name)).thenApply(response -> {
+    private CompletableFuture<TopicImage> createInternalTopic(String name) {
+        return createWithDefaults(List.of(name)).thenApply(response -> {
             CreatableTopicResult result = response.topics().find(name); // null if it was there by then
             Errors error = result == null ? Errors.NONE : Errors.forCode(result.errorCode());
             if (error != Errors.NONE && error != Errors.TOPIC_ALREADY_EXISTS) {
@@ -374,7 +346,7 @@ public final class TopicAdministration {
     }
 
     public CompletableFuture<AlterConfigsResponseData> alterConfigs(AlterConfigsRequestData request) {
-        return submit(() -> {
+        return context.submit(() -> {
             List<Alteration> alterations = new ArrayList<>();
             request.resources().forEach(r -> alterations.add(new Alteration(resource(r.resourceType(), r.resourceName()),
                     ConfigAlteration.operations(r.configs(), c -> c.name(), c -> OpType.SET.id(), c -> c.value()), true)));
@@ -391,7 +363,7 @@ public final class TopicAdministration {
     }
 
     public CompletableFuture<IncrementalAlterConfigsResponseData> incrementalAlterConfigs(IncrementalAlterConfigsRequestData request) {
-        return submit(() -> {
+        return context.submit(() -> {
             List<Alteration> alterations = new ArrayList<>();
             request.resources().forEach(r -> alterations.add(new Alteration(resource(r.resourceType(), r.resourceName()),
                     ConfigAlteration.operations(r.configs(), c -> c.name(), c -> c.configOperation(), c -> c.value()), false)));
@@ -416,7 +388,7 @@ public final class TopicAdministration {
         return records.delete(request);
     }
 
-    /** Asks the file systems for their free space. */
+    /** Queries the file systems for their free space. */
     public CompletableFuture<DescribeLogDirsResponseData> describeLogDirs(DescribeLogDirsRequestData request) {
         return logDirs.describe(request);
     }
@@ -432,12 +404,11 @@ public final class TopicAdministration {
     }
 
     public CompletableFuture<ElectLeadersResponseData> electLeaders(ElectLeadersRequestData request) {
-        return begin(request.timeoutMs(), inTime -> leadership.elect(request));
+        return begin(request.timeoutMs(), inTime -> new Leadership(context, mode).elect(request));
     }
 
     public CompletableFuture<AlterPartitionReassignmentsResponseData> alterPartitionReassignments(AlterPartitionReassignmentsRequestData request) {
-        return submit(() -> controllership == null ? new Reassignments(context, null, registered).alter(request)
-                : controllership.decide(() -> controllership.reassign(request)));
+        return context.submit(() -> mode.reassign(request));
     }
 
     public ListPartitionReassignmentsResponseData listPartitionReassignments(ListPartitionReassignmentsRequestData request) {
@@ -448,25 +419,17 @@ public final class TopicAdministration {
         return context.image();
     }
 
-    /** @param work is handed a check that throws once the request's time is over */
+    /** @param work receives a check that throws once the request's timeout has expired */
     private <T> CompletableFuture<T> begin(int timeoutMs, Function<Runnable, CompletableFuture<T>> work) {
-        long asked = clock.nanoTime();
+        long queuedNanos = clock.nanoTime();
         Runnable inTime = () -> {
-            if (timeoutMs > 0 && clock.nanoTime() - asked > timeoutMs * 1_000_000L) {
+            if (timeoutMs > 0 && clock.nanoTime() - queuedNanos > timeoutMs * 1_000_000L) {
                 throw new TimeoutException("The request waited longer than its timeout of " + timeoutMs + " ms");
             }
         };
-        return submit(() -> {
+        return context.submit(() -> {
             inTime.run();
             return work.apply(inTime);
         }).thenCompose(begun -> begun);
-    }
-
-    private <T> CompletableFuture<T> submit(Supplier<T> work) {
-        try {
-            return CompletableFuture.supplyAsync(work, context.serial());
-        } catch (RejectedExecutionException e) {
-            return CompletableFuture.failedFuture(new org.apache.kafka.common.errors.BrokerNotAvailableException("The broker is stopping", e));
-        }
     }
 }

@@ -40,8 +40,6 @@ final class Upkeep {
     private static final System.Logger LOG = System.getLogger(Upkeep.class.getName());
 
     private final AdminContext context;
-    private final LeaderChoices choices;
-    private final Reassignments reassignments;
     private final RegisteredBrokers registered;
     private final BrokerClock clock;
     private Map<Integer, Long> living = Map.of();
@@ -50,10 +48,8 @@ final class Upkeep {
     /** Topics with one copy that the log has named. */
     private Set<String> told = Set.of();
 
-    Upkeep(AdminContext context, LeaderChoices choices, Reassignments reassignments, RegisteredBrokers registered, BrokerClock clock) {
+    Upkeep(AdminContext context, RegisteredBrokers registered, BrokerClock clock) {
         this.context = context;
-        this.choices = choices;
-        this.reassignments = reassignments;
         this.registered = registered;
         this.clock = clock;
         this.sinceNanos = clock.nanoTime();
@@ -61,7 +57,7 @@ final class Upkeep {
     }
 
     /** @param now the brokers that live, with the incarnations of their starts */
-    void look(Map<Integer, Long> now) {
+    void look(Map<Integer, Long> now, LeaderChoices choices, Reassignments reassignments) {
         if (!now.equals(living)) {
             living = Map.copyOf(now);
             again();
@@ -73,7 +69,7 @@ final class Upkeep {
         if (context.config().get().flag("auto.leader.rebalance.enable")) {
             choices.prefer(partition -> true);
         }
-        context.image().topicsByName().values().stream().filter(TopicImage::internal).forEach(this::copy);
+        context.image().topicsByName().values().stream().filter(TopicImage::internal).forEach(topic -> copy(topic, reassignments));
         tellOfSingleCopies();
     }
 
@@ -98,7 +94,7 @@ final class Upkeep {
         told = Set.copyOf(single);
     }
 
-    private void copy(TopicImage topic) {
+    private void copy(TopicImage topic, Reassignments reassignments) {
         int wanted = Math.min(REPLICAS, context.image().brokers().size());
         if (topic.name().equals(Topic.TRANSACTION_STATE_TOPIC_NAME) && wanted > 1) { // Also where an operator has made the copies.
             raiseMinInSync(topic, InternalTopics.transactionMinInSync(context.config().get(), wanted));

@@ -1,5 +1,7 @@
 /**
- * Decides what becomes of topics, partitions and settings, writes it to the metadata store, and then publishes the next image. It must not know how
- * a log is made or removed: that is the part of {@code replication}, which follows the image.
+ * The control plane: it decides on topics, partitions and configs, writes each decision to the metadata store, and then publishes the next image.
+ * {@link org.milena.broker.controller.TopicAdministration} is the entry point for admin requests, and
+ * {@link org.milena.broker.controller.Controllership} for the heartbeats and private requests of a cluster. Logs are created and deleted by
+ * {@code replication}, which follows the image.
  */
 package org.milena.broker.controller;

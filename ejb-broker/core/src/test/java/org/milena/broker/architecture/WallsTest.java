@@ -79,6 +79,13 @@ class WallsTest {
         slices().matching("org.milena.broker.(*)..").should().beFreeOfCycles().check(product);
     }
 
+    /** Each package of the controller is a slice, {@code controller} itself included, so no subpackage may depend on its parent. */
+    @Test
+    void theControllersPackagesFormNoCycle() {
+        slices().matching("org.milena.broker.(**)").that(DescribedPredicate.describe("belong to the controller",
+                slice -> slice.getNamePart(1).startsWith("controller"))).should().beFreeOfCycles().check(product);
+    }
+
     /** The root package puts the broker together. */
     @Test
     void nobodyKnowsWhoPutsThemTogether() {

@@ -2,8 +2,10 @@ package org.milena.broker.controller.context;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.apache.kafka.common.errors.BrokerNotAvailableException;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.log.LogDirectory;
 import org.milena.broker.log.LogManager;
@@ -40,5 +42,23 @@ public record AdminContext(Supplier<BrokerConfig> config, MetadataStore store, M
 
     public MetadataImage image() {
         return cache.image();
+    }
+
+    /** Runs a task on the serial executor. The result fails with {@link BrokerNotAvailableException} if the broker is shutting down. */
+    public <T> CompletableFuture<T> submit(Supplier<T> task) {
+        try {
+            return CompletableFuture.supplyAsync(task, serial);
+        } catch (RejectedExecutionException e) {
+            return CompletableFuture.failedFuture(new BrokerNotAvailableException("The broker is stopping", e));
+        }
+    }
+
+    /** Runs a task on the serial executor, or drops it if the broker is shutting down. */
+    public void executeUnlessStopping(Runnable task) {
+        try {
+            serial.execute(task);
+        } catch (RejectedExecutionException stopping) {
+            // Every decision is in the metadata store, where the next start finds it.
+        }
     }
 }

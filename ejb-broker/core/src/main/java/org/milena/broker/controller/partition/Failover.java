@@ -30,7 +30,7 @@ import org.milena.broker.replication.InSyncChange;
  * <p>Where nobody is in sync of a partition that has had a leader, or a log has a later epoch, the metadata is older than the logs. The partition
  * waits until each of its replicas has been heard; then the one with the latest epoch leads, and of several the one with the longest log.
  *
- * <p>Called on the serial executor of the controller only.
+ * <p>Lives for one controller epoch, on the serial executor.
  */
 public final class Failover {
 
@@ -57,22 +57,16 @@ public final class Failover {
     }
 
     private final AdminContext context;
-    private final StateChangeLog changeLog = new StateChangeLog();
+    private final StateChangeLog changeLog;
     private final Map<Integer, Reported> reported = new HashMap<>();
     /** By id, with the incarnation of the start. */
     private Map<Integer, Long> living = Map.of();
     /** Have started again, and not told yet what they have. */
     private final Set<Integer> restarted = new HashSet<>();
 
-    public Failover(AdminContext context) {
+    public Failover(AdminContext context, StateChangeLog changeLog) {
         this.context = context;
-    }
-
-    /** Another controller has decided until now: everybody reports anew. */
-    public void begin() {
-        reported.clear();
-        restarted.clear();
-        living = Map.of();
+        this.changeLog = changeLog;
     }
 
     /** Whether a start of a broker has told what it has. */
@@ -347,7 +341,7 @@ public final class Failover {
         return lacks(broker, replica) ? "has lost its log" : "has restarted and may lack records";
     }
 
-    public StateChangeLog log() {
+    StateChangeLog log() {
         return changeLog;
     }
 }

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.internals.Topic;
+import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.LogConfigs;
 import org.milena.broker.controller.context.AdminContext;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
@@ -30,12 +31,18 @@ public final class UncleanElections {
 
     private final AdminContext context;
     private final Failover failover;
-    private final LongAdder count = new LongAdder();
+    private final LongAdder count;
 
-    public UncleanElections(AdminContext context, Failover failover) {
+    /** @param count incremented for each election */
+    public UncleanElections(AdminContext context, Failover failover, LongAdder count) {
         this.context = context;
         this.failover = failover;
-        if (context.config().get().flag(ENABLE)) {
+        this.count = count;
+    }
+
+    /** Called once, when a broker joins a cluster. */
+    public static void warnIfEnabled(BrokerConfig config) {
+        if (config.flag(ENABLE)) {
             LOG.log(Level.WARNING, ENABLE + " is true, which earlier releases ignored: a partition without a live in-sync replica gets another "
                     + "leader and may lose committed records. Remove the config to wait for an in-sync replica instead");
         }
@@ -79,11 +86,6 @@ public final class UncleanElections {
         changes.store();
         count.add(elected.size());
         return elected;
-    }
-
-    /** The number of elections so far. Unlike the other methods, it may be called on any thread. */
-    public long count() {
-        return count.sum();
     }
 
     private int candidate(TopicImage topic, PartitionImage partition) {

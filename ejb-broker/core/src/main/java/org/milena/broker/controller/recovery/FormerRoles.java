@@ -2,7 +2,6 @@ package org.milena.broker.controller.recovery;
 
 import java.util.List;
 import org.apache.kafka.common.TopicPartition;
-import org.milena.broker.controller.Controllership;
 import org.milena.broker.log.LogManager;
 import org.milena.broker.metadata.MetadataStore.PartitionRow;
 import org.milena.broker.metadata.MetadataStore.TopicRow;
@@ -15,7 +14,7 @@ import org.milena.broker.metadata.MetadataStore.TopicRow;
  * <p>Nor does it follow, until then, where it counts as having all records and has no log, as after a change of disks. Following would make an empty
  * log, which its report would name and the controller could elect.
  *
- * <p>Called on the serial executor of {@link Controllership} only.
+ * <p>Called on the serial executor only.
  */
 public final class FormerRoles {
 

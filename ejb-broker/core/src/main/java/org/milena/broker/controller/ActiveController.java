@@ -1,0 +1,122 @@
+package org.milena.broker.controller;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.KafkaStorageException;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData;
+import org.apache.kafka.common.protocol.Errors;
+import org.milena.broker.controller.channel.ControllerMessages.Held;
+import org.milena.broker.controller.channel.ControllerMessages.Removed;
+import org.milena.broker.controller.channel.RequestOrder;
+import org.milena.broker.controller.channel.RequestOrder.Stamp;
+import org.milena.broker.controller.context.AdminContext;
+import org.milena.broker.controller.partition.Failover;
+import org.milena.broker.controller.partition.LeaderChoices;
+import org.milena.broker.controller.partition.PartitionChanges;
+import org.milena.broker.controller.partition.Reassignments;
+import org.milena.broker.controller.partition.StateChangeLog;
+import org.milena.broker.controller.partition.UncleanElections;
+import org.milena.broker.replication.InSyncChange;
+import org.milena.broker.replication.PartitionReports.Opened;
+import org.milena.protocol.PrivateApiKey;
+
+/**
+ * The decisions of the active controller in one epoch: leaders, ISRs and replica sets. It owns what is valid in that epoch only, namely the replicas
+ * that each broker has reported and the order of each broker's requests, and is discarded when the epoch ends.
+ *
+ * <p>Called on the serial executor. A method throws only if the metadata store fails or refuses a write; the caller must then end the epoch.
+ */
+final class ActiveController {
+
+    /**
+     * The controller's collaborators that outlive an epoch.
+     *
+     * @param upkeep           keeps its schedule, so that a series of short epochs does not postpone the periodic checks for ever
+     * @param changeLog        remembers its warnings, and is flushed after the epoch has ended as well
+     * @param uncleanElections counts since the broker's start
+     */
+    record Shared(AdminContext context, PartitionChanges partitions, Upkeep upkeep, StateChangeLog changeLog, LongAdder uncleanElections) {
+    }
+
+    private final AdminContext context;
+    private final PartitionChanges partitions;
+    private final Upkeep upkeep;
+    private final MetadataFollower metadata;
+    private final RequestOrder order;
+    private final Failover failover;
+    private final LeaderChoices preferred;
+    private final UncleanElections unclean;
+    private final Reassignments reassignments;
+
+    ActiveController(long epoch, Shared shared, MetadataFollower metadata) {
+        this.context = shared.context();
+        this.partitions = shared.partitions();
+        this.upkeep = shared.upkeep();
+        this.metadata = metadata;
+        this.order = new RequestOrder(epoch);
+        this.failover = new Failover(context, shared.changeLog());
+        this.preferred = new LeaderChoices(context, failover);
+        this.unclean = new UncleanElections(context, failover, shared.uncleanElections());
+        this.reassignments = new Reassignments(context, failover, partitions.registered());
+    }
+
+    /**
+     * Continues the creation of partitions that an earlier controller has planned.
+     *
+     * @param onWriteFailure called later if their first leaders cannot be stored
+     */
+    void resumePlannedPartitions(Consumer<RuntimeException> onWriteFailure) {
+        context.image().underway().planned().values().forEach(planned -> partitions.resume(planned, onWriteFailure));
+        context.broker().makePlanned(context.image());
+    }
+
+    /** Moves leaders and ISRs away from offline brokers, and runs the periodic checks that are due. */
+    void onHeartbeat(HeartbeatResult heartbeat) {
+        Map<Integer, Long> live = heartbeat.incarnations();
+        failover.lives(live);
+        unclean.whereEnabled();
+        upkeep.look(live, preferred, reassignments);
+    }
+
+    /** Whether a request is meant for this epoch and has not been overtaken by a later one of its sender. */
+    boolean admit(PrivateApiKey api, Stamp stamp) {
+        return order.admit(api, stamp);
+    }
+
+    /** @return STALE_BROKER_EPOCH if the broker has to report again */
+    Errors onReplicaReport(Held report) {
+        upkeep.again();
+        return failover.report(report, report.seen() >= metadata.highestChange()) ? Errors.NONE : Errors.STALE_BROKER_EPOCH;
+    }
+
+    void onLogsOpened(List<Opened> logs) {
+        partitions.opened(logs);
+    }
+
+    void onLogsRemoved(List<Removed> topics) {
+        topics.forEach(topic -> partitions.removed(topic.broker(), topic.topicId(), topic.complete(),
+                topic.failure() == null ? null : new KafkaStorageException(topic.failure())));
+    }
+
+    /** @return one result for each proposal */
+    List<Errors> alterIsr(List<InSyncChange> proposals) {
+        return failover.change(proposals);
+    }
+
+    /** @return the partitions that have a new leader */
+    Set<TopicPartition> electLeaders(ElectionType type, Predicate<TopicPartition> requested) {
+        return type == ElectionType.PREFERRED ? preferred.prefer(requested) : unclean.onRequest(requested);
+    }
+
+    AlterPartitionReassignmentsResponseData reassign(AlterPartitionReassignmentsRequestData request) {
+        upkeep.again(); // The partitions may have other preferred leaders afterwards.
+        return reassignments.alter(request);
+    }
+}

@@ -1,0 +1,54 @@
+package org.milena.broker.controller;
+
+import java.util.Collection;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData;
+import org.milena.broker.controller.config.SettingsBesideLogs;
+
+/** A member of a cluster. It reports the state of its disks to the controller, and changes partitions only while it is the active controller. */
+final class ClusteredMode implements ControllerMode {
+
+    private final Controllership controllership;
+    private final SettingsBesideLogs settings;
+
+    ClusteredMode(Controllership controllership, SettingsBesideLogs settings) {
+        this.controllership = controllership;
+        this.settings = settings;
+    }
+
+    @Override
+    public void onDiskSpaceChanged() {
+        controllership.reporter().onLogDirChanged();
+    }
+
+    @Override
+    public CompletableFuture<Void> onPartitionsOffline(Collection<TopicPartition> partitions) {
+        controllership.reporter().onLogDirChanged();
+        return CompletableFuture.completedFuture(null);
+    }
+
+    @Override
+    public void onShutdown() {
+        settings.stopped(controllership.lastKnownChange());
+    }
+
+    @Override
+    public CompletableFuture<Set<TopicPartition>> electLeaders(ElectionType type, Predicate<TopicPartition> requested) {
+        return CompletableFuture.completedFuture(controllership.asActiveController(controller -> controller.electLeaders(type, requested)));
+    }
+
+    @Override
+    public String noCandidateMessage(TopicPartition partition) {
+        return "No replica of " + partition + " that could lead is there.";
+    }
+
+    @Override
+    public AlterPartitionReassignmentsResponseData reassign(AlterPartitionReassignmentsRequestData request) {
+        return controllership.asActiveController(controller -> controller.reassign(request));
+    }
+}

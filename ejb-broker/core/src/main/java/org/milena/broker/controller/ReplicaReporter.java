@@ -1,0 +1,147 @@
+package org.milena.broker.controller;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.protocol.Errors;
+import org.milena.broker.cluster.ClusterView;
+import org.milena.broker.cluster.Peers;
+import org.milena.broker.controller.channel.ControllerChannel;
+import org.milena.broker.controller.channel.ControllerMessages;
+import org.milena.broker.controller.channel.ControllerMessages.Held;
+import org.milena.broker.controller.channel.ControllerMessages.Removed;
+import org.milena.broker.controller.context.AdminContext;
+import org.milena.broker.replication.HeldReplica;
+import org.milena.broker.replication.PartitionReports;
+import org.milena.broker.replication.PartitionReports.Opened;
+import org.milena.protocol.PrivateApiKey;
+
+/**
+ * Reports this broker's replicas to the controller, which may be this broker: all of them to each new controller and after each change of a log
+ * directory, and single logs as they are created or deleted. The controller elects no replica of a broker whose full report it has not accepted.
+ *
+ * <p>The methods of {@link PartitionReports} and {@link #onLogDirChanged} may be called on any thread, the others on the serial executor only.
+ */
+final class ReplicaReporter implements PartitionReports {
+
+    private final AdminContext context;
+    private final BrokerStart start;
+    private final ControllerStateMachine machine;
+    private final MetadataFollower metadata;
+    private final ControllerChannel channel;
+    private final Peers peers;
+    private final Runnable requestHeartbeat;
+    /** The controller has accepted a full report that is still valid. */
+    private boolean isAccepted;
+    /** The response to a report is ignored if this number has changed since the report was sent. */
+    private int logDirChanges;
+    private boolean isLastStopReported;
+
+    ReplicaReporter(AdminContext context, BrokerStart start, ControllerStateMachine machine, MetadataFollower metadata, ControllerChannel channel,
+            Peers peers, Runnable requestHeartbeat) {
+        this.context = context;
+        this.start = start;
+        this.machine = machine;
+        this.metadata = metadata;
+        this.channel = channel;
+        this.peers = peers;
+        this.requestHeartbeat = requestHeartbeat;
+    }
+
+    /** Directs all further requests to the controller of this view, which needs a full report. */
+    void attach(ClusterView view) {
+        isAccepted = false;
+        channel.to(view.controller(), view.controllerEpoch());
+    }
+
+    /** Sends the full report unless the controller has accepted it. */
+    void reportIfNeeded() {
+        if (!isAccepted) {
+            report();
+        }
+    }
+
+    /** A log directory has failed, is full or has space again. If the report cannot be sent now, the next heartbeat sends it. */
+    void onLogDirChanged() {
+        context.executeUnlessStopping(() -> {
+            isAccepted = false;
+            logDirChanges++;
+            if (machine.state().epoch() != ControllerState.NO_EPOCH) {
+                report();
+            }
+        });
+    }
+
+    private void report() {
+        long highestChange = metadata.highestChange();
+        List<HeldReplica> replicas = start.replicas().get(); // Before allOnline: a directory that fails in between explains the missing replicas.
+        Held report = new Held(start.brokerId(), start.incarnation(), highestChange, start.lastStop().isIntact(), context.allOnline(), replicas);
+        machine.active().ifPresentOrElse(controller -> {
+            if (controller.onReplicaReport(report) == Errors.NONE) {
+                onAccepted();
+            }
+        }, () -> send(report));
+    }
+
+    private void send(Held report) {
+        long sentInEpoch = machine.state().epoch();
+        int sentAfterChanges = logDirChanges;
+        peers.send(context.image().controllerId(), PrivateApiKey.REPORT_REPLICAS, ControllerMessages.write(channel.stamp(), report))
+                .whenComplete((response, error) -> context.executeUnlessStopping(() -> {
+                    if (error == null && machine.state().epoch() == sentInEpoch && logDirChanges == sentAfterChanges
+                            && ControllerMessages.errors(response).equals(List.of(Errors.NONE))) {
+                        onAccepted();
+                    }
+                }));
+    }
+
+    private void onAccepted() {
+        isAccepted = true;
+        if (start.formerRoles().end() && !machine.isActive()) {
+            metadata.rewind();
+            requestHeartbeat.run();
+        }
+        if (!isLastStopReported) {
+            isLastStopReported = true;
+            start.lastStop().reckonedWith();
+        }
+        onTopicsDeleted(metadata.deletedTopics());
+    }
+
+    /**
+     * Reports the deleted topics of which this broker has no logs, because it never had any or removed them at its start. Topics whose deletion is
+     * under way in the image are reported by {@link #removed} instead.
+     */
+    void onTopicsDeleted(Set<Uuid> topics) {
+        if (!isAccepted) {
+            return;
+        }
+        Set<Uuid> absent = new HashSet<>(topics);
+        absent.removeAll(context.image().underway().deleted().keySet());
+        if (absent.isEmpty() || !context.allOnline()) {
+            return;
+        }
+        start.replicas().get().forEach(replica -> absent.remove(replica.topicId()));
+        if (!absent.isEmpty()) {
+            reportRemoved(absent.stream().map(id -> new Removed(start.brokerId(), id, true, null)).toList());
+        }
+    }
+
+    @Override
+    public void opened(List<Opened> logs) {
+        context.executeUnlessStopping(() -> machine.active().ifPresentOrElse(controller -> controller.onLogsOpened(logs),
+                () -> channel.tell(PrivateApiKey.REPORT_LOGS, ControllerMessages.write(logs, List.of()))));
+    }
+
+    @Override
+    public void removed(int broker, Uuid topicId, boolean complete, Throwable failure) {
+        String message = failure == null ? null : String.valueOf(failure.getMessage());
+        context.executeUnlessStopping(() -> reportRemoved(List.of(new Removed(broker, topicId, complete, message))));
+    }
+
+    private void reportRemoved(List<Removed> topics) {
+        machine.active().ifPresentOrElse(controller -> controller.onLogsRemoved(topics),
+                () -> channel.tell(PrivateApiKey.REPORT_LOGS, ControllerMessages.write(List.of(), topics)));
+    }
+}

@@ -23,7 +23,6 @@ import org.milena.broker.config.LogConfigs;
 import org.milena.broker.controller.config.SettingsBesideLogs;
 import org.milena.broker.controller.config.UnknownSettings;
 import org.milena.broker.controller.context.AdminContext;
-import org.milena.broker.controller.context.MetadataChanges;
 import org.milena.broker.controller.partition.Elections;
 import org.milena.broker.controller.placement.InternalTopics;
 import org.milena.broker.controller.placement.Placement;
@@ -38,6 +37,7 @@ import org.milena.broker.metadata.MetadataImages;
 import org.milena.broker.metadata.MetadataStore.PartitionRow;
 import org.milena.broker.metadata.MetadataStore.Snapshot;
 import org.milena.broker.metadata.MetadataStore.TopicRow;
+import org.milena.broker.metadata.TopicKind;
 
 /**
  * Brings database and log directories together when the broker starts. The database leads; what only the directories know is
@@ -79,8 +79,8 @@ public final class StartupReconciliation {
         context.logs().deleteLeftovers(snapshot.deleted());
         context.logs().found().forEach(this::adopt);
         MetadataImage empty = new MetadataImage(context.image().version(), clusterId, config.nodeId(), List.copyOf(brokers), Map.of(), Map.of(),
-                MetadataChanges.copy(snapshot.configs().getOrDefault("broker", Map.of())),
-                        MetadataChanges.copy(snapshot.configs().getOrDefault("group", Map.of())));
+                TopicKind.copy(snapshot.configs().getOrDefault("broker", Map.of())),
+                        TopicKind.copy(snapshot.configs().getOrDefault("group", Map.of())));
         return MetadataImages.with(empty, stored().stream()
                 .map(topic -> MetadataImages.withPartitions(topic, topic.partitions().stream().map(PartitionImage::withoutLeader).toList()))
                         .toList());

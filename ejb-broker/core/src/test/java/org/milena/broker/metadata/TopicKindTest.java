@@ -1,4 +1,4 @@
-package org.milena.broker.controller.context;
+package org.milena.broker.metadata;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,23 +7,21 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
-import org.milena.broker.metadata.MetadataImage;
-import org.milena.broker.metadata.MetadataImages;
 import org.milena.broker.metadata.MetadataStore.Changes;
 import org.milena.broker.metadata.MetadataStore.PartitionRow;
 import org.milena.broker.metadata.MetadataStore.TopicRow;
 
 /** What a broker makes of the metadata that it reads. */
-class MetadataChangesTest {
+class TopicKindTest {
 
     private static final Uuid ORDERS = new Uuid(1, 1);
 
     private static MetadataImage without(Set<Uuid> deleted) {
         TopicRow orders = new TopicRow(ORDERS, "orders", false, false, List.of(new PartitionRow(0, 1, 0, List.of(1), List.of(1), 1)), Map.of());
-        MetadataImage before = MetadataChanges.apply(MetadataImages.empty("c"), new Changes(1, true, List.of(orders), Set.of(), null, Set.of()), 1,
+        MetadataImage before = TopicKind.apply(MetadataImages.empty("c"), new Changes(1, true, List.of(orders), Set.of(), null, Set.of()), 1,
                 List.of());
         assertThat(before.topic("orders")).isNotNull();
-        return MetadataChanges.apply(before, new Changes(2, true, List.of(), Set.of(), null, deleted), 1, List.of());
+        return TopicKind.apply(before, new Changes(2, true, List.of(), Set.of(), null, deleted), 1, List.of());
     }
 
     @Test

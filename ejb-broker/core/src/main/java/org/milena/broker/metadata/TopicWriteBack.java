@@ -1,4 +1,4 @@
-package org.milena.broker.controller.recovery;
+package org.milena.broker.metadata;
 
 import static java.lang.System.Logger.Level.ERROR;
 
@@ -12,11 +12,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
-import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
-import org.milena.broker.metadata.MetadataImages;
-import org.milena.broker.metadata.MetadataStore;
 import org.milena.broker.metadata.MetadataStore.Changes;
 import org.milena.broker.metadata.MetadataStore.PartitionRow;
 import org.milena.broker.metadata.MetadataStore.PartitionUpdate;
@@ -29,9 +26,9 @@ import org.milena.broker.metadata.MetadataStore.TopicRow;
  *
  * <p>Can be cut short anywhere, and begins again with the next controller.
  */
-public final class ForgottenChanges {
+public final class TopicWriteBack {
 
-    private static final System.Logger LOG = System.getLogger(ForgottenChanges.class.getName());
+    private static final System.Logger LOG = System.getLogger(TopicWriteBack.class.getName());
 
     /** More elections than the controller before can have held without this broker's knowledge. */
     static final int UNSEEN_EPOCHS = 1_000;
@@ -46,7 +43,7 @@ public final class ForgottenChanges {
      * @param seen   what this broker knows
      * @param hasAll it has decided itself until now; else another may have changed leaders and in-sync replicas without its knowledge
      */
-    public ForgottenChanges(MetadataStore store, MetadataImage seen, boolean hasAll, Set<Integer> living) {
+    public TopicWriteBack(MetadataStore store, MetadataImage seen, boolean hasAll, Set<Integer> living) {
         this.store = store;
         this.seen = seen;
         this.hasAll = hasAll;

@@ -1,4 +1,4 @@
-package org.milena.broker.controller.context;
+package org.milena.broker.metadata;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -8,18 +8,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.Uuid;
-import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.metadata.MetadataImage.Underway;
-import org.milena.broker.metadata.MetadataImages;
 import org.milena.broker.metadata.MetadataStore.Changes;
 
 /** Makes the next image out of what the metadata store says has changed. */
-public final class MetadataChanges {
+public final class TopicKind {
 
-    private MetadataChanges() {
+    private TopicKind() {
     }
 
     /** Partitions that have never had a leader are planned, and topics that were deleted are there for their logs to be removed. */

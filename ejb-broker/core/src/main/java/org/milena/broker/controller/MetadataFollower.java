@@ -8,7 +8,6 @@ import org.milena.broker.controller.context.AdminContext;
 import org.milena.broker.controller.recovery.FormerRoles;
 import org.milena.broker.metadata.MetadataImages;
 import org.milena.broker.metadata.MetadataStore.Changes;
-import org.milena.broker.metadata.TopicKind;
 
 /**
  * Reads changes from the metadata store and publishes the next image: continuously on a follower, and once per epoch on the active controller.
@@ -56,7 +55,7 @@ final class MetadataFollower {
         Set<Uuid> newlyDeleted = new HashSet<>(stored.deleted());
         newlyDeleted.removeAll(deletedTopics);
         context.broker().removeUnseen(newlyDeleted);
-        context.cache().publish(TopicKind.apply(context.image(), visible, heartbeat.view().controller(), heartbeat.brokers()));
+        context.cache().publish(MetadataImages.apply(context.image(), visible, heartbeat.view().controller(), heartbeat.brokers()));
         position = stored.changes();
         deletedTopics = stored.deleted();
         return newlyDeleted;

@@ -3,7 +3,7 @@ package org.milena.broker.controller;
 import org.milena.broker.cluster.Membership;
 import org.milena.broker.controller.context.AdminContext;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
-import org.milena.broker.metadata.TopicWriteBack;
+import org.milena.broker.metadata.WriteBack;
 
 /**
  * One recovery from a rollback of the metadata store (rules 7): it decides when this broker writes its image back, and does so. The last active
@@ -48,7 +48,7 @@ final class RollbackRecovery {
     /** Writes the image back and ends the controller epoch in the store, so that every broker reloads the metadata and reports its replicas again. */
     void writeBack(HeartbeatResult heartbeat) {
         metadata.writeInEpoch(heartbeat.ownEpoch());
-        new TopicWriteBack(context.store(), context.image(), isImageComplete, heartbeat.live().keySet()).putBack();
+        new WriteBack(context.store(), context.image(), isImageComplete, heartbeat.live().keySet()).run();
         long highestIncarnation = context.image().brokers().stream().mapToLong(BrokerImage::incarnation).max().orElse(0);
         context.store().newIncarnation(start.brokerId(), Math.max(start.incarnation(), highestIncarnation));
         context.store().countAbove(Math.max(metadata.highestChange(), heartbeat.view().changes()) + LEAP,

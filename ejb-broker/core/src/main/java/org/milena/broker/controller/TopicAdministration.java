@@ -75,6 +75,7 @@ import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.metadata.MetadataImages;
+import org.milena.broker.metadata.MetadataKinds;
 import org.milena.broker.metadata.MetadataStore.Snapshot;
 import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.time.BrokerClock;
@@ -161,7 +162,7 @@ public final class TopicAdministration {
     }
 
     private BrokerConfig withDynamicValues(Snapshot snapshot) {
-        var dynamic = snapshot.configs().getOrDefault("broker", Map.of());
+        var dynamic = MetadataKinds.BROKER_CONFIGS.decode(snapshot.configs());
         var config = context.config().get();
         return config.with(dynamic.getOrDefault("", Map.of()), dynamic.getOrDefault(String.valueOf(config.nodeId()), Map.of()));
     }

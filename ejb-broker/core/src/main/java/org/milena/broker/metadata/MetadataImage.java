@@ -11,18 +11,17 @@ import org.apache.kafka.common.Uuid;
  * @param topicsByName  topics by name
  * @param topicsById    the same topics by id
  * @param underway      what is decided and clients are not shown
- * @param brokerConfigs dynamic broker configs: of the cluster under the key "", of one broker under its id
- * @param groupConfigs  dynamic configs by group id
+ * @param resources     all other kinds of metadata; see {@link #get}
  */
 public record MetadataImage(long version, String clusterId, int controllerId, List<BrokerImage> brokers,
-                            Map<String, TopicImage> topicsByName, Map<Uuid, TopicImage> topicsById, Underway underway,
-                            Map<String, Map<String, String>> brokerConfigs, Map<String, Map<String, String>> groupConfigs) {
+                            Map<String, TopicImage> topicsByName, Map<Uuid, TopicImage> topicsById, Underway underway, Resources resources) {
 
-    /** With nothing underway. */
+    /** An image with nothing underway and with no resources other than these configs. */
     public MetadataImage(long version, String clusterId, int controllerId, List<BrokerImage> brokers,
                          Map<String, TopicImage> topicsByName, Map<Uuid, TopicImage> topicsById,
                          Map<String, Map<String, String>> brokerConfigs, Map<String, Map<String, String>> groupConfigs) {
-        this(version, clusterId, controllerId, brokers, topicsByName, topicsById, Underway.NOTHING, brokerConfigs, groupConfigs);
+        this(version, clusterId, controllerId, brokers, topicsByName, topicsById, Underway.NOTHING,
+                Resources.NONE.with(MetadataKinds.BROKER_CONFIGS, brokerConfigs).with(MetadataKinds.GROUP_CONFIGS, groupConfigs));
     }
 
     /**
@@ -106,9 +105,24 @@ public record MetadataImage(long version, String clusterId, int controllerId, Li
         return topicsById.get(id);
     }
 
+    /** All resources of one kind. Does not allocate. */
+    public <K, V> Map<K, V> get(ResourceKind<K, V> kind) {
+        return resources.get(kind);
+    }
+
+    /** See {@link MetadataKinds#BROKER_CONFIGS}. */
+    public Map<String, Map<String, String>> brokerConfigs() {
+        return get(MetadataKinds.BROKER_CONFIGS);
+    }
+
+    /** See {@link MetadataKinds#GROUP_CONFIGS}. */
+    public Map<String, Map<String, String>> groupConfigs() {
+        return get(MetadataKinds.GROUP_CONFIGS);
+    }
+
     /** Whether nobody but brokers could tell the two apart; both are of one history. */
     boolean showsTheSameAs(MetadataImage other) {
         return topicsById == other.topicsById && brokers == other.brokers && controllerId == other.controllerId
-                && brokerConfigs == other.brokerConfigs && groupConfigs == other.groupConfigs && clusterId.equals(other.clusterId);
+                && resources == other.resources && clusterId.equals(other.clusterId);
     }
 }

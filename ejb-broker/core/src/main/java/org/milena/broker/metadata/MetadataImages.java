@@ -10,7 +10,9 @@ import org.milena.broker.metadata.MetadataImage.BrokerImage;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.metadata.MetadataImage.Underway;
+import org.milena.broker.metadata.MetadataStore.Changes;
 import org.milena.broker.metadata.MetadataStore.PartitionRow;
+import org.milena.broker.metadata.MetadataStore.Snapshot;
 import org.milena.broker.metadata.MetadataStore.TopicRow;
 
 /** Makes the next {@link MetadataImage} out of one and a change. */
@@ -21,7 +23,22 @@ public final class MetadataImages {
 
     /** Before anything is loaded. */
     public static MetadataImage empty(String clusterId) {
-        return new MetadataImage(0, clusterId, -1, List.of(), Map.of(), Map.of(), Map.of(), Map.of());
+        return new MetadataImage(0, clusterId, -1, List.of(), Map.of(), Map.of(), Underway.NOTHING, Resources.NONE);
+    }
+
+    /** The next image of a broker that has read these changes from the store. */
+    public static MetadataImage apply(MetadataImage image, Changes changes, int controllerId, List<BrokerImage> brokers) {
+        MetadataImage next = image;
+        for (MetadataKind kind : MetadataKinds.all()) {
+            next = kind.apply(next, changes);
+        }
+        return withBrokers(next, controllerId, brokers);
+    }
+
+    /** The image from which a standalone broker starts: all resources of the snapshot, and no topics until they are reconciled with the logs. */
+    public static MetadataImage withoutTopics(Snapshot snapshot, long version, String clusterId, int controllerId, List<BrokerImage> brokers) {
+        Resources resources = Resources.decode(snapshot.configs());
+        return new MetadataImage(version, clusterId, controllerId, List.copyOf(brokers), Map.of(), Map.of(), Underway.NOTHING, resources);
     }
 
     public static TopicImage topic(TopicRow row) {
@@ -57,39 +74,23 @@ public final class MetadataImages {
 
     private static MetadataImage withTopics(MetadataImage image, Map<String, TopicImage> byName, Map<Uuid, TopicImage> byId) {
         return new MetadataImage(image.version() + 1, image.clusterId(), image.controllerId(), image.brokers(),
-                Collections.unmodifiableMap(byName), Collections.unmodifiableMap(byId), image.underway(), image.brokerConfigs(),
-                        image.groupConfigs());
+                Collections.unmodifiableMap(byName), Collections.unmodifiableMap(byId), image.underway(), image.resources());
     }
 
     /** Clients see nothing of it. */
     public static MetadataImage withUnderway(MetadataImage image, Map<Uuid, TopicImage> planned, Map<Uuid, TopicImage> deleted) {
         return new MetadataImage(image.version() + 1, image.clusterId(), image.controllerId(), image.brokers(), image.topicsByName(),
-                image.topicsById(), new Underway(Map.copyOf(planned), Map.copyOf(deleted)), image.brokerConfigs(), image.groupConfigs());
+                image.topicsById(), new Underway(Map.copyOf(planned), Map.copyOf(deleted)), image.resources());
     }
 
     public static MetadataImage withBrokers(MetadataImage image, int controllerId, List<BrokerImage> brokers) {
         return new MetadataImage(image.version() + 1, image.clusterId(), controllerId, List.copyOf(brokers), image.topicsByName(),
-                image.topicsById(), image.underway(), image.brokerConfigs(), image.groupConfigs());
+                image.topicsById(), image.underway(), image.resources());
     }
 
-    public static MetadataImage withBrokerConfigs(MetadataImage image, Map<String, Map<String, String>> configs) {
-        return new MetadataImage(image.version() + 1, image.clusterId(), image.controllerId(), image.brokers(), image.topicsByName(),
-                image.topicsById(), image.underway(), Map.copyOf(configs), image.groupConfigs());
-    }
-
-    public static MetadataImage withGroupConfigs(MetadataImage image, Map<String, Map<String, String>> configs) {
-        return new MetadataImage(image.version() + 1, image.clusterId(), image.controllerId(), image.brokers(), image.topicsByName(),
-                image.topicsById(), image.underway(), image.brokerConfigs(), Map.copyOf(configs));
-    }
-
-    public static Map<String, Map<String, String>> put(Map<String, Map<String, String>> all, String name, Map<String, String> settings) {
-        Map<String, Map<String, String>> result = new HashMap<>(all);
-        if (settings.isEmpty()) {
-            result.remove(name);
-        } else {
-            result.put(name, Map.copyOf(settings));
-        }
-        return result;
+    static MetadataImage withResources(MetadataImage image, long version, Resources resources) {
+        return new MetadataImage(version, image.clusterId(), image.controllerId(), image.brokers(), image.topicsByName(), image.topicsById(),
+                image.underway(), resources);
     }
 
     public static TopicImage withPartitions(TopicImage topic, List<PartitionImage> partitions) {

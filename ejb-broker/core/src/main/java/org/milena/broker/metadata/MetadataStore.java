@@ -99,8 +99,8 @@ public interface MetadataStore {
     }
 
     /**
-     * Sets (value) and removes (null) keys of one resource; {@code type} is {@code topic}, {@code broker} or {@code group}; name "" is the
-     * cluster-wide broker default.
+     * Sets (value) and removes (null) keys of one resource. {@code type} is a {@link MetadataKind#type()}; the store treats all types but
+     * {@code topic} alike, and needs no change for a new one.
      */
     void alterConfigs(String type, String name, Map<String, String> changes);
 

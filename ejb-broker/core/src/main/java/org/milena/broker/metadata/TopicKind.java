@@ -6,22 +6,26 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.apache.kafka.common.Uuid;
-import org.milena.broker.metadata.MetadataImage.BrokerImage;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.metadata.MetadataImage.Underway;
 import org.milena.broker.metadata.MetadataStore.Changes;
 
-/** Makes the next image out of what the metadata store says has changed. */
-public final class TopicKind {
+/**
+ * Topics with their partitions and configs. Unlike a {@link ResourceKind}, they have tables of their own, are read incrementally and are changed by
+ * compare-and-set. Logs are deleted only after an explicit deletion, never because the store merely lacks a topic.
+ */
+final class TopicKind implements MetadataKind {
 
-    private TopicKind() {
+    @Override
+    public String type() {
+        return "topic";
     }
 
-    /** Partitions that have never had a leader are planned, and topics that were deleted are there for their logs to be removed. */
-    public static MetadataImage apply(MetadataImage image, Changes changes, int controller, List<BrokerImage> brokers) {
+    /** Partitions that have never had a leader become planned. Deleted topics stay in the image until their logs are removed. */
+    @Override
+    public MetadataImage apply(MetadataImage image, Changes changes) {
         Set<Uuid> allGone = gone(image, changes);
         boolean otherTopics = !changes.topics().isEmpty() || !allGone.isEmpty();
         Map<String, TopicImage> byName = otherTopics ? new HashMap<>(image.topicsByName()) : image.topicsByName();
@@ -56,10 +60,8 @@ public final class TopicKind {
         });
         Underway underway = planned.equals(image.underway().planned()) && deleted.equals(image.underway().deleted()) ? image.underway()
                 : new Underway(Map.copyOf(planned), Map.copyOf(deleted));
-        var settings = changes.settings();
-        return new MetadataImage(image.version() + 1, image.clusterId(), controller, brokers, byName, byId, underway,
-                settings == null ? image.brokerConfigs() : copy(settings.getOrDefault("broker", Map.of())),
-                settings == null ? image.groupConfigs() : copy(settings.getOrDefault("group", Map.of())));
+        return new MetadataImage(image.version(), image.clusterId(), image.controllerId(), image.brokers(), byName, byId, underway,
+                image.resources());
     }
 
     private static Set<Uuid> gone(MetadataImage image, Changes changes) {
@@ -72,8 +74,13 @@ public final class TopicKind {
         return gone;
     }
 
-    public static Map<String, Map<String, String>> copy(Map<String, Map<String, String>> configs) {
-        return configs.entrySet().stream().filter(e -> !e.getValue().isEmpty())
-                .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, e -> Map.copyOf(e.getValue())));
+    @Override
+    public String writeBack(WriteBack writeBack) {
+        return new TopicWriteBack(writeBack).run();
+    }
+
+    @Override
+    public String toString() {
+        return type();
     }
 }

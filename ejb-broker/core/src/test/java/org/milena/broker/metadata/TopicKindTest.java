@@ -18,10 +18,10 @@ class TopicKindTest {
 
     private static MetadataImage without(Set<Uuid> deleted) {
         TopicRow orders = new TopicRow(ORDERS, "orders", false, false, List.of(new PartitionRow(0, 1, 0, List.of(1), List.of(1), 1)), Map.of());
-        MetadataImage before = TopicKind.apply(MetadataImages.empty("c"), new Changes(1, true, List.of(orders), Set.of(), null, Set.of()), 1,
+        MetadataImage before = MetadataImages.apply(MetadataImages.empty("c"), new Changes(1, true, List.of(orders), Set.of(), null, Set.of()), 1,
                 List.of());
         assertThat(before.topic("orders")).isNotNull();
-        return TopicKind.apply(before, new Changes(2, true, List.of(), Set.of(), null, deleted), 1, List.of());
+        return MetadataImages.apply(before, new Changes(2, true, List.of(), Set.of(), null, deleted), 1, List.of());
     }
 
     @Test

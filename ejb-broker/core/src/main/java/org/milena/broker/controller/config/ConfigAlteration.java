@@ -23,9 +23,10 @@ import org.milena.broker.config.GroupKeys;
 import org.milena.broker.config.TopicKeys;
 import org.milena.broker.controller.context.AdminContext;
 import org.milena.broker.controller.context.RegisteredBrokers;
-import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.metadata.MetadataImages;
+import org.milena.broker.metadata.MetadataKinds;
+import org.milena.broker.metadata.ResourceKind;
 
 /** Alters the settings of topics, brokers and groups; runs on the serial executor. */
 public final class ConfigAlteration {
@@ -126,16 +127,14 @@ public final class ConfigAlteration {
     private void alterBroker(Alteration alteration, boolean validateOnly) {
         String name = alteration.resource().name();
         checkBroker(name);
-        MetadataImage image = context.image();
-        Map<String, String> current = image.brokerConfigs().getOrDefault(name, Map.of());
+        Map<String, String> current = context.image().brokerConfigs().getOrDefault(name, Map.of());
         Map<String, String> next = next(alteration, BrokerKeys.KEYS, current);
         ConfigValidation.broker(name, next, context.config().get());
         NewTopicConfigs.check(ConfigChange.difference(current, next), registered);
         if (validateOnly) {
             return;
         }
-        context.store().alterConfigs("broker", name, changes(alteration, current, next));
-        context.cache().publish(MetadataImages.withBrokerConfigs(image, MetadataImages.put(image.brokerConfigs(), name, next)));
+        write(MetadataKinds.BROKER_CONFIGS, alteration, next);
         LOG.log(INFO, "Dynamic settings of {0} are now {1}", name.isEmpty() ? "all brokers" : "broker " + name, next);
     }
 
@@ -159,16 +158,19 @@ public final class ConfigAlteration {
         if (name.isEmpty()) {
             throw new InvalidRequestException("Default group resources are not allowed.");
         }
-        MetadataImage image = context.image();
-        Map<String, String> current = image.groupConfigs().getOrDefault(name, Map.of());
+        Map<String, String> current = context.image().groupConfigs().getOrDefault(name, Map.of());
         Map<String, String> next = next(alteration, GroupKeys.KEYS, current);
         ConfigValidation.group(next, context.config().get());
         if (validateOnly) {
             return;
         }
-        context.store().alterConfigs("group", name, changes(alteration, current, next));
-        context.cache().publish(MetadataImages.withGroupConfigs(image, MetadataImages.put(image.groupConfigs(), name, next)));
+        write(MetadataKinds.GROUP_CONFIGS, alteration, next);
         LOG.log(INFO, "Settings of group {0} are now {1}", name, next);
+    }
+
+    private void write(ResourceKind<String, Map<String, String>> kind, Alteration alteration, Map<String, String> next) {
+        List<String> requested = alteration.operations().stream().map(Operation::key).toList();
+        context.cache().publish(kind.write(context.store(), context.image(), alteration.resource().name(), next, requested));
     }
 
     /** Reads the operations of a request; an unknown type becomes null, which is refused when its turn comes. */

@@ -10,12 +10,16 @@ import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import org.milena.broker.controller.context.AdminContext;
 import org.milena.broker.log.LogDirectory;
+import org.milena.broker.metadata.MetadataImage;
+import org.milena.broker.metadata.MetadataKinds;
 import org.milena.broker.metadata.MetadataStore.Snapshot;
+import org.milena.broker.metadata.ResourceKind;
+import org.milena.broker.metadata.ResourceKind.Backup;
 
 /**
- * The dynamic settings of brokers and groups, kept in the log directories as well, and by which start. A database that is new, or older than the
- * logs,
- * takes them from there: its own would delete what they were keeping.
+ * Keeps a copy of every kind of metadata that is declared with {@link Backup#LOG_DIRS}, such as dynamic broker configs, in each log directory,
+ * together with the incarnation that wrote it. A database that is new or older than the logs is restored from this copy at startup: stale retention
+ * configs, for example, would delete records.
  */
 public final class SettingsBesideLogs {
 
@@ -105,23 +109,29 @@ public final class SettingsBesideLogs {
         return ofLastStart().containsKey(MEMBER);
     }
 
+    private static List<ResourceKind<?, ?>> copiedKinds() {
+        return MetadataKinds.resources().stream().filter(kind -> kind.backup() == Backup.LOG_DIRS).toList();
+    }
+
     /** Those of topics are beside each topic's logs, and not here. */
     private void remove(Map<String, Map<String, Map<String, String>>> configs) {
-        for (String type : List.of("broker", "group")) {
-            configs.getOrDefault(type, Map.of()).forEach((name, settings) -> {
+        for (ResourceKind<?, ?> kind : copiedKinds()) {
+            configs.getOrDefault(kind.type(), Map.of()).forEach((name, settings) -> {
                 Map<String, String> none = new HashMap<>();
                 settings.keySet().forEach(key -> none.put(key, null));
-                context.store().alterConfigs(type, name, none);
+                context.store().alterConfigs(kind.type(), name, none);
             });
         }
     }
 
     /** Writes the image's into each directory, in its own time: the database has the truth, so nobody waits, nor fails with it. */
     void save() {
-        var settings = Map.of("broker", context.image().brokerConfigs(), "group", context.image().groupConfigs(),
-                INCARNATION, Map.of("", member
-                        ? Map.of(INCARNATION, String.valueOf(incarnation), MEMBER, "true", CHANGES, String.valueOf(changes))
-                        : Map.of(INCARNATION, String.valueOf(incarnation))));
+        Map<String, Map<String, Map<String, String>>> settings = new HashMap<>();
+        MetadataImage image = context.image();
+        copiedKinds().forEach(kind -> settings.put(kind.type(), kind.encode(image)));
+        settings.put(INCARNATION, Map.of("", member
+                ? Map.of(INCARNATION, String.valueOf(incarnation), MEMBER, "true", CHANGES, String.valueOf(changes))
+                : Map.of(INCARNATION, String.valueOf(incarnation))));
         for (LogDirectory directory : context.logs().directories()) {
             try {
                 context.disks().apply(directory).execute(() -> save(directory, settings));

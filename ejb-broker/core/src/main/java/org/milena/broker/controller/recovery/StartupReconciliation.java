@@ -37,7 +37,6 @@ import org.milena.broker.metadata.MetadataImages;
 import org.milena.broker.metadata.MetadataStore.PartitionRow;
 import org.milena.broker.metadata.MetadataStore.Snapshot;
 import org.milena.broker.metadata.MetadataStore.TopicRow;
-import org.milena.broker.metadata.TopicKind;
 
 /**
  * Brings database and log directories together when the broker starts. The database leads; what only the directories know is
@@ -78,9 +77,7 @@ public final class StartupReconciliation {
         });
         context.logs().deleteLeftovers(snapshot.deleted());
         context.logs().found().forEach(this::adopt);
-        MetadataImage empty = new MetadataImage(context.image().version(), clusterId, config.nodeId(), List.copyOf(brokers), Map.of(), Map.of(),
-                TopicKind.copy(snapshot.configs().getOrDefault("broker", Map.of())),
-                        TopicKind.copy(snapshot.configs().getOrDefault("group", Map.of())));
+        MetadataImage empty = MetadataImages.withoutTopics(snapshot, context.image().version(), clusterId, config.nodeId(), brokers);
         return MetadataImages.with(empty, stored().stream()
                 .map(topic -> MetadataImages.withPartitions(topic, topic.partitions().stream().map(PartitionImage::withoutLeader).toList()))
                         .toList());

@@ -1,0 +1,48 @@
+package org.milena.broker.metadata;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import org.milena.broker.metadata.ResourceKind.Backup;
+import org.milena.broker.metadata.ResourceKind.Codec;
+
+/**
+ * The declarations of all kinds of metadata in the image. A new kind is one more {@link ResourceKind} constant here; the stores, the image, the
+ * followers, the startup and the recovery from a rollback need no change.
+ *
+ * <p>The store also holds what belongs to no image: counters, broker registrations and, as type {@code node}, each broker's last {@code log.dirs}.
+ */
+public final class MetadataKinds {
+
+    private static final List<MetadataKind> DECLARED = new ArrayList<>();
+
+    /** Topics with their partitions and configs. */
+    public static final MetadataKind TOPICS = declare(new TopicKind());
+
+    /** Dynamic broker configs by broker id; the cluster-wide defaults have the key "". */
+    public static final ResourceKind<String, Map<String, String>> BROKER_CONFIGS =
+            declare(new ResourceKind<>("broker", Codec.identity(), Codec.identity(), Backup.LOG_DIRS));
+
+    /** Dynamic group configs by group id. */
+    public static final ResourceKind<String, Map<String, String>> GROUP_CONFIGS =
+            declare(new ResourceKind<>("group", Codec.identity(), Codec.identity(), Backup.LOG_DIRS));
+
+    private MetadataKinds() {
+    }
+
+    private static <T extends MetadataKind> T declare(T kind) {
+        DECLARED.add(kind);
+        return kind;
+    }
+
+    /** In the order of their declaration, in which they are also applied and written back. */
+    public static List<MetadataKind> all() {
+        return Collections.unmodifiableList(DECLARED);
+    }
+
+    /** All kinds but topics. */
+    public static List<ResourceKind<?, ?>> resources() {
+        return DECLARED.stream().filter(ResourceKind.class::isInstance).<ResourceKind<?, ?>>map(ResourceKind.class::cast).toList();
+    }
+}

@@ -13,6 +13,6 @@ import org.milena.broker.replication.HeldReplica;
  * @param replicas    the logs that are open now
  * @param formerRoles the leaderships of earlier incarnations, which this one must not assume
  */
-record BrokerStart(int brokerId, long incarnation, LastStop lastStop, Supplier<List<HeldReplica>> replicas, FormerRoles formerRoles,
+public record BrokerStart(int brokerId, long incarnation, LastStop lastStop, Supplier<List<HeldReplica>> replicas, FormerRoles formerRoles,
         RestoredLogs restoredLogs) {
 }

@@ -23,12 +23,12 @@ final class ClusteredMode implements ControllerMode {
 
     @Override
     public void onDiskSpaceChanged() {
-        controllership.reporter().onLogDirChanged();
+        controllership.onLogDirChanged();
     }
 
     @Override
     public CompletableFuture<Void> onPartitionsOffline(Collection<TopicPartition> partitions) {
-        controllership.reporter().onLogDirChanged();
+        controllership.onLogDirChanged();
         return CompletableFuture.completedFuture(null);
     }
 
@@ -39,7 +39,7 @@ final class ClusteredMode implements ControllerMode {
 
     @Override
     public CompletableFuture<Set<TopicPartition>> electLeaders(ElectionType type, Predicate<TopicPartition> requested) {
-        return CompletableFuture.completedFuture(controllership.asActiveController(controller -> controller.electLeaders(type, requested)));
+        return CompletableFuture.completedFuture(controllership.electLeaders(type, requested));
     }
 
     @Override
@@ -49,6 +49,6 @@ final class ClusteredMode implements ControllerMode {
 
     @Override
     public AlterPartitionReassignmentsResponseData reassign(AlterPartitionReassignmentsRequestData request) {
-        return controllership.asActiveController(controller -> controller.reassign(request));
+        return controllership.reassign(request);
     }
 }

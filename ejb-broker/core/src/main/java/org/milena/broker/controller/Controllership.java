@@ -2,13 +2,19 @@ package org.milena.broker.controller;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.NotControllerException;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.cluster.ClusterView;
@@ -27,6 +33,7 @@ import org.milena.broker.controller.partition.UncleanElections;
 import org.milena.broker.controller.placement.BrokerSizes;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.replication.InSyncChange;
+import org.milena.broker.replication.PartitionReports;
 import org.milena.broker.replication.PartitionReports.Opened;
 import org.milena.broker.time.BrokerClock;
 import org.milena.broker.time.Timer;
@@ -39,8 +46,8 @@ import org.milena.protocol.PrivateApiKey;
  * <p>The metadata store accepts this broker's writes only in an epoch that the broker holds. Any failure of the active controller ends that epoch,
  * because the store may then differ from the image: the next controller reloads the metadata and receives a new report from every broker.
  *
- * <p>Any thread may call the public methods. State changes only on the serial executor, and a heartbeat that is still waiting there is replaced by
- * the next one.
+ * <p>Any thread may call the public methods, except where noted. State changes only on the serial executor, and a heartbeat that is still waiting
+ * there is replaced by the next one.
  */
 public final class Controllership implements Membership.Part, InSyncChange.Proposals {
 
@@ -64,7 +71,7 @@ public final class Controllership implements Membership.Part, InSyncChange.Propo
      * @param onIsrRefused     notified of each ISR change of this broker that the controller refuses
      * @param requestHeartbeat causes a heartbeat now, ahead of its schedule
      */
-    Controllership(AdminContext context, PartitionChanges partitions, BrokerStart start, Peers peers, Timer timer, BrokerClock clock,
+    public Controllership(AdminContext context, PartitionChanges partitions, BrokerStart start, Peers peers, Timer timer, BrokerClock clock,
             Consumer<InSyncChange> onIsrRefused, Runnable requestHeartbeat) {
         this.context = context;
         this.start = start;
@@ -83,12 +90,18 @@ public final class Controllership implements Membership.Part, InSyncChange.Propo
         UncleanElections.warnIfEnabled(context.config().get());
     }
 
-    ReplicaReporter reporter() {
+    /** Receives the logs that this broker has created or deleted, and passes them on to the controller. */
+    public PartitionReports reports() {
         return reporter;
     }
 
+    /** A log directory has failed, is full or has space again, so the controller needs a new report of this broker's replicas. */
+    public void onLogDirChanged() {
+        reporter.onLogDirChanged();
+    }
+
     /** The highest change number of the metadata that this broker has seen. */
-    long lastKnownChange() {
+    public long lastKnownChange() {
         return metadata.lastKnownChange();
     }
 
@@ -262,7 +275,7 @@ public final class Controllership implements Membership.Part, InSyncChange.Propo
     }
 
     /** The controller notifies the other brokers of each change to topics, so that they need not wait for their next heartbeat. */
-    void onImagePublished(MetadataImage before, MetadataImage after) {
+    public void onImagePublished(MetadataImage before, MetadataImage after) {
         if (after.controllerId() == start.brokerId() && (before.topicsById() != after.topicsById() || before.underway() != after.underway())) {
             notifyBrokers(after);
         }
@@ -276,6 +289,18 @@ public final class Controllership implements Membership.Part, InSyncChange.Propo
     private void notifyBrokers(MetadataImage image) {
         image.brokers().stream().filter(broker -> broker.id() != start.brokerId())
                 .forEach(broker -> peers.send(broker.id(), PrivateApiKey.METADATA_CHANGED, ControllerMessages.news(start.brokerId())));
+    }
+
+    // ---- admin requests
+
+    /** Called on the serial executor; throws {@link NotControllerException} unless this broker is the active controller. */
+    public Set<TopicPartition> electLeaders(ElectionType type, Predicate<TopicPartition> requested) {
+        return asActiveController(controller -> controller.electLeaders(type, requested));
+    }
+
+    /** Called on the serial executor; throws {@link NotControllerException} unless this broker is the active controller. */
+    public AlterPartitionReassignmentsResponseData reassign(AlterPartitionReassignmentsRequestData request) {
+        return asActiveController(controller -> controller.reassign(request));
     }
 
     // ---- requests from other brokers
@@ -332,7 +357,7 @@ public final class Controllership implements Membership.Part, InSyncChange.Propo
      *
      * @throws NotControllerException if this broker is not the active controller, or the operation has failed
      */
-    <T> T asActiveController(Function<ActiveController, T> operation) {
+    private <T> T asActiveController(Function<ActiveController, T> operation) {
         ActiveController controller = machine.active().orElseThrow(() -> new NotControllerException("This broker is not the controller"));
         try {
             return operation.apply(controller);

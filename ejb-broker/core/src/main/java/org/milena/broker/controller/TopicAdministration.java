@@ -206,7 +206,7 @@ public final class TopicAdministration {
                 refused -> Optional.ofNullable(replicas.led(refused.partition().topic(), refused.partition().partition()))
                         .ifPresent(partition -> partition.refused(refused.version())), requestHeartbeat);
         mode = new ClusteredMode(controllership, settings);
-        context.broker().reportTo(controllership.reporter());
+        context.broker().reportTo(controllership.reports());
         context.broker().beside(!settings.databaseIsOlder(), retry -> timer.schedule(RETRY_MS, () -> context.submit(() -> {
             retry.run();
             return null;

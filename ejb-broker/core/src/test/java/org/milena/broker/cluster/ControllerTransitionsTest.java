@@ -1,0 +1,72 @@
+package org.milena.broker.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Random;
+import org.apache.kafka.common.message.CreateTopicsRequestData;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.milena.broker.controller.AdminFixture;
+import org.milena.broker.metadata.InMemoryMetadataStore;
+import org.milena.broker.testing.Logged;
+
+/** The controller states that the brokers of a simulated cluster pass through, as an operator reads them in the log. */
+class ControllerTransitionsTest {
+
+    private final SimCluster cluster = new SimCluster(new Random(1), 3);
+    private SimNode controller;
+    private SimNode follower;
+    private Logged log;
+
+    @BeforeEach
+    void electAController() {
+        cluster.world.advance(2_000);
+        controller = cluster.node(cluster.store.view().controller());
+        follower = cluster.node(controller.id % 3 + 1);
+        log = new Logged("org.milena.broker.controller");
+    }
+
+    @AfterEach
+    void closeLog() {
+        log.close();
+    }
+
+    private List<String> statesOf(SimNode node) {
+        return log.messages().stream().filter(message -> message.startsWith("Controller state of broker " + node.id + " changes"))
+                .map(message -> message.replaceFirst(".*? to (\\w+).*", "$1")).toList();
+    }
+
+    private void createTopic() {
+        CreateTopicsRequestData request = new CreateTopicsRequestData().setTimeoutMs(10_000);
+        request.topics().add(AdminFixture.topic("orders", 1));
+        controller.topics.createTopics(request);
+        cluster.world.advance(2_000);
+    }
+
+    @Test
+    void aHealthyClusterHasNoTransitions() {
+        createTopic();
+        assertThat(follower.image().topic("orders")).isNotNull();
+        assertThat(cluster.nodes).allSatisfy(node -> assertThat(statesOf(node)).isEmpty());
+    }
+
+    @Test
+    void oneFollowerReplacesAFailedController() {
+        controller.kill();
+        cluster.world.advance(10_000);
+        assertThat(cluster.nodes).filteredOn(SimNode::answers).extracting(this::statesOf)
+                .containsExactlyInAnyOrder(List.of("Active"), List.of("Follower"));
+    }
+
+    @Test
+    void theControllerRepairsARollbackAndBeginsANewEpoch() {
+        InMemoryMetadataStore backup = cluster.store.copy();
+        createTopic();
+        cluster.store.goBackTo(backup);
+        cluster.world.advance(5_000);
+        assertThat(statesOf(controller)).containsExactly("Recovering", "Resigned", "Active");
+        assertThat(statesOf(follower)).endsWith("Follower").doesNotContain("Active", "Unattached");
+    }
+}

@@ -12,6 +12,7 @@ import org.milena.broker.api.access.AuditTrail;
 import org.milena.broker.api.access.Users;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.NameLimits;
+import org.milena.broker.authorizer.Authorizer;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.handler.Access;
 import org.milena.broker.handler.audit.AuditLog;
@@ -40,6 +41,7 @@ public final class AccessControl implements AutoCloseable {
     private final AuditLog audit;
     private final UserDirectory users;
     private final Permissions permissions;
+    private final Authorizer authorizer;
     private final Map<String, Instant> keptUse = new HashMap<>();
     private int looks;
     private int looksAtOthers;
@@ -64,6 +66,7 @@ public final class AccessControl implements AutoCloseable {
         audit = new AuditLog(former, trail::add);
         users = new UserDirectory(store, clock, audit, company, new Passwords(), administrator::changed);
         permissions = new Permissions(users::find);
+        authorizer = new RoleAuthorizer(users::find);
     }
 
     /** The first start ever makes an administrator. */
@@ -121,6 +124,10 @@ public final class AccessControl implements AutoCloseable {
 
     public Access permissions() {
         return permissions;
+    }
+
+    public Authorizer authorizer() {
+        return authorizer;
     }
 
     public AuditLog audit() {

@@ -5,6 +5,9 @@ import java.util.concurrent.Executor;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.milena.broker.authorizer.Authorization;
+import org.milena.broker.authorizer.Authorizer;
+import org.milena.broker.authorizer.Principal;
 import org.milena.broker.time.Timer;
 
 /**
@@ -29,6 +32,11 @@ public interface RequestContext {
     InetAddress clientAddress();
 
     KafkaPrincipal principal();
+
+    /** The broker's authorizer, bound to the sender of this request. A connection returns the same object for each of its requests. */
+    default Authorization authorization() {
+        return new Authorization(Authorizer.ALLOW_ALL, new Principal(principal(), clientAddress(), Principal.Origin.CLIENT));
+    }
 
     /**
      * The listener the client connected to, e.g. {@code PLAINTEXT}; for requests from inside the server, what they came through, e.g. {@code

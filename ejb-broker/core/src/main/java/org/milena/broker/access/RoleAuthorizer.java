@@ -1,0 +1,101 @@
+package org.milena.broker.access;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.apache.kafka.common.resource.ResourceType;
+import org.milena.broker.api.access.Role;
+import org.milena.broker.api.access.User;
+import org.milena.broker.authorizer.Authorizer;
+import org.milena.broker.authorizer.Decision;
+import org.milena.broker.authorizer.Operation;
+import org.milena.broker.authorizer.Principal;
+import org.milena.broker.authorizer.Principal.Origin;
+import org.milena.broker.authorizer.Resource;
+
+/**
+ * Authorizes users of the console and the REST API: the role decides on the operation, and the user's prefixes decide on the resource. Kafka clients
+ * and applications in the server may do everything.
+ *
+ * <p>Thread-safe. The user is looked up for each decision, so a changed role applies at once. A missing role is reported as
+ * CLUSTER_AUTHORIZATION_FAILED, whatever the resource.
+ */
+public final class RoleAuthorizer implements Authorizer {
+
+    private final Function<String, Optional<User>> users;
+
+    /** @param users finds a user by name, in memory */
+    public RoleAuthorizer(Function<String, Optional<User>> users) {
+        this.users = users;
+    }
+
+    @Override
+    public boolean allowsEverything(Principal principal) {
+        return principal.origin() == Origin.CLIENT || principal.origin() == Origin.APPLICATION;
+    }
+
+    @Override
+    public Decision authorize(Principal principal, Operation operation, Resource resource) {
+        if (allowsEverything(principal)) {
+            return Decision.ALLOWED;
+        }
+        User user = users.apply(principal.name()).orElse(null);
+        if (user == null) {
+            return Decision.denied(Resource.CLUSTER, Refusals.unknown(principal.name()));
+        }
+        Role required = requiredRole(operation, resource.type());
+        if (!user.role().includes(required)) {
+            return Decision.denied(Resource.CLUSTER, Refusals.needs(user, required));
+        }
+        if (!user.isLimited()) {
+            return Decision.ALLOWED;
+        }
+        return switch (resource.scope()) {
+            case NAMED -> authorizeByPrefix(user, resource);
+            case ANY -> Decision.ALLOWED;
+            case ALL -> denyAll(user, operation, resource);
+        };
+    }
+
+    private static Role requiredRole(Operation operation, ResourceType type) {
+        boolean administrative = type != ResourceType.TOPIC && type != ResourceType.GROUP && type != ResourceType.TRANSACTIONAL_ID;
+        return switch (operation) {
+            case CONNECT, MONITOR, DESCRIBE_BROKER_CONFIGS, DESCRIBE_PRODUCERS -> Role.VIEWER;
+            case DESCRIBE, DESCRIBE_CONFIGS -> administrative ? Role.ADMINISTRATOR : Role.VIEWER;
+            case READ -> administrative ? Role.ADMINISTRATOR : type == ResourceType.TOPIC ? Role.READER : Role.OPERATOR;
+            case WRITE, CREATE, DELETE, ALTER, ALTER_CONFIGS -> administrative ? Role.ADMINISTRATOR : Role.OPERATOR;
+            case IDEMPOTENT_WRITE, ALTER_OFFSETS, ELECT_LEADERS, REASSIGN_PARTITIONS, WRITE_TXN_MARKERS, DECIDE_XA_BRANCH -> Role.OPERATOR;
+            case CLUSTER_ACTION, ACT_AS_CLIENT -> Role.ADMINISTRATOR;
+        };
+    }
+
+    private static Decision authorizeByPrefix(User user, Resource resource) {
+        String name = resource.name();
+        return switch (resource.type()) {
+            case TOPIC -> user.mayUseTopic(name) ? Decision.ALLOWED : Decision.denied(resource, outside(user, "topics", user.topics(), name));
+            case GROUP -> user.mayUseGroup(name) ? Decision.ALLOWED : Decision.denied(resource, outside(user, "groups", user.groups(), name));
+            case TRANSACTIONAL_ID -> user.mayUseTransaction(name) ? Decision.ALLOWED : Decision.denied(resource, user.name()
+                    + " is limited to topics " + user.topics() + " and groups " + user.groups() + ", and the transactional id " + name
+                    + " begins with none of these");
+            default -> Decision.ALLOWED;
+        };
+    }
+
+    private static Decision denyAll(User user, Operation operation, Resource resource) {
+        return switch (operation) {
+            case ELECT_LEADERS -> needsUnlimitedUser("An election of all leaders", user);
+            case DECIDE_XA_BRANCH -> needsUnlimitedUser("A decision about an XA branch", user);
+            default -> resource.type() == ResourceType.TOPIC
+                    ? Decision.denied(resource, outside(user, "topics", user.topics(), "one that is named by its id"))
+                    : needsUnlimitedUser("This", user);
+        };
+    }
+
+    private static Decision needsUnlimitedUser(String action, User user) {
+        return Decision.denied(Resource.CLUSTER, action + " needs a user who is not limited to some topics or groups, as " + user.name() + " is");
+    }
+
+    private static String outside(User user, String kind, List<String> prefixes, String name) {
+        return user.name() + " may use " + kind + " that begin with " + String.join(" or ", prefixes) + ", not " + name;
+    }
+}

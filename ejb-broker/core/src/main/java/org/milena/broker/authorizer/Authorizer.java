@@ -1,0 +1,38 @@
+package org.milena.broker.authorizer;
+
+/**
+ * Decides whether a principal may perform an operation on a resource. A broker has one authorizer, for Kafka clients, the console, the REST API and
+ * applications in the server alike.
+ *
+ * <p>Implementations are thread-safe and decide from memory, because event loops call them. Callers authorize before they look a resource up, so
+ * that a denial does not reveal whether it exists.
+ */
+@FunctionalInterface
+public interface Authorizer {
+
+    /** Allows every operation to every principal. */
+    Authorizer ALLOW_ALL = new Authorizer() {
+        @Override
+        public Decision authorize(Principal principal, Operation operation, Resource resource) {
+            return Decision.ALLOWED;
+        }
+
+        @Override
+        public boolean allowsEverything(Principal principal) {
+            return true;
+        }
+    };
+
+    /** Decides on an operation that the principal has requested. An implementation may log or count a denial. */
+    Decision authorize(Principal principal, Operation operation, Resource resource);
+
+    /** The same decision for filtering a list. An implementation that logs or counts denials overrides this method to do neither. */
+    default boolean allows(Principal principal, Operation operation, Resource resource) {
+        return authorize(principal, operation, resource).isAllowed();
+    }
+
+    /** True only if no operation is denied to the principal. Called for every produce and fetch request, so it must not allocate. */
+    default boolean allowsEverything(Principal principal) {
+        return false;
+    }
+}

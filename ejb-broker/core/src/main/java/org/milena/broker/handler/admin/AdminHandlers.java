@@ -13,6 +13,7 @@ import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.controller.TopicAdministration;
 import org.milena.broker.controller.channel.ControllerRequests;
 import org.milena.broker.handler.ApiRegistry;
+import org.milena.broker.handler.ControllerRouting;
 import org.milena.broker.metadata.MetadataCache;
 
 /** Registers everything in this package. */
@@ -30,28 +31,28 @@ public final class AdminHandlers {
         registry.register(ApiKeys.DESCRIBE_TOPIC_PARTITIONS, 0, 0, new DescribeTopicPartitionsHandler(cache, config));
         registry.register(ApiKeys.DESCRIBE_CLUSTER, 0, 2, new DescribeClusterHandler(cache, administration::registeredBrokers));
         registry.register(ApiKeys.CREATE_TOPICS, 2, 7,
-                new ControllerHandler<>(controller, new CreateTopicsHandler(administration), CreateTopicsRequestData::timeoutMs));
+                new ControllerRouting<>(controller, new CreateTopicsHandler(administration), CreateTopicsRequestData::timeoutMs));
         registry.register(ApiKeys.DELETE_TOPICS, 1, 6,
-                new ControllerHandler<>(controller, new DeleteTopicsHandler(administration), DeleteTopicsRequestData::timeoutMs));
+                new ControllerRouting<>(controller, new DeleteTopicsHandler(administration), DeleteTopicsRequestData::timeoutMs));
         registry.register(ApiKeys.CREATE_PARTITIONS, 0, 3,
-                new ControllerHandler<>(controller, new CreatePartitionsHandler(administration), CreatePartitionsRequestData::timeoutMs));
+                new ControllerRouting<>(controller, new CreatePartitionsHandler(administration), CreatePartitionsRequestData::timeoutMs));
         registry.register(ApiKeys.DELETE_RECORDS, 0, 2, new DeleteRecordsHandler(administration));
         registry.register(ApiKeys.DESCRIBE_CONFIGS, 1, 4, new DescribeConfigsHandler(cache, config));
         registry.register(ApiKeys.ALTER_CONFIGS, 0, 2,
-                new ControllerHandler<>(controller, new AlterConfigsHandler(administration), request -> ControllerRequests.PATIENCE_MS));
+                new ControllerRouting<>(controller, new AlterConfigsHandler(administration), request -> ControllerRequests.PATIENCE_MS));
         registry.register(ApiKeys.INCREMENTAL_ALTER_CONFIGS, 0, 1,
-                new ControllerHandler<>(controller, new IncrementalAlterConfigsHandler(administration), request -> ControllerRequests.PATIENCE_MS));
+                new ControllerRouting<>(controller, new IncrementalAlterConfigsHandler(administration), request -> ControllerRequests.PATIENCE_MS));
         registry.register(ApiKeys.LIST_CONFIG_RESOURCES, 0, 1, new ListConfigResourcesHandler(cache));
         registry.register(ApiKeys.DESCRIBE_LOG_DIRS, 1, 5, new DescribeLogDirsHandler(administration));
         registry.<AlterReplicaLogDirsRequestData>register(ApiKeys.ALTER_REPLICA_LOG_DIRS, 1, 2,
                 (context, request) -> context.reply(administration.alterReplicaLogDirs(request)));
         registry.register(ApiKeys.ELECT_LEADERS, 0, 2,
-                new ControllerHandler<>(controller, new ElectLeadersHandler(administration), ElectLeadersRequestData::timeoutMs));
+                new ControllerRouting<>(controller, new ElectLeadersHandler(administration), ElectLeadersRequestData::timeoutMs));
         registry.register(ApiKeys.ALTER_PARTITION_REASSIGNMENTS, 0, 1,
-                new ControllerHandler<>(controller, new AlterPartitionReassignmentsHandler(administration),
+                new ControllerRouting<>(controller, new AlterPartitionReassignmentsHandler(administration),
                         AlterPartitionReassignmentsRequestData::timeoutMs));
         registry.register(ApiKeys.LIST_PARTITION_REASSIGNMENTS, 0, 0,
-                new ControllerHandler<>(controller, new ListPartitionReassignmentsHandler(administration),
+                new ControllerRouting<>(controller, new ListPartitionReassignmentsHandler(administration),
                         ListPartitionReassignmentsRequestData::timeoutMs));
         registry.register(ApiKeys.GET_TELEMETRY_SUBSCRIPTIONS, 0, 0, new GetTelemetrySubscriptionsHandler(config));
         registry.register(ApiKeys.PUSH_TELEMETRY, 0, 0, new PushTelemetryHandler(config));

@@ -16,6 +16,7 @@ import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.api.access.AuditTrail.Entry;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.handler.Audit;
+import org.milena.broker.handler.ForwardingContext;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.transaction.OperatorMessages;
 import org.milena.broker.transaction.BranchRequest;
@@ -64,7 +65,7 @@ public final class AuditLog implements Audit {
     public RequestContext watch(RequestContext context, ApiMessage request) {
         ApiKeys key = context.apiKey();
         if (key == null && request.apiKey() == PrivateApiKey.RESET_GROUP_OFFSETS.id() && context.member() < 0) {
-            return new WatchedRequest(context, response -> record(new Request(context, AuditedOffsets.NAME,
+            return new ForwardingContext(context, response -> record(new Request(context, AuditedOffsets.NAME,
                     CompletableFuture.completedFuture(AuditedOffsets.before(response))), AuditedOffsets.answered(request, response)),
                     error -> record(new Request(context, AuditedOffsets.NAME, FormerState.NOTHING),
                             AuditedOffsets.failed(request, Errors.forException(error))));
@@ -76,7 +77,7 @@ public final class AuditLog implements Audit {
             return context;
         }
         Request audited = new Request(context, key == null ? name(request) : key.name, before(request));
-        return new WatchedRequest(context,
+        return new ForwardingContext(context,
                 response -> record(audited, key == null ? answered(request, response) : requests.outcomes(key, request, response)),
                 error -> record(audited, key == null ? all(request, Errors.forException(error).name())
                         : requests.outcomes(key, request, Errors.forException(error))));

@@ -1,4 +1,4 @@
-package org.milena.broker.handler.admin;
+package org.milena.broker.handler;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -8,19 +8,17 @@ import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.controller.channel.ControllerRequests;
-import org.milena.broker.handler.RequestContext;
-import org.milena.broker.handler.RequestHandler;
 import org.milena.broker.time.Timer;
 
 /** A request that only the controller can carry out: served here where this broker is it, else sent to it. */
-final class ControllerHandler<T extends ApiMessage> implements RequestHandler<T> {
+public final class ControllerRouting<T extends ApiMessage> implements RequestHandler<T> {
 
     private final ControllerRequests controller;
     private final RequestHandler<T> here;
     private final ToIntFunction<T> timeoutMs;
 
     /** @param timeoutMs what the request says of its time */
-    ControllerHandler(ControllerRequests controller, RequestHandler<T> here, ToIntFunction<T> timeoutMs) {
+    public ControllerRouting(ControllerRequests controller, RequestHandler<T> here, ToIntFunction<T> timeoutMs) {
         this.controller = controller;
         this.here = here;
         this.timeoutMs = timeoutMs;

@@ -1,4 +1,4 @@
-package org.milena.broker.handler.audit;
+package org.milena.broker.handler;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -8,19 +8,18 @@ import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
-import org.milena.broker.handler.RequestContext;
 import org.milena.broker.time.Timer;
 
 /** A request whose answer is shown to somebody before it goes its way. Whatever that one does, it goes its way. */
-final class WatchedRequest implements RequestContext {
+public final class ForwardingContext implements RequestContext {
 
-    private static final Logger LOG = System.getLogger(AuditLog.class.getName());
+    private static final Logger LOG = System.getLogger(org.milena.broker.handler.audit.AuditLog.class.getName());
 
     private final RequestContext context;
     private final Consumer<ApiMessage> answered;
     private final Consumer<Throwable> failed;
 
-    WatchedRequest(RequestContext context, Consumer<ApiMessage> answered, Consumer<Throwable> failed) {
+    public ForwardingContext(RequestContext context, Consumer<ApiMessage> answered, Consumer<Throwable> failed) {
         this.context = context;
         this.answered = answered;
         this.failed = failed;

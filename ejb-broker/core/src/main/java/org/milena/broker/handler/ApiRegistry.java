@@ -1,73 +1,83 @@
 package org.milena.broker.handler;
 
-import java.util.Collection;
+import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.milena.broker.authorizer.Authorizer;
+import org.milena.broker.handler.audit.AuditLog;
 import org.milena.protocol.PrivateApiKey;
 
-/** What this broker serves: the single source for dispatch and for what ApiVersions advertises. */
+/**
+ * The APIs that this broker serves, with the authorizer and the audit log that apply to all of them. It is the single source for dispatch and for
+ * ApiVersions. One thread fills it before the first request is served; after that it is only read.
+ */
 public final class ApiRegistry {
 
-    /** One API with the versions that really work. */
-    public record Api(ApiKeys key, short minVersion, short maxVersion, RequestHandler<ApiMessage> handler) {
-        public boolean supports(short version) {
-            return version >= minVersion && version <= maxVersion;
+    private final Api<?, ?>[] kafkaApis = new Api<?, ?>[Arrays.stream(ApiKeys.values()).mapToInt(key -> key.id).max().orElseThrow() + 1];
+    private final Map<PrivateApiKey, Api<?, ?>> privateApis = new EnumMap<>(PrivateApiKey.class);
+    private final Authorizer authorizer;
+    private final AuditLog auditLog;
+
+    public ApiRegistry(Authorizer authorizer, AuditLog auditLog) {
+        this.authorizer = authorizer;
+        this.auditLog = auditLog;
+    }
+
+    /** Allows everything, and keeps no audit trail beyond the log. */
+    public ApiRegistry() {
+        this(Authorizer.ALLOW_ALL, new AuditLog());
+    }
+
+    /** @throws IllegalStateException if the key is already registered */
+    public ApiRegistry register(Api<?, ?> api) {
+        ApiSpec spec = api.spec();
+        if (get(spec.id()) != null) {
+            throw new IllegalStateException(spec.name() + " is already registered");
         }
+        if (spec instanceof ApiSpec.Private privateSpec) {
+            privateApis.put(privateSpec.key(), api);
+        } else {
+            kafkaApis[spec.id()] = api;
+        }
+        return this;
     }
 
-    private final Map<ApiKeys, Api> apis = new EnumMap<>(ApiKeys.class);
-    private final Map<PrivateApiKey, PrivateApi> privateApis = new EnumMap<>(PrivateApiKey.class);
-    private Access access = Access.ALL;
-    private Audit audit = Audit.NONE;
-
-    /** Registers an API in all stable versions that kafka-clients knows. */
-    public <T extends ApiMessage> ApiRegistry register(ApiKeys key, RequestHandler<T> handler) {
-        return register(key, key.oldestVersion(), key.latestVersion(false), handler);
+    /** Returns null if no API with this key is served. Does not allocate. */
+    public Api<?, ?> get(short key) {
+        return key >= 0 && key < kafkaApis.length ? kafkaApis[key] : privateApis.get(PrivateApiKey.forId(key));
     }
 
+    /** Returns null if the API is not served. */
+    public Api<?, ?> get(ApiKeys key) {
+        return get(key.id);
+    }
+
+    /** @throws UnsupportedVersionException if the request's API is not served */
     @SuppressWarnings("unchecked")
-    public <T extends ApiMessage> ApiRegistry register(ApiKeys key, int min, int max, RequestHandler<T> handler) {
-        apis.put(key, new Api(key, (short) min, (short) max, (RequestHandler<ApiMessage>) handler));
-        return this;
+    public <Q extends ApiMessage> Api<Q, ?> of(Q request) {
+        Api<?, ?> api = get(request.apiKey());
+        if (api == null) {
+            throw new UnsupportedVersionException("API key " + request.apiKey() + " is not served here");
+        }
+        return (Api<Q, ?>) api;
     }
 
-    public ApiRegistry register(PrivateApi api) {
-        privateApis.put(api.key(), api);
-        return this;
+    /** In the order of their keys. */
+    public List<Api<?, ?>> all() {
+        return Stream.concat(Arrays.stream(kafkaApis).filter(Objects::nonNull), privateApis.values().stream()).toList();
     }
 
-    /** Who may use these APIs, and what is recorded of their use; before the first request is served. */
-    public ApiRegistry guard(Access asked, Audit told) {
-        access = asked;
-        audit = told;
-        return this;
+    public Authorizer authorizer() {
+        return authorizer;
     }
 
-    public Access access() {
-        return access;
-    }
-
-    Audit audit() {
-        return audit;
-    }
-
-    /** Null when the key is none of ours. */
-    public PrivateApi privateApi(short key) {
-        return privateApis.get(PrivateApiKey.forId(key));
-    }
-
-    public Collection<PrivateApi> privateApis() {
-        return privateApis.values();
-    }
-
-    /** Null when the API is not served. */
-    public Api get(ApiKeys key) {
-        return apis.get(key);
-    }
-
-    public Collection<Api> all() {
-        return apis.values();
+    AuditLog auditLog() {
+        return auditLog;
     }
 }

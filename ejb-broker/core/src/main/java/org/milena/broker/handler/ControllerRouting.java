@@ -10,32 +10,29 @@ import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.controller.channel.ControllerRequests;
 import org.milena.broker.time.Timer;
 
-/** A request that only the controller can carry out: served here where this broker is it, else sent to it. */
-public final class ControllerRouting<T extends ApiMessage> implements RequestHandler<T> {
+/** Serves a request if this broker is the controller, and otherwise forwards it there (KIP-590). */
+final class ControllerRouting<T extends ApiMessage> implements Routing<T> {
 
     private final ControllerRequests controller;
-    private final RequestHandler<T> here;
     private final ToIntFunction<T> timeoutMs;
 
-    /** @param timeoutMs what the request says of its time */
-    public ControllerRouting(ControllerRequests controller, RequestHandler<T> here, ToIntFunction<T> timeoutMs) {
+    ControllerRouting(ControllerRequests controller, ToIntFunction<T> timeoutMs) {
         this.controller = controller;
-        this.here = here;
         this.timeoutMs = timeoutMs;
     }
 
     @Override
-    public void handle(RequestContext context, T request) {
+    public void dispatch(RequestContext context, T request, RequestHandler<T> handler) {
         if (controller.areHere()) {
-            here.handle(context, request);
-        } else if (context.member() >= 0) { // who sent it looks for the controller himself: two that err never send it to and fro
+            handler.handle(context, request);
+        } else if (context.member() >= 0) { // the sending broker retries, so a request never travels in a circle
             throw new NotControllerException("This broker is not the controller");
         } else {
-            forward(context, request);
+            forward(context, request, handler);
         }
     }
 
-    private void forward(RequestContext context, T request) {
+    private void forward(RequestContext context, T request, RequestHandler<T> handler) {
         int timeout = timeoutMs.applyAsInt(request);
         CompletableFuture<ApiMessage> answer = controller.send(context.apiKey(), context.apiVersion(), request, timeout);
         AtomicBoolean answered = new AtomicBoolean();
@@ -52,17 +49,17 @@ public final class ControllerRouting<T extends ApiMessage> implements RequestHan
             if (error == null) {
                 context.reply(response);
             } else if (Errors.maybeUnwrapException(error) instanceof NotControllerException && controller.areHere()) {
-                context.executor().execute(() -> serve(context, request));
+                context.executor().execute(() -> serve(context, request, handler));
             } else {
                 context.fail(Errors.maybeUnwrapException(error));
             }
         });
     }
 
-    private void serve(RequestContext context, T request) {
+    private void serve(RequestContext context, T request, RequestHandler<T> handler) {
         try {
-            here.handle(context, request);
-        } catch (RuntimeException | Error e) { // somebody waits for an answer
+            handler.handle(context, request);
+        } catch (RuntimeException | Error e) { // the client waits for a response
             context.fail(e);
         }
     }

@@ -1,48 +1,35 @@
 package org.milena.broker.handler;
 
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.net.InetAddress;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.milena.broker.authorizer.Authorization;
 import org.milena.broker.time.Timer;
 
-/** A request whose answer is shown to somebody before it goes its way. Whatever that one does, it goes its way. */
-public final class ForwardingContext implements RequestContext {
-
-    private static final Logger LOG = System.getLogger(org.milena.broker.handler.audit.AuditLog.class.getName());
+/** Delegates every call to another context. Subclasses intercept the response. */
+public abstract class ForwardingContext implements RequestContext {
 
     private final RequestContext context;
-    private final Consumer<ApiMessage> answered;
-    private final Consumer<Throwable> failed;
 
-    public ForwardingContext(RequestContext context, Consumer<ApiMessage> answered, Consumer<Throwable> failed) {
+    protected ForwardingContext(RequestContext context) {
         this.context = context;
-        this.answered = answered;
-        this.failed = failed;
     }
 
     @Override
     public void reply(ApiMessage response) {
-        show(answered, response);
         context.reply(response);
     }
 
     @Override
     public void fail(Throwable error) {
-        show(failed, error);
         context.fail(error);
     }
 
-    private <T> void show(Consumer<T> watcher, T seen) {
-        try {
-            watcher.accept(seen);
-        } catch (RuntimeException e) {
-            LOG.log(Level.ERROR, "The audit log lacks a request of " + context.connectionId() + ", which was answered", e);
-        }
+    @Override
+    public Authorization authorization() {
+        return context.authorization();
     }
 
     @Override

@@ -3,49 +3,64 @@ package org.milena.broker.handler;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.ClusterAuthorizationException;
 import org.apache.kafka.common.protocol.ApiMessage;
-import org.milena.protocol.StructMessage;
+import org.milena.broker.time.BrokerClock;
 
 /**
- * Serves a request, from wherever it came: asks {@link Access}, lets {@link Audit} watch, calls the handler, and answers when the handler fails.
- * Must be called on the context's event loop.
+ * Serves every request, whether it comes from a socket, from inside the server or from another broker, as its {@link Api} says: starts the audit,
+ * authorizes, routes and calls the handler. Every failure becomes a response.
+ *
+ * <p>Must be called on the context's event loop. If the API is not audited and the caller is allowed everything, as for every produce and fetch of an
+ * unrestricted client, this costs one call of the authorizer and allocates nothing.
  */
 public final class RequestProcessor {
 
     private static final Logger LOG = System.getLogger(RequestProcessor.class.getName());
 
     private final ApiRegistry registry;
+    private final ImpostorLog impostors = new ImpostorLog(LOG, BrokerClock.SYSTEM);
 
     public RequestProcessor(ApiRegistry registry) {
         this.registry = registry;
     }
 
-    /** @param request of one of Kafka's APIs that the registry has */
+    /** @param request of a registered API */
     public void process(RequestContext context, ApiMessage request) {
-        process(context, request, registry.get(context.apiKey()).handler(), null);
+        process(context, request, null);
     }
 
-    public void process(RequestContext context, PrivateApi api, StructMessage request) {
-        process(context, request, api.handler(), api);
+    /** @param substitute serves the authorized request in place of the API's routing and handler; null for none */
+    public void process(RequestContext context, ApiMessage request, RequestHandler<ApiMessage> substitute) {
+        serve(registry.of(request), context, request, substitute);
     }
 
-    /**
-     * With any handler.
-     *
-     * @param ours null for one of Kafka's requests
-     */
-    public <T extends ApiMessage> void process(RequestContext context, T request, RequestHandler<T> handler, PrivateApi ours) {
-        RequestContext watched = context;
+    private <Q extends ApiMessage, R extends ApiMessage> void serve(Api<Q, R> api, RequestContext received, Q request, RequestHandler<Q> substitute) {
+        RequestContext context = received;
         try {
-            watched = registry.audit().watch(context, request);
-            registry.access().check(context, request);
-            handler.handle(watched, request);
+            context = AuditedContext.of(context, api, request, registry.auditLog());
+            if (api.access().isBrokersOnly() && context.member() < 0) {
+                impostors.warn(context, "has sent a request that only brokers of this cluster may send");
+                throw new ClusterAuthorizationException("Only a broker of this cluster may ask this");
+            }
+            if (!context.authorization().allowsEverything()) {
+                AuthorizedContext<Q, R> authorized = new AuthorizedContext<>(context, api, request);
+                if (!authorized.authorize()) {
+                    return;
+                }
+                context = authorized;
+            }
+            if (substitute == null) {
+                api.routing().dispatch(context, request, api.handler());
+            } else {
+                substitute.handle(context, request);
+            }
         } catch (ApiException e) {
-            watched.fail(e);
-        } catch (RuntimeException | Error e) { // whatever it is, somebody waits for an answer
-            LOG.log(Level.ERROR, "Request " + (ours == null ? context.apiKey() : ours.key().apiName()) + " version " + context.apiVersion()
-                    + " from client \"" + context.clientId() + "\" at " + context.connectionId() + " failed", e);
-            watched.fail(e);
+            context.fail(e);
+        } catch (RuntimeException | Error e) { // the caller waits for a response in any case
+            LOG.log(Level.ERROR, "Request " + api.spec() + " version " + context.apiVersion() + " from client \"" + context.clientId() + "\" at "
+                    + context.connectionId() + " failed", e);
+            context.fail(e);
         }
     }
 }

@@ -1,6 +1,7 @@
 /**
- * What each request means: a {@link org.milena.broker.handler.RequestHandler} for each API key, and the
- * {@link org.milena.broker.handler.ApiRegistry} of all that is served and advertised. Handlers translate between Kafka's messages and the part of
- * the broker that does the work; they must not block, nor know sockets and files.
+ * Serves requests: each API has one {@link org.milena.broker.handler.Api} descriptor, which stands beside its handler and states its versions,
+ * routing, authorization, audit and throttling. The {@link org.milena.broker.handler.ApiRegistry} holds the descriptors, and the {@link
+ * org.milena.broker.handler.RequestProcessor} applies them. Handlers translate between Kafka's messages and the part of the broker that does the
+ * work; they must not block, nor know sockets and files.
  */
 package org.milena.broker.handler;

@@ -19,6 +19,9 @@ import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.milena.broker.authorizer.Authorization;
+import org.milena.broker.authorizer.Authorizer;
+import org.milena.broker.authorizer.Principal;
 import org.milena.broker.time.Timer;
 
 /**
@@ -44,6 +47,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private String id;
     private InetAddress address;
     private volatile int member = -1;
+    private volatile Authorization authorization;
     /** Changed by {@link #enter} only. */
     private ConnectionState state = ConnectionState.OPENED;
 
@@ -91,8 +95,14 @@ final class Connection extends ChannelInboundHandlerAdapter {
         return member;
     }
 
+    Authorization authorization() {
+        return authorization;
+    }
+
+    /** Brokers are not subject to the authorizer. */
     void admitMember(int broker) {
         member = broker;
+        authorization = new Authorization(Authorizer.ALLOW_ALL, authorization.principal());
     }
 
     ConnectedClient client() {
@@ -225,6 +235,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         InetSocketAddress remote = (InetSocketAddress) channel.remoteAddress();
         InetSocketAddress local = (InetSocketAddress) channel.localAddress();
         address = remote.getAddress();
+        authorization = new Authorization(server.dispatcher().authorizer(), new Principal(principal(), address, Principal.Origin.CLIENT));
         id = local.getAddress().getHostAddress() + ":" + local.getPort() + "-" + remote.getAddress().getHostAddress() + ":"
                 + remote.getPort() + "-" + server.nextConnectionNumber();
         enter(server.admit(this, address) ? ConnectionState.ON_CONTROL_LOOP : ConnectionState.CLOSING);

@@ -9,10 +9,10 @@ import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
-import org.milena.broker.handler.PrivateApi;
+import org.milena.broker.authorizer.Authorization;
+import org.milena.broker.handler.ApiSpec;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.time.Timer;
-import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.StructMessage;
 
 /** A request on its way: its place in the connection's order of answers, and the buffers it still needs. */
@@ -22,10 +22,10 @@ final class Request implements RequestContext {
     private final RequestHeader header;
     private final long receivedNanos = System.nanoTime();
     private final int requestBytes;
+    private final ApiSpec api;
+    private final ApiMessage data;
+    /** Null for a private API. */
     private final AbstractRequest body;
-    /** Null for Kafka's requests; else there is no body of Kafka's. */
-    private final PrivateApi privateApi;
-    private final StructMessage privateBody;
     private Frame frame;
 
     /** Set on the event loop: the answer is there (null parts: none is wanted). */
@@ -35,21 +35,20 @@ final class Request implements RequestContext {
     private long doneNanos;
     private long wishedNanos;
 
-    Request(Connection connection, RequestHeader header, AbstractRequest body, Frame frame) {
-        this(connection, header, body, null, null, frame);
+    Request(Connection connection, RequestHeader header, ApiSpec api, AbstractRequest body, Frame frame) {
+        this(connection, header, api, body.data(), body, frame);
     }
 
-    Request(Connection connection, RequestHeader header, PrivateApi privateApi, StructMessage privateBody, Frame frame) {
-        this(connection, header, null, privateApi, privateBody, frame);
+    Request(Connection connection, RequestHeader header, ApiSpec api, StructMessage data, Frame frame) {
+        this(connection, header, api, data, null, frame);
     }
 
-    private Request(Connection connection, RequestHeader header, AbstractRequest body, PrivateApi privateApi, StructMessage privateBody,
-                    Frame frame) {
+    private Request(Connection connection, RequestHeader header, ApiSpec api, ApiMessage data, AbstractRequest body, Frame frame) {
         this.connection = connection;
         this.header = header;
+        this.api = api;
+        this.data = data;
         this.body = body;
-        this.privateApi = privateApi;
-        this.privateBody = privateBody;
         this.requestBytes = frame.bytes().readableBytes();
         this.frame = frame;
     }
@@ -58,12 +57,8 @@ final class Request implements RequestContext {
         return body;
     }
 
-    PrivateApi privateApi() {
-        return privateApi;
-    }
-
-    StructMessage privateBody() {
-        return privateBody;
+    ApiMessage data() {
+        return data;
     }
 
     /** Whether this is a Fetch by a replica on the broker at the other end of the connection. */
@@ -73,16 +68,16 @@ final class Request implements RequestContext {
 
     /** For messages. */
     String name() {
-        return privateApi == null ? apiKey().toString() : privateApi.key().apiName();
+        return api.toString();
     }
 
     /** Its objects are slices of the network buffer until it is answered. */
     boolean keepsBuffer() {
-        return privateApi == null && apiKey().requiresDelayedAllocation;
+        return body != null && apiKey().requiresDelayedAllocation;
     }
 
     short responseHeaderVersion(short version) {
-        return privateApi == null ? apiKey().responseHeaderVersion(version) : PrivateApiKey.RESPONSE_HEADER_VERSION;
+        return api.responseHeaderVersion(version);
     }
 
     long receivedNanos() {
@@ -144,7 +139,7 @@ final class Request implements RequestContext {
 
     @Override
     public ApiKeys apiKey() {
-        return privateApi == null ? header.apiKey() : null;
+        return api.kafkaKey();
     }
 
     @Override
@@ -171,6 +166,11 @@ final class Request implements RequestContext {
     @Override
     public KafkaPrincipal principal() {
         return connection.principal();
+    }
+
+    @Override
+    public Authorization authorization() {
+        return connection.authorization();
     }
 
     @Override

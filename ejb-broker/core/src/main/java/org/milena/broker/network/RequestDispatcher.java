@@ -11,11 +11,12 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
-import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.ApiVersionsRequest;
 import org.apache.kafka.common.requests.RequestHeader;
+import org.milena.broker.authorizer.Authorizer;
+import org.milena.broker.handler.Api;
 import org.milena.broker.handler.ApiRegistry;
-import org.milena.broker.handler.PrivateApi;
+import org.milena.broker.handler.ApiSpec;
 import org.milena.broker.handler.RequestProcessor;
 import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.StructMessage;
@@ -48,49 +49,50 @@ final class RequestDispatcher {
         if (frame.readableBytes() < 2) {
             return null;
         }
-        short key = frame.getShort(frame.readerIndex());
-        return key == ApiKeys.PRODUCE.id || key == ApiKeys.FETCH.id ? dataLoops.choose(connection) : null;
+        Api<?, ?> api = registry.get(frame.getShort(frame.readerIndex()));
+        return api != null && api.routing().usesDataLoop() ? dataLoops.choose(connection) : null;
+    }
+
+    Authorizer authorizer() {
+        return registry.authorizer();
     }
 
     /** @throws RuntimeException the bytes are no request we know; the connection is to be closed, the frame still belongs to the caller */
     Request parse(Connection connection, Frame frame) {
         ByteBuf bytes = frame.bytes();
         ByteBuffer buffer = bytes.nioBuffer();
-        PrivateApi ours = buffer.remaining() < 2 ? null : registry.privateApi(buffer.getShort(buffer.position()));
-        if (ours != null) {
-            return parse(connection, frame, ours, buffer);
+        Api<?, ?> api = buffer.remaining() < 2 ? null : registry.get(buffer.getShort(buffer.position()));
+        if (api != null && api.spec() instanceof ApiSpec.Private spec) {
+            return parse(connection, frame, spec, buffer);
         }
         RequestHeader header = RequestHeader.parse(buffer);
-        ApiRegistry.Api api = registry.get(header.apiKey());
         if (api == null) {
             throw new UnsupportedVersionException("API key " + header.apiKey() + " is not served here");
         }
-        if (!api.supports(header.apiVersion())) {
+        ApiSpec spec = api.spec();
+        if (!spec.supports(header.apiVersion())) {
             if (header.apiKey() == ApiKeys.API_VERSIONS) {
-                return new Request(connection, header,
+                return new Request(connection, header, spec,
                         new ApiVersionsRequest(new ApiVersionsRequestData(), (short) 0, header.apiVersion()), frame);
             }
             throw new UnsupportedVersionException("Version " + header.apiVersion() + " of " + header.apiKey()
-                    + " is not supported (" + api.minVersion() + " to " + api.maxVersion() + " are)");
+                    + " is not supported (" + spec.minVersion() + " to " + spec.maxVersion() + " are)");
         }
         AbstractRequest body = AbstractRequest.parseRequest(header.apiKey(), header.apiVersion(), new ByteBufferAccessor(buffer)).request;
-        return new Request(connection, header, body, frame);
+        return new Request(connection, header, spec, body, frame);
     }
 
-    private static Request parse(Connection connection, Frame frame, PrivateApi api, ByteBuffer buffer) {
+    private static Request parse(Connection connection, Frame frame, ApiSpec.Private spec, ByteBuffer buffer) {
         RequestHeaderData header = new RequestHeaderData(new ByteBufferAccessor(buffer), PrivateApiKey.REQUEST_HEADER_VERSION);
-        return new Request(connection, new RequestHeader(header, PrivateApiKey.REQUEST_HEADER_VERSION), api,
-                new StructMessage(api.key(), api.key().requestSchema(header.requestApiVersion()).read(buffer)), frame);
+        return new Request(connection, new RequestHeader(header, PrivateApiKey.REQUEST_HEADER_VERSION), spec,
+                new StructMessage(spec.key(), spec.key().requestSchema(header.requestApiVersion()).read(buffer)), frame);
     }
 
     void dispatch(Request request) {
-        if (request.privateApi() != null) {
-            processor.process(request, request.privateApi(), request.privateBody());
-        } else if (request.apiKey() == ApiKeys.API_VERSIONS && ((ApiVersionsRequest) request.body()).hasUnsupportedRequestVersion()) {
-            AbstractResponse response = request.body().getErrorResponse(0, Errors.UNSUPPORTED_VERSION.exception());
-            request.reply(response.data(), (short) 0);
+        if (request.body() instanceof ApiVersionsRequest apiVersions && apiVersions.hasUnsupportedRequestVersion()) {
+            request.reply(apiVersions.getErrorResponse(0, Errors.UNSUPPORTED_VERSION.exception()).data(), (short) 0);
         } else {
-            processor.process(request, request.body().data());
+            processor.process(request, request.data());
         }
     }
 }

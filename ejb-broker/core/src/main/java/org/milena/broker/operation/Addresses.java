@@ -3,22 +3,36 @@ package org.milena.broker.operation;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.FindCoordinatorRequestData;
+import org.apache.kafka.common.message.FindCoordinatorResponseData;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.NameLimits;
+import org.milena.broker.authorizer.Resource;
+import org.milena.broker.handler.Api;
+import org.milena.broker.handler.ApiRegistry;
+import org.milena.broker.handler.Routing;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 
-/** Finds the node that is to answer a request, by the metadata image. What is nowhere is refused with Kafka's error for it. */
-final class Addresses {
+/**
+ * The cluster as one node: sends each request to the broker that the routing of its API names, according to the metadata image. A topic, partition or
+ * broker that does not exist fails the request with Kafka's error for it. Thread-safe.
+ */
+final class Addresses implements Node {
 
+    private final ApiRegistry apis;
     private final Supplier<MetadataImage> metadata;
     private final Function<Caller, NameLimits> limits;
     private final int hereId;
@@ -30,7 +44,9 @@ final class Addresses {
      * @param hereId this broker's {@code node.id}
      * @param others by their ids; null where this broker is alone
      */
-    Addresses(Supplier<MetadataImage> metadata, Function<Caller, NameLimits> limits, int hereId, Node here, IntFunction<Node> others) {
+    Addresses(ApiRegistry apis, Supplier<MetadataImage> metadata, Function<Caller, NameLimits> limits, int hereId, Node here,
+              IntFunction<Node> others) {
+        this.apis = apis;
         this.metadata = metadata;
         this.limits = limits;
         this.hereId = hereId;
@@ -52,14 +68,33 @@ final class Addresses {
         return limits.apply(caller);
     }
 
-    /** For what every node can answer. */
-    Node any() {
-        return here;
+    @Override
+    public <R extends ApiMessage> CompletableFuture<R> ask(Caller caller, ApiMessage request, Class<R> response) {
+        Api<ApiMessage, ?> api = apis.of(request);
+        Routing<ApiMessage> routing = api.routing();
+        if (routing instanceof Routing.Addressed) {
+            throw new IllegalArgumentException(api.spec().name() + " must be sent to a particular broker");
+        }
+        if (routing instanceof Routing.Leader<ApiMessage> leader) {
+            TopicPartition partition = leader.partition().apply(request);
+            return leader(partition.topic(), partition.partition()).ask(caller, request, response);
+        }
+        if (routing instanceof Routing.Coordinator<ApiMessage> coordinator && coordinator.key().apply(request) != null) {
+            List<Resource> affected = api.access().affectedOwners().apply(request);
+            return coordinator(caller, coordinator.type(), coordinator.key().apply(request))
+                    .thenCompose(broker -> new TopicLimitGuard(broker, here, limits(caller), affected).ask(caller, request, response));
+        }
+        return here.ask(caller, request, response); // this broker forwards what only the controller can serve
     }
 
-    /** For what the controller carries out: this broker has it done, waits for a controller if need be, and knows then what came of it. */
-    Node controller() {
-        return here;
+    /** FindCoordinator creates the coordinators' topic if there is none. */
+    private CompletableFuture<Node> coordinator(Caller caller, CoordinatorType type, String key) {
+        FindCoordinatorRequestData request = new FindCoordinatorRequestData().setKeyType(type.id()).setCoordinatorKeys(List.of(key));
+        return ask(caller, request, FindCoordinatorResponseData.class).thenApply(response -> {
+            FindCoordinatorResponseData.Coordinator found = response.coordinators().get(0);
+            Failures.check(found.errorCode(), found.errorMessage());
+            return broker(found.nodeId());
+        });
     }
 
     Node broker(int id) {

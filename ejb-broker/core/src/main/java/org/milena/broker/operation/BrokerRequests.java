@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import org.apache.kafka.common.Cluster;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.message.DescribeClusterResponseData;
@@ -15,6 +16,8 @@ import org.milena.broker.api.operation.BrokerOperations;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.ReplicationStatus;
 import org.milena.broker.api.operation.Setting;
+import org.milena.broker.cluster.Member;
+import org.milena.broker.log.LogDirectory;
 
 /** The cluster and its brokers, by DescribeCluster, DescribeLogDirs and the requests for settings and reassignments. */
 final class BrokerRequests implements BrokerOperations {
@@ -34,7 +37,7 @@ final class BrokerRequests implements BrokerOperations {
     @Override
     public CompletionStage<Cluster> cluster(Caller caller) {
         return Failures.told("The cluster can't be described", () ->
-                addresses.any().ask(caller, new DescribeClusterRequestData(), DescribeClusterResponseData.class).thenApply(response -> {
+                addresses.ask(caller, new DescribeClusterRequestData(), DescribeClusterResponseData.class).thenApply(response -> {
                     Failures.check(response.errorCode(), response.errorMessage());
                     return new Cluster(response.clusterId(), response.controllerId(), response.brokers().stream()
                             .map(broker -> new BrokerAddress(broker.brokerId(), broker.host(), broker.port(), broker.rack()))
@@ -85,7 +88,7 @@ final class BrokerRequests implements BrokerOperations {
             if (broker != null) {
                 addresses.broker(broker); // refuses one that isn't there
             }
-            return SettingRequests.alter(addresses.controller(), caller, ConfigResource.Type.BROKER,
+            return SettingRequests.alter(addresses, caller, ConfigResource.Type.BROKER,
                     broker == null ? "" : broker.toString(), changes);
         });
     }

@@ -31,7 +31,7 @@ final class CommittedOffsets {
         OffsetCommitRequestData request = new OffsetCommitRequestData().setGroupId(group).setRetentionTimeMs(Long.MAX_VALUE);
         offsets.stream().collect(Collectors.groupingBy(CommittedOffset::topic)).forEach((topic, partitions) -> request.topics().add(
                 new OffsetCommitRequestTopic().setName(topic).setPartitions(partitions.stream().map(CommittedOffsets::requested).toList())));
-        return Failures.told("Offsets of group " + group + " can't be committed", () -> coordinators.ask(caller, group, coordinator ->
+        return Failures.told("Offsets of group " + group + " can't be committed", () -> coordinators.ask(coordinator ->
                 coordinator.ask(caller, request, OffsetCommitResponseData.class).thenAccept(response -> response.topics().forEach(topic ->
                         topic.partitions().forEach(partition -> Failures.check(partition.errorCode(), null))))));
     }
@@ -44,7 +44,7 @@ final class CommittedOffsets {
     CompletionStage<List<CommittedOffset>> of(Caller caller, String group) {
         OffsetFetchRequestData request = new OffsetFetchRequestData()
                 .setGroups(List.of(new OffsetFetchRequestGroup().setGroupId(group).setTopics(null)));
-        return Failures.told("Offsets of group " + group + " can't be read", () -> coordinators.ask(caller, group, coordinator ->
+        return Failures.told("Offsets of group " + group + " can't be read", () -> coordinators.ask(coordinator ->
                 coordinator.ask(caller, request, OffsetFetchResponseData.class).thenApply(response -> {
                     Failures.check(response.groups().get(0).errorCode(), null);
                     return response.groups().get(0).topics().stream().flatMap(topic -> topic.partitions().stream()

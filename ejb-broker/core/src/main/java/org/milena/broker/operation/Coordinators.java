@@ -7,36 +7,27 @@ import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.apache.kafka.common.errors.CoordinatorLoadInProgressException;
 import org.apache.kafka.common.errors.NotCoordinatorException;
-import org.apache.kafka.common.message.FindCoordinatorRequestData;
-import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
-import org.milena.broker.api.operation.Caller;
 
-/**
- * Asks the coordinators of one kind as a client does: finds out who coordinates, which makes the coordinators' topic if there is none, and asks again
- * while that one is only being elected.
- */
+/** Retries requests to group and transaction coordinators, as a client does, while a coordinator is being elected or is loading. */
 final class Coordinators {
 
     private static final long FIRST_PAUSE_MS = 25;
     /** With pauses that double, an answer is waited for some six seconds. */
     private static final int ATTEMPTS = 9;
 
-    private final CoordinatorType type;
     private final Addresses addresses;
     private final LongFunction<CompletableFuture<Void>> pauses;
 
     /** @param pauses by their length in milliseconds */
-    Coordinators(CoordinatorType type, Addresses addresses, LongFunction<CompletableFuture<Void>> pauses) {
-        this.type = type;
+    Coordinators(Addresses addresses, LongFunction<CompletableFuture<Void>> pauses) {
         this.addresses = addresses;
         this.pauses = pauses;
     }
 
-    /** @param key the group or transactional id */
-    <R> CompletableFuture<R> ask(Caller caller, String key, Function<Node, CompletableFuture<R>> question) {
-        return patiently(() -> find(caller, key).thenCompose(question), 1);
+    /** @param question is given a node that routes each request to its coordinator, and must fail with the error in a response */
+    <R> CompletableFuture<R> ask(Function<Node, CompletableFuture<R>> question) {
+        return patiently(() -> question.apply(addresses), 1);
     }
 
     /** Asks every broker for what it coordinates. The question must fail with the error of a broker that is still loading. */
@@ -54,14 +45,5 @@ final class Coordinators {
     private static boolean isBeingElected(Throwable error) {
         Throwable cause = error == null ? null : Errors.maybeUnwrapException(error);
         return cause instanceof CoordinatorLoadInProgressException || cause instanceof NotCoordinatorException;
-    }
-
-    private CompletableFuture<Node> find(Caller caller, String key) {
-        FindCoordinatorRequestData request = new FindCoordinatorRequestData().setKeyType(type.id()).setCoordinatorKeys(List.of(key));
-        return addresses.any().ask(caller, request, FindCoordinatorResponseData.class).thenApply(response -> {
-            FindCoordinatorResponseData.Coordinator found = response.coordinators().get(0);
-            Failures.check(found.errorCode(), found.errorMessage());
-            return new TopicLimitGuard(addresses.broker(found.nodeId()), addresses);
-        });
     }
 }

@@ -67,7 +67,7 @@ final class GroupOffsets {
     private CompletableFuture<Map<TopicPartition, Long>> committed(Caller caller, String group) {
         OffsetFetchRequestData request = new OffsetFetchRequestData()
                 .setGroups(List.of(new OffsetFetchRequestGroup().setGroupId(group).setTopics(null)));
-        return coordinators.ask(caller, group, coordinator -> coordinator.ask(caller, request, OffsetFetchResponseData.class).thenApply(response -> {
+        return coordinators.ask(coordinator -> coordinator.ask(caller, request, OffsetFetchResponseData.class).thenApply(response -> {
             OffsetFetchResponseGroup found = response.groups().get(0);
             Failures.check(found.errorCode(), null);
             Map<TopicPartition, Long> offsets = new HashMap<>();
@@ -172,7 +172,7 @@ final class GroupOffsets {
             case REJOIN -> OffsetReset.Members.REJOIN;
         }, offsets.stream().map(offset -> new OffsetResetMessages.Entry(new TopicPartition(offset.topic(), offset.partition()), offset.offset()))
                 .toList());
-        return coordinators.ask(caller, group, coordinator ->
+        return coordinators.ask(coordinator ->
                 coordinator.ask(caller, new StructMessage(PrivateApiKey.RESET_GROUP_OFFSETS, request), StructMessage.class)
                 .thenApply(response -> {
                     Failures.check(OffsetResetMessages.error(response.struct()).code(), OffsetResetMessages.message(response.struct()));

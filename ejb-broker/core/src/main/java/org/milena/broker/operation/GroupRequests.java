@@ -31,6 +31,9 @@ import org.milena.broker.api.operation.ListQuery;
 import org.milena.broker.api.operation.NameLimits;
 import org.milena.broker.api.operation.OffsetTarget;
 import org.milena.broker.api.operation.Page;
+import org.milena.broker.cluster.Member;
+import org.milena.broker.group.Group;
+import org.milena.broker.handler.member.Members;
 
 /** Consumer groups, by ListGroups, both requests that describe them, LeaveGroup, OffsetDelete and DeleteGroups. */
 final class GroupRequests implements GroupOperations {
@@ -78,7 +81,7 @@ final class GroupRequests implements GroupOperations {
     /** A coordinator doesn't say of which kind a group is that it doesn't find under the first. */
     @Override
     public CompletionStage<GroupDescription> describe(Caller caller, String group) {
-        return Failures.told("Group " + group + " can't be described", () -> coordinators.ask(caller, group, coordinator ->
+        return Failures.told("Group " + group + " can't be described", () -> coordinators.ask(coordinator ->
                 Answers.orElse(describeConsumer(coordinator, caller, group), GroupIdNotFoundException.class,
                         () -> describeClassic(coordinator, caller, group))));
     }
@@ -155,7 +158,7 @@ final class GroupRequests implements GroupOperations {
                     .map(partition -> new OffsetDeleteRequestPartition().setPartitionIndex(partition.index())).toList());
             OffsetDeleteRequestData request = new OffsetDeleteRequestData().setGroupId(group);
             request.topics().add(all);
-            return coordinators.ask(caller, group, coordinator -> coordinator.ask(caller, request, OffsetDeleteResponseData.class)
+            return coordinators.ask(coordinator -> coordinator.ask(caller, request, OffsetDeleteResponseData.class)
                     .thenAccept(response -> {
                         Failures.check(response.errorCode(), null);
                         response.topics().forEach(each -> each.partitions().forEach(partition -> Failures.check(partition.errorCode(), null)));
@@ -169,7 +172,7 @@ final class GroupRequests implements GroupOperations {
         return Failures.told("Member " + member + " of group " + group + " can't be removed", () -> {
             LeaveGroupRequestData request = new LeaveGroupRequestData().setGroupId(group)
                     .setMembers(List.of(new MemberIdentity().setMemberId(member).setReason("removed by " + caller.name())));
-            return coordinators.ask(caller, group, coordinator -> coordinator.ask(caller, request, LeaveGroupResponseData.class)
+            return coordinators.ask(coordinator -> coordinator.ask(caller, request, LeaveGroupResponseData.class)
                     .thenAccept(response -> {
                         Failures.check(response.errorCode(), null);
                         response.members().forEach(each -> Failures.check(each.errorCode(), null));
@@ -179,7 +182,7 @@ final class GroupRequests implements GroupOperations {
 
     @Override
     public CompletionStage<Void> delete(Caller caller, String group) {
-        return Failures.told("Group " + group + " can't be deleted", () -> coordinators.ask(caller, group, coordinator ->
+        return Failures.told("Group " + group + " can't be deleted", () -> coordinators.ask(coordinator ->
                 coordinator.ask(caller, new DeleteGroupsRequestData().setGroupsNames(List.of(group)), DeleteGroupsResponseData.class)
                         .thenAccept(response -> response.results().forEach(result -> Failures.check(result.errorCode(), null)))));
     }

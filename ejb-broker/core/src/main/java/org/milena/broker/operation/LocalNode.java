@@ -8,16 +8,14 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.apache.kafka.common.errors.ApiException;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.handler.ApiRegistry;
-import org.milena.broker.handler.PrivateApi;
+import org.milena.broker.handler.ApiSpec;
 import org.milena.broker.handler.RequestHandler;
 import org.milena.broker.handler.RequestProcessor;
 import org.milena.broker.time.Timer;
-import org.milena.protocol.StructMessage;
 
 /** This broker: requests go to the handlers as those of clients do, but without bytes. Thread-safe. */
 final class LocalNode implements Node, AutoCloseable {
@@ -60,23 +58,15 @@ final class LocalNode implements Node, AutoCloseable {
 
     /** @param elsewhere serves the request in place of this broker's handler; null for that one */
     <R extends ApiMessage> CompletableFuture<R> ask(Caller caller, ApiMessage message, Class<R> response, RequestHandler<ApiMessage> elsewhere) {
-        PrivateApi ours = registry.privateApi(message.apiKey());
-        ApiKeys key = ours == null ? ApiKeys.forId(message.apiKey()) : null;
-        short version = ours == null ? Versions.of(key, registry.get(key).maxVersion())
-                : ours.key().versionOf(((StructMessage) message).struct());
-        LocalRequest request = new LocalRequest(caller, key, version, numbers.incrementAndGet(), loops.get(), answers, timer);
+        ApiSpec api = registry.of(message).spec();
+        LocalRequest request = new LocalRequest(caller, registry.authorizer(), api.kafkaKey(), api.versionOf(message), numbers.incrementAndGet(),
+                loops.get(), answers, timer);
         pending.add(request);
         request.answer().whenComplete((done, error) -> pending.remove(request));
         try {
             request.executor().execute(() -> {
                 request.failAfter(PATIENCE_MS);
-                if (elsewhere != null) {
-                    processor.process(request, message, elsewhere, ours);
-                } else if (ours == null) {
-                    processor.process(request, message);
-                } else {
-                    processor.process(request, ours, (StructMessage) message);
-                }
+                processor.process(request, message, elsewhere);
             });
         } catch (RejectedExecutionException e) {
             closed = true;
@@ -84,7 +74,7 @@ final class LocalNode implements Node, AutoCloseable {
         if (closed) { // after the sweep of close, or before: one of both sees it
             request.abandon(stopped());
         }
-        return request.answer().thenApply(answer -> response.cast(answer == null ? null : registry.access().visible(request, answer)));
+        return request.answer().thenApply(response::cast);
     }
 
     /** Over after so many milliseconds, or with the broker. */

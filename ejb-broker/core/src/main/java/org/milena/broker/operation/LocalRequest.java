@@ -16,6 +16,9 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.milena.broker.api.operation.Caller;
+import org.milena.broker.authorizer.Authorization;
+import org.milena.broker.authorizer.Authorizer;
+import org.milena.broker.authorizer.Principal;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.time.Timer;
 
@@ -26,6 +29,7 @@ import org.milena.broker.time.Timer;
 final class LocalRequest implements RequestContext {
 
     private final Caller caller;
+    private final Authorization authorization;
     private final ApiKeys key;
     private final short version;
     private final int number;
@@ -42,8 +46,10 @@ final class LocalRequest implements RequestContext {
     private boolean abandoned;
 
     /** @param key null for a request of our own */
-    LocalRequest(Caller caller, ApiKeys key, short version, int number, Executor loop, Executor answers, Timer timer) {
+    LocalRequest(Caller caller, Authorizer authorizer, ApiKeys key, short version, int number, Executor loop, Executor answers, Timer timer) {
         this.caller = caller;
+        this.authorization = new Authorization(authorizer,
+                new Principal(principal(), clientAddress(), Principal.Origin.valueOf(caller.origin().name())));
         this.key = key;
         this.version = version;
         this.number = number;
@@ -188,6 +194,11 @@ final class LocalRequest implements RequestContext {
     @Override
     public KafkaPrincipal principal() {
         return new KafkaPrincipal(KafkaPrincipal.USER_TYPE, caller.name());
+    }
+
+    @Override
+    public Authorization authorization() {
+        return authorization;
     }
 
     @Override

@@ -20,7 +20,7 @@ import org.milena.broker.metadata.MetadataImage.PartitionImage;
 record MemberRequests(Addresses addresses, int self, LocalNumbers here, ClusterNumbers others) {
 
     CompletableFuture<List<Member>> list(Caller caller) {
-        return addresses.any().ask(caller, new DescribeClusterRequestData(), DescribeClusterResponseData.class).thenCompose(allowed -> {
+        return addresses.ask(caller, new DescribeClusterRequestData(), DescribeClusterResponseData.class).thenCompose(allowed -> {
             Failures.check(allowed.errorCode(), allowed.errorMessage());
             return others.caches();
         }).thenApply(caches -> members(caller, caches));
@@ -56,7 +56,7 @@ record MemberRequests(Addresses addresses, int self, LocalNumbers here, ClusterN
     }
 
     CompletableFuture<Void> unregister(Caller caller, int broker) {
-        return addresses.any().ask(caller, new UnregisterBrokerRequestData().setBrokerId(broker), UnregisterBrokerResponseData.class)
+        return addresses.ask(caller, new UnregisterBrokerRequestData().setBrokerId(broker), UnregisterBrokerResponseData.class)
                 .thenAccept(response -> Failures.check(response.errorCode(), response.errorMessage()));
     }
 }

@@ -119,7 +119,7 @@ final class MoveRequests {
                 .add(new ReassignablePartition().setPartitionIndex(move.partition()).setReplicas(target.apply(move))));
         AlterPartitionReassignmentsRequestData request = new AlterPartitionReassignmentsRequestData().setTimeoutMs(TopicRequests.TIMEOUT_MS)
                 .setTopics(List.copyOf(topics.values()));
-        return addresses.controller().ask(caller, request, AlterPartitionReassignmentsResponseData.class).thenAccept(response -> {
+        return addresses.ask(caller, request, AlterPartitionReassignmentsResponseData.class).thenAccept(response -> {
             Failures.check(response.errorCode(), response.errorMessage());
             response.responses().stream().flatMap(topic -> topic.partitions().stream())
                     .filter(partition -> partition.errorCode() != Errors.NO_REASSIGNMENT_IN_PROGRESS.code())

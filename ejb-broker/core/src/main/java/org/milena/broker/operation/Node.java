@@ -9,7 +9,7 @@ import org.milena.broker.api.operation.Caller;
 interface Node {
 
     /**
-     * Asks in the version that {@link Versions} says.
+     * Sends a request in the version that {@link org.milena.broker.handler.ApiSpec#versionOf} returns.
      *
      * @param request one of Kafka's, or a {@link org.milena.protocol.StructMessage}
      * @return the response, with all records in memory; or an {@link ApiException}. Comes in any case, after some time

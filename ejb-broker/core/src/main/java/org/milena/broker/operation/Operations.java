@@ -5,7 +5,6 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.types.Struct;
-import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 import org.milena.broker.api.operation.BrokerOperations;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.GroupOperations;
@@ -15,9 +14,9 @@ import org.milena.broker.api.operation.TopicOperations;
 import org.milena.broker.api.operation.TransactionOperations;
 import org.milena.broker.cluster.Peers;
 import org.milena.broker.config.BrokerConfig;
+import org.milena.broker.handler.Api;
 import org.milena.broker.handler.ApiRegistry;
-import org.milena.broker.handler.PrivateApi;
-import org.milena.broker.handler.member.Members;
+import org.milena.broker.handler.Routing;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.time.BrokerClock;
 import org.milena.broker.time.Timer;
@@ -52,7 +51,7 @@ public final class Operations implements AutoCloseable {
                       Supplier<Executor> loops, Executor answers, Timer timer, BrokerClock clock, LocalNumbers numbers, Peers peers) {
         this.nodeId = config.get().nodeId();
         this.here = new LocalNode(registry, loops, answers, timer);
-        Addresses addresses = new Addresses(metadata, limits, nodeId, here, peers == null ? null : id -> new OtherNode(id, here, peers));
+        Addresses addresses = new Addresses(registry, metadata, limits, nodeId, here, peers == null ? null : id -> new OtherNode(id, here, peers));
         this.numbers = numbers;
         this.answers = answers;
         ClusterNumbers others = new ClusterNumbers(metadata, nodeId, peers, answers, here::pause);
@@ -61,31 +60,31 @@ public final class Operations implements AutoCloseable {
         this.topics = new TopicRequests(addresses, overviews, new ReplicaRequests(addresses, config));
         this.brokers = new BrokerRequests(addresses, new MemberRequests(addresses, nodeId, numbers, others),
                 new ReplicationReport(addresses, config, numbers, others));
-        this.transactions = new TransactionRequests(addresses, new Coordinators(CoordinatorType.TRANSACTION, addresses, here::pause));
-        this.groups = new GroupRequests(addresses, new Coordinators(CoordinatorType.GROUP, addresses, here::pause), overviews);
+        Coordinators coordinators = new Coordinators(addresses, here::pause);
+        this.transactions = new TransactionRequests(addresses, coordinators);
+        this.groups = new GroupRequests(addresses, coordinators, overviews);
         this.records = new RecordRequests(addresses, clock);
     }
 
     /** Tells other brokers what their consoles show of this one. */
-    public void register(ApiRegistry registry, Members members) {
-        registry.register(api(members, PrivateApiKey.TOPIC_STATISTICS, () -> CompletableFuture.supplyAsync(() ->
+    public void register(ApiRegistry registry) {
+        registry.register(api(PrivateApiKey.TOPIC_STATISTICS, () -> CompletableFuture.supplyAsync(() ->
                 NumberMessages.topics(TopicNumbers.here(numbers.replicas(), numbers.rates())), answers)));
-        registry.register(api(members, PrivateApiKey.GROUP_STATISTICS, () -> readers.ownGroups().thenApply(NumberMessages::groups)));
-        registry.register(api(members, PrivateApiKey.CACHE_STATISTICS, () ->
+        registry.register(api(PrivateApiKey.GROUP_STATISTICS, () -> readers.ownGroups().thenApply(NumberMessages::groups)));
+        registry.register(api(PrivateApiKey.CACHE_STATISTICS, () ->
                 CompletableFuture.completedFuture(CacheMessages.answer(nodeId, numbers.cache().get()))));
-        registry.register(api(members, PrivateApiKey.LIST_STALLED_FOLLOWERS, () ->
+        registry.register(api(PrivateApiKey.LIST_STALLED_FOLLOWERS, () ->
                 CompletableFuture.supplyAsync(() -> StalledMessages.response(StalledMessages.local(numbers.replicas())), answers)));
     }
 
-    private static PrivateApi api(Members members, PrivateApiKey key, Supplier<CompletableFuture<Struct>> answer) {
-        return new PrivateApi(key, members.only((context, request) ->
-                answer.get().whenComplete((done, error) -> {
-                    if (error == null) {
-                        context.reply(new StructMessage(key, done));
-                    } else {
-                        context.fail(error);
-                    }
-                })));
+    private static Api<StructMessage, StructMessage> api(PrivateApiKey key, Supplier<CompletableFuture<Struct>> response) {
+        return Api.interBroker(key, Routing.addressed(), (context, request) -> response.get().whenComplete((struct, error) -> {
+            if (error == null) {
+                context.reply(new StructMessage(key, struct));
+            } else {
+                context.fail(error);
+            }
+        }));
     }
 
     public TopicOperations topics() {

@@ -75,7 +75,7 @@ final class RecordRequests implements RecordOperations {
         ListOffsetsRequestData request = new ListOffsetsRequestData().setReplicaId(-1).setIsolationLevel(isolation)
                 .setTopics(List.of(new ListOffsetsTopic().setName(topic).setPartitions(List.of(
                         new ListOffsetsPartition().setPartitionIndex(partition).setTimestamp(timestamp)))));
-        return addresses.leader(topic, partition).ask(caller, request, ListOffsetsResponseData.class).thenApply(response -> {
+        return addresses.ask(caller, request, ListOffsetsResponseData.class).thenApply(response -> {
             ListOffsetsPartitionResponse answer = response.topics().get(0).partitions().get(0);
             Failures.check(answer.errorCode(), null);
             return answer.offset();
@@ -90,7 +90,7 @@ final class RecordRequests implements RecordOperations {
                     .setIsolationLevel(query.committed() ? COMMITTED : UNCOMMITTED).setSessionEpoch(-1)
                     .setTopics(List.of(new FetchTopic().setTopic(query.topic()).setPartitions(List.of(new FetchPartition()
                             .setPartition(query.partition()).setFetchOffset(query.from()).setPartitionMaxBytes(RecordQuery.MAX_BYTES)))));
-            return addresses.leader(query.topic(), query.partition()).ask(caller, request, FetchResponseData.class).thenApply(response -> {
+            return addresses.ask(caller, request, FetchResponseData.class).thenApply(response -> {
                 Failures.check(response.errorCode(), null);
                 PartitionData answer = response.responses().get(0).partitions().get(0);
                 Failures.check(answer.errorCode(), null);
@@ -109,7 +109,7 @@ final class RecordRequests implements RecordOperations {
             ProduceRequestData request = new ProduceRequestData().setAcks(ALL_IN_SYNC).setTimeoutMs(TopicRequests.TIMEOUT_MS);
             request.topicData().add(new TopicProduceData().setName(topic).setPartitionData(List.of(
                     new PartitionProduceData().setIndex(partition).setRecords(MemoryRecords.withRecords(Compression.NONE, record)))));
-            return addresses.leader(topic, partition).ask(caller, request, ProduceResponseData.class).thenApply(response -> {
+            return addresses.ask(caller, request, ProduceResponseData.class).thenApply(response -> {
                 PartitionProduceResponse answer = response.responses().iterator().next().partitionResponses().get(0);
                 Failures.check(answer.errorCode(), answer.recordErrors().isEmpty() ? answer.errorMessage()
                         : answer.recordErrors().get(0).batchIndexErrorMessage());
@@ -133,7 +133,7 @@ final class RecordRequests implements RecordOperations {
             DeleteRecordsRequestData request = new DeleteRecordsRequestData().setTimeoutMs(TopicRequests.TIMEOUT_MS)
                     .setTopics(List.of(new DeleteRecordsTopic().setName(topic).setPartitions(List.of(
                             new DeleteRecordsPartition().setPartitionIndex(partition).setOffset(before)))));
-            return addresses.leader(topic, partition).ask(caller, request, DeleteRecordsResponseData.class).thenApply(response -> {
+            return addresses.ask(caller, request, DeleteRecordsResponseData.class).thenApply(response -> {
                 DeleteRecordsPartitionResult answer = response.topics().iterator().next().partitions().iterator().next();
                 Failures.check(answer.errorCode(), answer.errorCode() == Errors.OFFSET_OUT_OF_RANGE.code()
                         ? "Offset " + before + " is behind the partition's end" : null);

@@ -52,7 +52,7 @@ final class ReplicaRequests {
         choice.replicas.forEach((topic, partitions) -> request.topics().add(new ReassignableTopic().setName(topic).setPartitions(
                 partitions.entrySet().stream().map(each -> new ReassignablePartition().setPartitionIndex(each.getKey()).setReplicas(each.getValue()))
                         .toList())));
-        return plan(caller, choice).thenCompose(plan -> addresses.controller().ask(caller, request, AlterPartitionReassignmentsResponseData.class)
+        return plan(caller, choice).thenCompose(plan -> addresses.ask(caller, request, AlterPartitionReassignmentsResponseData.class)
                 .thenApply(response -> {
                     Failures.check(response.errorCode(), response.errorMessage());
                     response.responses().forEach(topic -> topic.partitions()
@@ -63,7 +63,7 @@ final class ReplicaRequests {
 
     /** Offline brokers and their racks count, as for a new topic. */
     private CompletableFuture<Choice> choose(Caller caller, Collection<String> topics) {
-        return addresses.any().ask(caller, new DescribeClusterRequestData().setIncludeFencedBrokers(true), DescribeClusterResponseData.class)
+        return addresses.ask(caller, new DescribeClusterRequestData().setIncludeFencedBrokers(true), DescribeClusterResponseData.class)
                 .thenApply(cluster -> {
                     Failures.check(cluster.errorCode(), cluster.errorMessage());
                     return choose(topics, cluster.brokers().stream()

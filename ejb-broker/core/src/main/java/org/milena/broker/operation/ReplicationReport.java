@@ -26,7 +26,7 @@ record ReplicationReport(Addresses addresses, Supplier<BrokerConfig> config, Loc
     private static final Comparator<Partition> BY_NAME = Comparator.comparing(Partition::topic).thenComparingInt(Partition::index);
 
     CompletableFuture<ReplicationStatus> status(Caller caller) {
-        return addresses.any().ask(caller, new DescribeClusterRequestData(), DescribeClusterResponseData.class).thenCompose(allowed -> {
+        return addresses.ask(caller, new DescribeClusterRequestData(), DescribeClusterResponseData.class).thenCompose(allowed -> {
             Failures.check(allowed.errorCode(), allowed.errorMessage());
             return others.stalledFollowers();
         }).thenApply(elsewhere -> status(addresses.limits(caller).topics(), elsewhere));

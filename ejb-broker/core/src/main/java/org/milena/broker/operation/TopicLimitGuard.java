@@ -3,61 +3,46 @@ package org.milena.broker.operation;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
-import org.apache.kafka.common.message.DeleteGroupsRequestData;
 import org.apache.kafka.common.message.DescribeTransactionsRequestData;
 import org.apache.kafka.common.message.DescribeTransactionsResponseData;
-import org.apache.kafka.common.message.InitProducerIdRequestData;
-import org.apache.kafka.common.message.LeaveGroupRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
 import org.apache.kafka.common.message.OffsetFetchResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.resource.ResourceType;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.NameLimits;
-import org.milena.broker.group.OffsetReset;
+import org.milena.broker.authorizer.Resource;
 import org.milena.broker.group.OffsetsTopic;
-import org.milena.broker.handler.group.OffsetResetMessages;
-import org.milena.protocol.PrivateApiKey;
-import org.milena.protocol.StructMessage;
 
 /**
  * A coordinator as a user with topic limits may use it. Deleting a group, removing its members and aborting a transaction affect topics that the
  * request does not name, so the guard first asks the coordinator for them and refuses the request if one is outside the limits.
  *
  * <p>The lookup and the request are two steps: a topic that a client adds between them is not seen. Refusals do not name the forbidden topic.
+ *
+ * @param here     this broker, which records a refusal in the audit
+ * @param affected the groups or the transactional id whose topics the request affects
  */
-record TopicLimitGuard(Node coordinator, Addresses addresses) implements Node {
+record TopicLimitGuard(Node coordinator, Node here, NameLimits limits, List<Resource> affected) implements Node {
 
     /** Responses to the user omit the forbidden topics, so the lookup runs as the server. */
     private static final Caller SERVER = new Caller("(server)", Caller.Origin.APPLICATION, null);
 
     @Override
     public <R extends ApiMessage> CompletableFuture<R> ask(Caller caller, ApiMessage request, Class<R> response) {
-        NameLimits limits = addresses.limits(caller);
-        if (limits == NameLimits.NONE) {
+        if (limits == NameLimits.NONE || affected.isEmpty()) {
             return coordinator.ask(caller, request, response);
         }
         Predicate<String> forbidden = limits.topics().negate();
-        boolean transaction = request instanceof InitProducerIdRequestData;
-        return affectedTopics(request).thenCompose(topics -> topics.stream().noneMatch(forbidden) ? coordinator.ask(caller, request, response)
-                : addresses.any().refuse(caller, request, response, Errors.TOPIC_AUTHORIZATION_FAILED.exception(
+        boolean transaction = affected.get(0).type() == ResourceType.TRANSACTIONAL_ID;
+        CompletableFuture<List<String>> lookup = transaction ? topicsOfTransaction(affected.get(0).name())
+                : topicsOfGroups(affected.stream().map(Resource::name).toList());
+        return lookup.thenCompose(topics -> topics.stream().noneMatch(forbidden) ? coordinator.ask(caller, request, response)
+                : here.refuse(caller, request, response, Errors.TOPIC_AUTHORIZATION_FAILED.exception(
                         (transaction ? "The transaction writes to" : "The group has committed offsets in") + " a topic that " + caller.name()
                         + " may not use. Ask an operator who may use all of its topics")));
-    }
-
-    private CompletableFuture<List<String>> affectedTopics(ApiMessage request) {
-        if (request instanceof DeleteGroupsRequestData delete) {
-            return topicsOfGroups(delete.groupsNames());
-        } else if (request instanceof LeaveGroupRequestData leave) {
-            return topicsOfGroups(List.of(leave.groupId()));
-        } else if (request instanceof StructMessage reset && reset.apiKey() == PrivateApiKey.RESET_GROUP_OFFSETS.id()
-                && OffsetResetMessages.members(reset.struct()) == OffsetReset.Members.REJOIN) {
-            return topicsOfGroups(List.of(OffsetResetMessages.group(reset.struct())));
-        } else if (request instanceof InitProducerIdRequestData init && init.transactionalId() != null) {
-            return topicsOfTransaction(init.transactionalId());
-        }
-        return CompletableFuture.completedFuture(List.of());
     }
 
     private CompletableFuture<List<String>> topicsOfGroups(List<String> groups) {

@@ -31,6 +31,8 @@ import org.milena.broker.api.operation.Page;
 import org.milena.broker.api.operation.Setting;
 import org.milena.broker.api.operation.TopicOperations;
 import org.milena.broker.api.operation.TopicQuery;
+import org.milena.broker.replication.Follower;
+import org.milena.broker.replication.Partition;
 
 /** Topics, by Metadata, CreateTopics, DeleteTopics, CreatePartitions, ElectLeaders and the requests for replicas and settings. */
 final class TopicRequests implements TopicOperations {
@@ -72,7 +74,7 @@ final class TopicRequests implements TopicOperations {
     private CompletableFuture<MetadataResponseData> metadata(Caller caller, List<String> names) {
         MetadataRequestData request = new MetadataRequestData().setAllowAutoTopicCreation(false)
                 .setTopics(names.stream().map(name -> new MetadataRequestTopic().setName(name)).toList());
-        return addresses.any().ask(caller, request, MetadataResponseData.class);
+        return addresses.ask(caller, request, MetadataResponseData.class);
     }
 
     private static Topic listed(MetadataResponseTopic topic) {
@@ -108,7 +110,7 @@ final class TopicRequests implements TopicOperations {
             topic.settings().forEach((name, value) -> wanted.configs().add(new CreatableTopicConfig().setName(name).setValue(value)));
             CreateTopicsRequestData request = new CreateTopicsRequestData().setTimeoutMs(TIMEOUT_MS);
             request.topics().add(wanted);
-            return addresses.controller().ask(caller, request, CreateTopicsResponseData.class).thenAccept(response ->
+            return addresses.ask(caller, request, CreateTopicsResponseData.class).thenAccept(response ->
                     response.topics().forEach(result -> Failures.check(result.errorCode(), result.errorMessage())));
         });
     }
@@ -118,7 +120,7 @@ final class TopicRequests implements TopicOperations {
         return Failures.told("Topic " + topic + " can't be deleted", () -> {
             DeleteTopicsRequestData request = new DeleteTopicsRequestData().setTimeoutMs(TIMEOUT_MS)
                     .setTopics(List.of(new DeleteTopicState().setName(topic)));
-            return addresses.controller().ask(caller, request, DeleteTopicsResponseData.class).thenAccept(response ->
+            return addresses.ask(caller, request, DeleteTopicsResponseData.class).thenAccept(response ->
                     response.responses().forEach(result -> Failures.check(result.errorCode(), result.errorMessage())));
         });
     }
@@ -128,7 +130,7 @@ final class TopicRequests implements TopicOperations {
         return Failures.told("Topic " + topic + " can't be given " + total + " partitions", () -> {
             CreatePartitionsRequestData request = new CreatePartitionsRequestData().setTimeoutMs(TIMEOUT_MS);
             request.topics().add(new CreatePartitionsTopic().setName(topic).setCount(total).setAssignments(null));
-            return addresses.controller().ask(caller, request, CreatePartitionsResponseData.class).thenAccept(response ->
+            return addresses.ask(caller, request, CreatePartitionsResponseData.class).thenAccept(response ->
                     response.results().forEach(result -> Failures.check(result.errorCode(), result.errorMessage())));
         });
     }
@@ -136,13 +138,13 @@ final class TopicRequests implements TopicOperations {
     @Override
     public CompletionStage<List<Setting>> settings(Caller caller, String topic) {
         return Failures.told("The settings of topic " + topic + " can't be shown",
-                () -> SettingRequests.describe(addresses.any(), caller, ConfigResource.Type.TOPIC, topic));
+                () -> SettingRequests.describe(addresses, caller, ConfigResource.Type.TOPIC, topic));
     }
 
     @Override
     public CompletionStage<Void> alterSettings(Caller caller, String topic, Map<String, String> changes) {
         return Failures.told("The settings of topic " + topic + " can't be altered",
-                () -> SettingRequests.alter(addresses.controller(), caller, ConfigResource.Type.TOPIC, topic, changes));
+                () -> SettingRequests.alter(addresses, caller, ConfigResource.Type.TOPIC, topic, changes));
     }
 
     @Override
@@ -150,7 +152,7 @@ final class TopicRequests implements TopicOperations {
         return Failures.told("No leader can be elected for partition " + topic + "-" + partition, () -> {
             ElectLeadersRequestData request = new ElectLeadersRequestData().setElectionType(unclean ? UNCLEAN : PREFERRED).setTimeoutMs(TIMEOUT_MS);
             request.topicPartitions().add(new TopicPartitions().setTopic(topic).setPartitions(List.of(partition)));
-            return addresses.controller().ask(caller, request, ElectLeadersResponseData.class).thenAccept(response -> {
+            return addresses.ask(caller, request, ElectLeadersResponseData.class).thenAccept(response -> {
                 Failures.check(response.errorCode(), null);
                 response.replicaElectionResults().forEach(results -> results.partitionResult()
                         .forEach(result -> Failures.check(result.errorCode(), result.errorMessage())));

@@ -22,6 +22,7 @@ import org.milena.broker.api.operation.Page;
 import org.milena.broker.api.operation.TransactionOperations;
 import org.milena.broker.api.operation.UnfinishedTransaction;
 import org.milena.broker.handler.transaction.OperatorMessages;
+import org.milena.broker.history.Transaction;
 import org.milena.broker.transaction.BranchId;
 import org.milena.broker.transaction.BranchRequest;
 import org.milena.broker.transaction.XaAnswer;
@@ -71,7 +72,7 @@ final class TransactionRequests implements TransactionOperations {
     @Override
     public CompletionStage<TransactionDescription> describe(Caller caller, String transactionalId) {
         return Failures.told("Transactional id " + transactionalId + " can't be described", () ->
-                coordinators.ask(caller, transactionalId, coordinator -> state(coordinator, caller, transactionalId))
+                coordinators.ask(coordinator -> state(coordinator, caller, transactionalId))
                         .thenApply(TransactionRequests::described));
     }
 
@@ -96,7 +97,7 @@ final class TransactionRequests implements TransactionOperations {
     @Override
     public CompletionStage<Void> abort(Caller caller, String transactionalId) {
         return Failures.told("The transaction of " + transactionalId + " can't be aborted", () ->
-                coordinators.ask(caller, transactionalId, coordinator ->
+                coordinators.ask(coordinator ->
                         state(coordinator, caller, transactionalId).thenCompose(before -> {
                             ensureOpen(before);
                             InitProducerIdRequestData request = new InitProducerIdRequestData().setTransactionalId(transactionalId)
@@ -143,7 +144,7 @@ final class TransactionRequests implements TransactionOperations {
 
     /** Any broker returns the branches of all coordinators in the cluster. */
     private CompletableFuture<List<WaitingBranch>> branches(Caller caller) {
-        return ask(addresses.any(), caller, Action.LIST).thenApply(answers ->
+        return ask(addresses, caller, Action.LIST).thenApply(answers ->
                 answers.stream().map(TransactionRequests::shown).sorted(Comparator.comparing(WaitingBranch::preparedAt)).toList());
     }
 
@@ -168,7 +169,7 @@ final class TransactionRequests implements TransactionOperations {
     private CompletableFuture<BranchAnswer> decide(Caller caller, Action action, WaitingBranch branch) {
         BranchRequest request = new BranchRequest(branch.transactionalId(), branch.producerId(), branch.producerEpoch(), xid(branch),
                 branch.resourceManager());
-        return coordinators.ask(caller, branch.transactionalId(), coordinator -> ask(coordinator, caller, action, request)).thenApply(answers -> {
+        return coordinators.ask(coordinator -> ask(coordinator, caller, action, request)).thenApply(answers -> {
                     XaAnswer answer = answers.get(0).answer();
                     ensureAvailable(answer);
                     return switch (answer) {

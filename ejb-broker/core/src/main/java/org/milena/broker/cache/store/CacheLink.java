@@ -18,8 +18,8 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.types.Struct;
 import org.apache.kafka.common.utils.Utils;
 import org.milena.broker.cluster.Peers;
-import org.milena.broker.handler.PrivateApi;
-import org.milena.broker.handler.member.Members;
+import org.milena.broker.handler.Api;
+import org.milena.broker.handler.Routing;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
 import org.milena.protocol.PrivateApiKey;
@@ -53,8 +53,8 @@ public final class CacheLink {
     }
 
     /** The request by which packets come; only brokers of this cluster may send it. */
-    public PrivateApi api(Members members) {
-        return new PrivateApi(PrivateApiKey.CACHE_PACKET, members.only((context, request) -> {
+    public Api<StructMessage, StructMessage> api() {
+        return Api.interBroker(PrivateApiKey.CACHE_PACKET, Routing.addressed(), (context, request) -> {
             ObjIntConsumer<byte[]> now = receiver;
             byte[] packet = Utils.toArray(request.struct().getBytes(PACKET.name));
             int sender = context.member();
@@ -66,7 +66,7 @@ public final class CacheLink {
                 }
                 context.reply(new StructMessage(PrivateApiKey.CACHE_PACKET, new Struct(PACKET_RESPONSE)));
             });
-        }));
+        });
     }
 
     int self() {

@@ -11,10 +11,17 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiVersionsRequest;
 import org.apache.kafka.common.requests.ApiVersionsResponse;
+import org.milena.broker.authorizer.Operation;
+import org.milena.broker.handler.AccessRule;
+import org.milena.broker.handler.Api;
 import org.milena.broker.handler.ApiRegistry;
-import org.milena.broker.handler.PrivateApi;
+import org.milena.broker.handler.ApiSpec;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.RequestHandler;
+import org.milena.broker.handler.ResponseFilter;
+import org.milena.broker.handler.Routing;
+import org.milena.broker.handler.Throttling;
+import org.milena.broker.handler.audit.Audit;
 import org.milena.broker.metadata.MetadataCache;
 import org.milena.broker.metadata.MetadataImage;
 
@@ -41,6 +48,16 @@ final class ApiVersionsHandler implements RequestHandler<ApiVersionsRequestData>
         this.cache = cache;
     }
 
+    Api<ApiVersionsRequestData, ApiVersionsResponseData> api() {
+        return new Api<>(ApiSpec.of(ApiKeys.API_VERSIONS, 0, 5),
+                Routing.addressed(),
+                AccessRule.onCluster(Operation.CONNECT),
+                ResponseFilter.none(),
+                Audit.none(),
+                Throttling.REQUEST,
+                this);
+    }
+
     @Override
     public void handle(RequestContext context, ApiVersionsRequestData request) {
         short version = context.apiVersion();
@@ -65,13 +82,11 @@ final class ApiVersionsHandler implements RequestHandler<ApiVersionsRequestData>
 
     private ApiVersionsResponseData answer(MetadataImage image, String clientSoftware, short version) {
         ApiVersionCollection apis = new ApiVersionCollection();
-        for (ApiRegistry.Api api : registry.all()) {
+        registry.all().stream().map(Api::spec).filter(api -> api.isAdvertisedTo(clientSoftware)).forEach(api -> {
             // librdkafka needs to see produce from version 0 on to use some codecs, though 4.x speaks none below 3 (KAFKA-18659)
-            short min = api.key() == ApiKeys.PRODUCE ? ApiKeys.PRODUCE_API_VERSIONS_RESPONSE_MIN_VERSION : api.minVersion();
-            apis.add(new ApiVersion().setApiKey(api.key().id).setMinVersion(min).setMaxVersion(api.maxVersion()));
-        }
-        registry.privateApis().stream().map(PrivateApi::key).filter(api -> api.sender().softwareName().equals(clientSoftware)).forEach(api ->
-                apis.add(new ApiVersion().setApiKey(api.id()).setMinVersion(api.oldestVersion()).setMaxVersion(api.latestVersion())));
+            short min = api.kafkaKey() == ApiKeys.PRODUCE ? ApiKeys.PRODUCE_API_VERSIONS_RESPONSE_MIN_VERSION : api.minVersion();
+            apis.add(new ApiVersion().setApiKey(api.id()).setMinVersion(min).setMaxVersion(api.maxVersion()));
+        });
         return new ApiVersionsResponse.Builder()
                 .setError(Errors.NONE)
                 .setThrottleTimeMs(0)

@@ -1,9 +1,31 @@
 package org.milena.broker.handler.admin;
 
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
+import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
+import org.apache.kafka.common.message.CreateTopicsResponseData;
+import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicResult;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+import org.milena.broker.authorizer.Operation;
+import org.milena.broker.authorizer.Resource;
 import org.milena.broker.controller.TopicAdministration;
+import org.milena.broker.handler.AccessCheck;
+import org.milena.broker.handler.AccessRule;
+import org.milena.broker.handler.Api;
+import org.milena.broker.handler.ApiSpec;
+import org.milena.broker.handler.Redactor;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.RequestHandler;
+import org.milena.broker.handler.Routing;
+import org.milena.broker.handler.Throttling;
+import org.milena.broker.handler.audit.Audit;
+import org.milena.broker.handler.audit.Changes;
+import org.milena.broker.handler.audit.Intent;
+import org.milena.broker.handler.audit.Results;
+import org.milena.broker.handler.audit.SettingsInWords;
 
 /** CreateTopics (key 19). */
 final class CreateTopicsHandler implements RequestHandler<CreateTopicsRequestData> {
@@ -12,6 +34,48 @@ final class CreateTopicsHandler implements RequestHandler<CreateTopicsRequestDat
 
     CreateTopicsHandler(TopicAdministration administration) {
         this.administration = administration;
+    }
+
+    Api<CreateTopicsRequestData, CreateTopicsResponseData> api() {
+        return new Api<>(ApiSpec.of(ApiKeys.CREATE_TOPICS, 2, 7),
+                Routing.controller(administration.controller(), CreateTopicsRequestData::timeoutMs),
+                AccessRule.of(CreateTopicsHandler::authorize),
+                CreateTopicsHandler::filter,
+                Audit.always(CreateTopicsHandler::changes, CreateTopicsHandler::results),
+                Throttling.CONTROLLER_MUTATION,
+                this);
+    }
+
+    private static void authorize(CreateTopicsRequestData request, AccessCheck<CreateTopicsResponseData> check) {
+        if (!check.allows(Operation.CREATE, Resource.CLUSTER)) {
+            check.retainTopics(Operation.CREATE, request.topics(), CreatableTopic::name, (response, topic, denial) -> response.topics().add(
+                    new CreatableTopicResult().setName(topic.name()).setErrorCode(denial.error().code()).setErrorMessage(denial.reason())));
+        }
+    }
+
+    private static CreateTopicsResponseData filter(CreateTopicsResponseData response, Redactor redactor) {
+        for (CreatableTopicResult topic : response.topics()) {
+            if (topic.errorCode() == Errors.NONE.code() && !redactor.allows(Operation.DESCRIBE_CONFIGS, Resource.topic(topic.name()))) {
+                topic.setConfigs(List.of()).setNumPartitions(-1).setReplicationFactor((short) -1)
+                        .setTopicConfigErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code());
+            }
+        }
+        return response;
+    }
+
+    private static void changes(CreateTopicsRequestData request, Changes changes) {
+        if (request.validateOnly()) {
+            return;
+        }
+        for (CreatableTopic topic : request.topics()) {
+            Map<String, String> configs = new HashMap<>();
+            topic.configs().forEach(config -> configs.put(config.name(), config.value()));
+            changes.add(topic.name(), Intent.onTopic(topic.name(), "", SettingsInWords.topic(topic.numPartitions(), configs)));
+        }
+    }
+
+    private static void results(CreateTopicsResponseData response, Results results) {
+        response.topics().forEach(topic -> results.add(topic.name(), topic.errorCode()));
     }
 
     @Override

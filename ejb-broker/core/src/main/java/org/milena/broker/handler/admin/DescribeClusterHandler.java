@@ -5,9 +5,18 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.message.DescribeClusterResponseData;
 import org.apache.kafka.common.message.DescribeClusterResponseData.DescribeClusterBroker;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.milena.broker.authorizer.Operation;
+import org.milena.broker.handler.AccessRule;
+import org.milena.broker.handler.Api;
+import org.milena.broker.handler.ApiSpec;
+import org.milena.broker.handler.Redactor;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.RequestHandler;
+import org.milena.broker.handler.Routing;
+import org.milena.broker.handler.Throttling;
+import org.milena.broker.handler.audit.Audit;
 import org.milena.broker.metadata.MetadataCache;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
@@ -24,6 +33,20 @@ final class DescribeClusterHandler implements RequestHandler<DescribeClusterRequ
     DescribeClusterHandler(MetadataCache cache, Supplier<List<BrokerImage>> registered) {
         this.cache = cache;
         this.registered = registered;
+    }
+
+    Api<DescribeClusterRequestData, DescribeClusterResponseData> api() {
+        return new Api<>(ApiSpec.of(ApiKeys.DESCRIBE_CLUSTER, 0, 2),
+                Routing.anyBroker(),
+                AccessRule.onCluster(Operation.CONNECT),
+                DescribeClusterHandler::filter,
+                Audit.none(),
+                Throttling.REQUEST,
+                this);
+    }
+
+    private static DescribeClusterResponseData filter(DescribeClusterResponseData response, Redactor redactor) {
+        return response.setClusterAuthorizedOperations(redactor.authorizedClusterOperations(response.clusterAuthorizedOperations()));
     }
 
     @Override

@@ -14,13 +14,25 @@ import org.apache.kafka.common.message.DescribeConfigsResponseData;
 import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResourceResult;
 import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResult;
 import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsSynonym;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigType;
+import org.apache.kafka.common.resource.ResourceType;
+import org.milena.broker.authorizer.Operation;
+import org.milena.broker.authorizer.Resource;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.ConfigDescriber;
 import org.milena.broker.config.ConfigKey;
+import org.milena.broker.handler.AccessCheck;
+import org.milena.broker.handler.AccessRule;
+import org.milena.broker.handler.Api;
+import org.milena.broker.handler.ApiSpec;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.RequestHandler;
+import org.milena.broker.handler.ResponseFilter;
+import org.milena.broker.handler.Routing;
+import org.milena.broker.handler.Throttling;
+import org.milena.broker.handler.audit.Audit;
 import org.milena.broker.metadata.MetadataCache;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 
@@ -33,6 +45,24 @@ final class DescribeConfigsHandler implements RequestHandler<DescribeConfigsRequ
     DescribeConfigsHandler(MetadataCache cache, Supplier<BrokerConfig> config) {
         this.cache = cache;
         this.config = config;
+    }
+
+    Api<DescribeConfigsRequestData, DescribeConfigsResponseData> api() {
+        return new Api<>(ApiSpec.of(ApiKeys.DESCRIBE_CONFIGS, 1, 4),
+                Routing.anyBroker(),
+                AccessRule.of(DescribeConfigsHandler::authorize),
+                ResponseFilter.none(),
+                Audit.none(),
+                Throttling.REQUEST,
+                this);
+    }
+
+    private static void authorize(DescribeConfigsRequestData request, AccessCheck<DescribeConfigsResponseData> check) {
+        check.retain(Operation.DESCRIBE_CONFIGS, ResourceType.TOPIC, request.resources(), entry -> {
+            Resource owner = Resource.ofConfig(entry.resourceType(), entry.resourceName());
+            return check.authorize(owner.equals(Resource.CLUSTER) ? Operation.DESCRIBE_BROKER_CONFIGS : Operation.DESCRIBE_CONFIGS, owner);
+        }, (response, entry, denial) -> response.results().add(new DescribeConfigsResult().setResourceType(entry.resourceType())
+                .setResourceName(entry.resourceName()).setErrorCode(denial.error().code()).setErrorMessage(denial.reason())));
     }
 
     @Override

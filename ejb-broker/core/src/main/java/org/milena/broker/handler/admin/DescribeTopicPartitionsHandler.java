@@ -2,6 +2,7 @@ package org.milena.broker.handler.admin;
 
 import java.util.List;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.internals.Topic;
@@ -10,10 +11,22 @@ import org.apache.kafka.common.message.DescribeTopicPartitionsRequestData.Cursor
 import org.apache.kafka.common.message.DescribeTopicPartitionsResponseData;
 import org.apache.kafka.common.message.DescribeTopicPartitionsResponseData.DescribeTopicPartitionsResponsePartition;
 import org.apache.kafka.common.message.DescribeTopicPartitionsResponseData.DescribeTopicPartitionsResponseTopic;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.milena.broker.authorizer.Authorization;
+import org.milena.broker.authorizer.Operation;
+import org.milena.broker.authorizer.Resource;
 import org.milena.broker.config.BrokerConfig;
+import org.milena.broker.handler.AccessCheck;
+import org.milena.broker.handler.AccessRule;
+import org.milena.broker.handler.Api;
+import org.milena.broker.handler.ApiSpec;
+import org.milena.broker.handler.Redactor;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.RequestHandler;
+import org.milena.broker.handler.Routing;
+import org.milena.broker.handler.Throttling;
+import org.milena.broker.handler.audit.Audit;
 import org.milena.broker.metadata.MetadataCache;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
@@ -30,6 +43,23 @@ final class DescribeTopicPartitionsHandler implements RequestHandler<DescribeTop
         this.config = config;
     }
 
+    Api<DescribeTopicPartitionsRequestData, DescribeTopicPartitionsResponseData> api() {
+        return new Api<>(ApiSpec.of(ApiKeys.DESCRIBE_TOPIC_PARTITIONS, 0, 0),
+                Routing.anyBroker(),
+                AccessRule.perTopicInHandler(Operation.DESCRIBE, request -> request.topics().stream().map(topic -> topic.name())),
+                DescribeTopicPartitionsHandler::filter,
+                Audit.none(),
+                Throttling.REQUEST,
+                this);
+    }
+
+    /** The handler leaves topics out of a full listing, because a page's cursor would reveal a name. */
+    private static DescribeTopicPartitionsResponseData filter(DescribeTopicPartitionsResponseData response, Redactor redactor) {
+        response.topics().forEach(topic ->
+                topic.setTopicAuthorizedOperations(redactor.authorizedOperations(topic.topicAuthorizedOperations(), Resource.topic(topic.name()))));
+        return response;
+    }
+
     @Override
     public void handle(RequestContext context, DescribeTopicPartitionsRequestData request) {
         MetadataImage image = cache.image();
@@ -38,11 +68,16 @@ final class DescribeTopicPartitionsHandler implements RequestHandler<DescribeTop
         TreeSet<String> names = new TreeSet<>();
         if (all) {
             names.addAll(image.topicsByName().keySet());
+            Authorization caller = context.authorization();
+            if (!caller.allowsEverything()) {
+                names.removeIf(name -> !caller.allows(Operation.DESCRIBE, Resource.topic(name)));
+            }
         } else {
             request.topics().forEach(topic -> names.add(topic.name()));
         }
         check(cursor, names, all);
         int left = Math.max(Math.min(config.get().intValue("max.request.partition.size.limit"), request.responsePartitionLimit()), 1);
+        Predicate<String> denied = AccessCheck.deniedTopics(context, Operation.DESCRIBE);
         LivingBrokers living = LivingBrokers.of(image);
         DescribeTopicPartitionsResponseData response = new DescribeTopicPartitionsResponseData();
         for (String name : cursor == null ? names : names.tailSet(cursor.topicName())) {
@@ -50,6 +85,11 @@ final class DescribeTopicPartitionsHandler implements RequestHandler<DescribeTop
             if (left == 0) {
                 response.setNextCursor(next(name, from));
                 break;
+            }
+            if (denied.test(name)) {
+                response.topics().add(new DescribeTopicPartitionsResponseTopic().setName(name)
+                        .setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code()));
+                continue;
             }
             TopicImage topic = image.topic(name);
             if (topic == null) {

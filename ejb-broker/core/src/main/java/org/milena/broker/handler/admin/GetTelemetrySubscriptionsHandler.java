@@ -5,10 +5,19 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.GetTelemetrySubscriptionsRequestData;
 import org.apache.kafka.common.message.GetTelemetrySubscriptionsResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.record.internal.CompressionType;
+import org.milena.broker.authorizer.Operation;
 import org.milena.broker.config.BrokerConfig;
+import org.milena.broker.handler.AccessRule;
+import org.milena.broker.handler.Api;
+import org.milena.broker.handler.ApiSpec;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.RequestHandler;
+import org.milena.broker.handler.ResponseFilter;
+import org.milena.broker.handler.Routing;
+import org.milena.broker.handler.Throttling;
+import org.milena.broker.handler.audit.Audit;
 
 /**
  * GetTelemetrySubscriptions (key 71, KIP-714). Nobody can subscribe to client metrics here, so every client gets the empty
@@ -28,6 +37,16 @@ final class GetTelemetrySubscriptionsHandler implements RequestHandler<GetTeleme
     /** Of the empty subscription: differs from client to client, as Kafka's does. */
     static int subscriptionId(Uuid client) {
         return client.hashCode();
+    }
+
+    Api<GetTelemetrySubscriptionsRequestData, GetTelemetrySubscriptionsResponseData> api() {
+        return new Api<>(ApiSpec.of(ApiKeys.GET_TELEMETRY_SUBSCRIPTIONS, 0, 0),
+                Routing.anyBroker(),
+                AccessRule.onCluster(Operation.ACT_AS_CLIENT),
+                ResponseFilter.none(),
+                Audit.none(),
+                Throttling.REQUEST,
+                this);
     }
 
     @Override

@@ -8,8 +8,18 @@ import org.apache.kafka.common.config.ConfigResource.Type;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.message.ListConfigResourcesRequestData;
 import org.apache.kafka.common.message.ListConfigResourcesResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.milena.broker.authorizer.Operation;
+import org.milena.broker.authorizer.Resource;
+import org.milena.broker.handler.AccessRule;
+import org.milena.broker.handler.Api;
+import org.milena.broker.handler.ApiSpec;
+import org.milena.broker.handler.Redactor;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.RequestHandler;
+import org.milena.broker.handler.Routing;
+import org.milena.broker.handler.Throttling;
+import org.milena.broker.handler.audit.Audit;
 import org.milena.broker.metadata.MetadataCache;
 import org.milena.broker.metadata.MetadataImage;
 
@@ -25,6 +35,24 @@ final class ListConfigResourcesHandler implements RequestHandler<ListConfigResou
 
     ListConfigResourcesHandler(MetadataCache cache) {
         this.cache = cache;
+    }
+
+    Api<ListConfigResourcesRequestData, ListConfigResourcesResponseData> api() {
+        return new Api<>(ApiSpec.of(ApiKeys.LIST_CONFIG_RESOURCES, 0, 1),
+                Routing.anyBroker(),
+                AccessRule.onCluster(Operation.DESCRIBE_BROKER_CONFIGS),
+                ListConfigResourcesHandler::filter,
+                Audit.none(),
+                Throttling.REQUEST,
+                this);
+    }
+
+    private static ListConfigResourcesResponseData filter(ListConfigResourcesResponseData response, Redactor redactor) {
+        return redactor.allows(Operation.DESCRIBE_CONFIGS, Resource.CLUSTER) ? response
+                : response.setConfigResources(response.configResources().stream().filter(entry -> {
+                    Resource owner = Resource.ofConfig(entry.resourceType(), entry.resourceName());
+                    return owner.equals(Resource.CLUSTER) || redactor.mayDescribe(owner);
+                }).toList());
     }
 
     @Override

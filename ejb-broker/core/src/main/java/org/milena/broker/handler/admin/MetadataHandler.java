@@ -6,7 +6,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.internals.Topic;
@@ -16,11 +18,24 @@ import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseBroker;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.resource.ResourceType;
+import org.milena.broker.authorizer.Authorization;
+import org.milena.broker.authorizer.Operation;
+import org.milena.broker.authorizer.Resource;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.controller.TopicAdministration;
+import org.milena.broker.handler.AccessCheck;
+import org.milena.broker.handler.AccessRule;
+import org.milena.broker.handler.Api;
+import org.milena.broker.handler.ApiSpec;
+import org.milena.broker.handler.Redactor;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.RequestHandler;
+import org.milena.broker.handler.Routing;
+import org.milena.broker.handler.Throttling;
+import org.milena.broker.handler.audit.Audit;
 import org.milena.broker.metadata.MetadataCache;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
@@ -44,6 +59,33 @@ final class MetadataHandler implements RequestHandler<MetadataRequestData> {
         this.administration = administration;
     }
 
+    Api<MetadataRequestData, MetadataResponseData> api() {
+        return new Api<>(ApiSpec.of(ApiKeys.METADATA, 0, 13),
+                Routing.anyBroker(),
+                AccessRule.of(MetadataHandler::authorize),
+                MetadataHandler::filter,
+                Audit.none(),
+                Throttling.REQUEST,
+                this);
+    }
+
+    /** For clients, {@link #named} authorizes each topic: it resolves the ids, and knows which topics would be created. */
+    private static void authorize(MetadataRequestData request, AccessCheck<MetadataResponseData> check) {
+        if (check.isAllOrNothing()) {
+            if (request.allowAutoTopicCreation()) {
+                check.require(Operation.CREATE, Resource.any(ResourceType.TOPIC));
+            }
+            check.requireTopics(Operation.DESCRIBE, Stream.ofNullable(request.topics()).flatMap(List::stream).map(MetadataRequestTopic::name));
+        }
+    }
+
+    private static MetadataResponseData filter(MetadataResponseData response, Redactor redactor) {
+        response.topics().removeIf(topic -> topic.errorCode() == Errors.NONE.code() && !redactor.mayDescribeTopic(topic.name()));
+        response.topics().forEach(topic ->
+                topic.setTopicAuthorizedOperations(redactor.authorizedOperations(topic.topicAuthorizedOperations(), Resource.topic(topic.name()))));
+        return response.setClusterAuthorizedOperations(redactor.authorizedClusterOperations(response.clusterAuthorizedOperations()));
+    }
+
     @Override
     public void handle(RequestContext context, MetadataRequestData request) {
         short version = context.apiVersion();
@@ -60,7 +102,7 @@ final class MetadataHandler implements RequestHandler<MetadataRequestData> {
         if (allTopics(request, version)) {
             image.topicsByName().values().forEach(topic -> response.topics().add(topic(topic, living, operations)));
         } else {
-            named(request, image, response, living, operations);
+            named(context, request, image, response, living, operations);
         }
         if (version >= 8 && version <= 10 && request.includeClusterAuthorizedOperations()) {
             response.setClusterAuthorizedOperations(AuthorizedOperations.CLUSTER);
@@ -86,7 +128,9 @@ final class MetadataHandler implements RequestHandler<MetadataRequestData> {
         }
     }
 
-    private void named(MetadataRequestData request, MetadataImage image, MetadataResponseData response, LivingBrokers living, boolean operations) {
+    private void named(RequestContext context, MetadataRequestData request, MetadataImage image, MetadataResponseData response, LivingBrokers living,
+                       boolean operations) {
+        Predicate<String> denied = AccessCheck.deniedTopics(context, Operation.DESCRIBE);
         Set<String> names = new LinkedHashSet<>();
         Set<Uuid> ids = new LinkedHashSet<>();
         for (MetadataRequestTopic topic : request.topics()) {
@@ -102,6 +146,8 @@ final class MetadataHandler implements RequestHandler<MetadataRequestData> {
             TopicImage topic = image.topic(id);
             if (topic == null) {
                 response.topics().add(new MetadataResponseTopic().setErrorCode(Errors.UNKNOWN_TOPIC_ID.code()).setName(null).setTopicId(id));
+            } else if (denied.test(topic.name())) {
+                response.topics().add(refused(null).setTopicId(id));
             } else if (!names.contains(topic.name())) {
                 response.topics().add(topic(topic, living, operations));
             }
@@ -109,9 +155,17 @@ final class MetadataHandler implements RequestHandler<MetadataRequestData> {
         List<String> toCreate = new ArrayList<>();
         boolean create = request.allowAutoTopicCreation() && config.get().flag("auto.create.topics.enable");
         for (String name : names) {
+            if (denied.test(name)) {
+                response.topics().add(refused(name));
+                continue;
+            }
             TopicImage topic = image.topic(name);
             if (topic != null) {
                 response.topics().add(topic(topic, living, operations));
+                continue;
+            }
+            if (create && !mayCreate(context.authorization(), name)) {
+                response.topics().add(refused(name));
                 continue;
             }
             boolean valid = Topic.isValid(name);
@@ -124,6 +178,14 @@ final class MetadataHandler implements RequestHandler<MetadataRequestData> {
         if (!toCreate.isEmpty()) {
             create(toCreate);
         }
+    }
+
+    private static boolean mayCreate(Authorization caller, String topic) {
+        return caller.allows(Operation.CREATE, Resource.CLUSTER) || caller.authorize(Operation.CREATE, Resource.topic(topic)).isAllowed();
+    }
+
+    private static MetadataResponseTopic refused(String name) {
+        return new MetadataResponseTopic().setName(name).setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code());
     }
 
     private void create(List<String> names) {

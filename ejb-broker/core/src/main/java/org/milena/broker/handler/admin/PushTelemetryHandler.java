@@ -4,10 +4,19 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.PushTelemetryRequestData;
 import org.apache.kafka.common.message.PushTelemetryResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.milena.broker.authorizer.Operation;
 import org.milena.broker.config.BrokerConfig;
+import org.milena.broker.handler.AccessRule;
+import org.milena.broker.handler.Api;
+import org.milena.broker.handler.ApiSpec;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.RequestHandler;
+import org.milena.broker.handler.ResponseFilter;
+import org.milena.broker.handler.Routing;
+import org.milena.broker.handler.Throttling;
+import org.milena.broker.handler.audit.Audit;
 
 /** PushTelemetry (key 72, KIP-714): checked as Kafka checks it; there is no subscription to keep any of it for. */
 final class PushTelemetryHandler implements RequestHandler<PushTelemetryRequestData> {
@@ -16,6 +25,16 @@ final class PushTelemetryHandler implements RequestHandler<PushTelemetryRequestD
 
     PushTelemetryHandler(Supplier<BrokerConfig> config) {
         this.config = config;
+    }
+
+    Api<PushTelemetryRequestData, PushTelemetryResponseData> api() {
+        return new Api<>(ApiSpec.of(ApiKeys.PUSH_TELEMETRY, 0, 0),
+                Routing.anyBroker(),
+                AccessRule.onCluster(Operation.ACT_AS_CLIENT),
+                ResponseFilter.none(),
+                Audit.none(),
+                Throttling.REQUEST,
+                this);
     }
 
     @Override

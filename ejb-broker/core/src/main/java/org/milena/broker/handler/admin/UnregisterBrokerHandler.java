@@ -7,11 +7,21 @@ import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import org.apache.kafka.common.message.UnregisterBrokerRequestData;
 import org.apache.kafka.common.message.UnregisterBrokerResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.milena.broker.authorizer.Operation;
 import org.milena.broker.cluster.MemberStore;
 import org.milena.broker.cluster.Membership.Seen;
+import org.milena.broker.handler.AccessRule;
+import org.milena.broker.handler.Api;
+import org.milena.broker.handler.ApiSpec;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.RequestHandler;
+import org.milena.broker.handler.ResponseFilter;
+import org.milena.broker.handler.Routing;
+import org.milena.broker.handler.Throttling;
+import org.milena.broker.handler.audit.Audit;
+import org.milena.broker.handler.audit.Intent;
 
 /**
  * UnregisterBroker (key 64): the last step of taking a broker out of the cluster. Unlike Apache Kafka, this refuses a broker that runs or still has
@@ -35,6 +45,17 @@ public final class UnregisterBrokerHandler implements RequestHandler<UnregisterB
         this.store = store;
         this.removed = removed;
         this.database = database;
+    }
+
+    public Api<UnregisterBrokerRequestData, UnregisterBrokerResponseData> api() {
+        return new Api<>(ApiSpec.of(ApiKeys.UNREGISTER_BROKER, 0, 0),
+                Routing.anyBroker(),
+                AccessRule.onCluster(Operation.ALTER),
+                ResponseFilter.none(),
+                Audit.always((request, changes) -> changes.add("broker " + request.brokerId(), Intent.other("")),
+                        (response, results) -> results.others(response.errorCode())),
+                Throttling.REQUEST,
+                this);
     }
 
     @Override

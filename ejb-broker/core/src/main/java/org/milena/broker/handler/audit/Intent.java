@@ -8,22 +8,22 @@ package org.milena.broker.handler.audit;
  * @param after what is asked for, for the audit trail; null when there is nothing to tell. Never a secret
  * @param topic null when none is concerned; likewise {@code group}
  */
-record Intent(String words, String owner, String after, String topic, String group) {
+public record Intent(String words, String owner, String after, String topic, String group) {
 
-    static Intent other(String words) {
+    public static Intent other(String words) {
         return new Intent(words, "", null, null, null);
     }
 
-    static Intent onTopic(String topic, String words, String after) {
+    public static Intent onTopic(String topic, String words, String after) {
         return new Intent(words, "", after, topic, null);
     }
 
-    static Intent onGroup(String group, String words, String after) {
+    public static Intent onGroup(String group, String words, String after) {
         return new Intent(words, "", after, null, group);
     }
 
     /** @param topic null when it is a member of the group, for instance */
-    static Intent withinGroup(String group, String topic, String words, String after) {
+    public static Intent withinGroup(String group, String topic, String words, String after) {
         return new Intent(words, " of group " + group, after, topic, group);
     }
 }

@@ -8,13 +8,18 @@ import org.apache.kafka.common.protocol.Errors;
  *
  * @param name   as an operator calls it; may hold a user's text
  * @param result "done", or the name of an error
+ * @param before the previous value, if the response reports it; else null
  */
-record Outcome(String name, Intent intent, String result) {
+public record Outcome(String name, Intent intent, String result, String before) {
 
-    static final String DONE = "done";
+    public static final String DONE = "done";
 
     /** While a coordinator is being elected nothing happens, and whoever asked asks again. */
     private static final Set<String> TO_COME_AGAIN = Set.of(Errors.COORDINATOR_LOAD_IN_PROGRESS.name(), Errors.NOT_COORDINATOR.name());
+
+    public Outcome(String name, Intent intent, String result) {
+        this(name, intent, result, null);
+    }
 
     boolean comesAgain() {
         return TO_COME_AGAIN.contains(result);
@@ -25,7 +30,7 @@ record Outcome(String name, Intent intent, String result) {
         return name + intent.words();
     }
 
-    static Outcome of(String name, Intent intent, short errorCode) {
+    public static Outcome of(String name, Intent intent, short errorCode) {
         return new Outcome(name, intent, errorCode == Errors.NONE.code() ? DONE : Errors.forCode(errorCode).name());
     }
 }

@@ -11,7 +11,7 @@ import org.milena.broker.config.GroupKeys;
 import org.milena.broker.config.TopicKeys;
 
 /** Settings as the audit trail shows them: {@code retention.ms=1000, segment.ms=(default)}. */
-final class SettingsInWords {
+public final class SettingsInWords {
 
     static final String DEFAULT = "(default)";
     private static final String HIDDEN = "********";
@@ -31,6 +31,24 @@ final class SettingsInWords {
         Map<String, String> values = new TreeMap<>();
         keys.forEach(key -> values.put(key, own.get(key)));
         return of(type, values);
+    }
+
+    /** @param count negative for the broker's default */
+    public static String partitions(int count) {
+        return "partitions=" + (count < 0 ? DEFAULT : count);
+    }
+
+    public static String topic(int partitions, Map<String, String> configs) {
+        return partitions(partitions) + (configs.isEmpty() ? "" : ", " + of(ConfigResource.Type.TOPIC, configs));
+    }
+
+    static String resource(byte type, String name) {
+        return switch (ConfigResource.Type.forId(type)) {
+            case TOPIC -> "topic " + name;
+            case BROKER -> name.isEmpty() ? "all brokers" : "broker " + name;
+            case GROUP -> "group " + name;
+            default -> "type " + type + " " + name;
+        };
     }
 
     private static String masked(ConfigResource.Type type, String name, String value) {

@@ -1,6 +1,6 @@
 /**
  * Records who changed what: one line of the category {@value org.milena.broker.handler.audit.AuditLog#CATEGORY} for each request that administers the
- * broker. {@link org.milena.broker.handler.audit.AuditedRequests} says which those are; start reading at
- * {@link org.milena.broker.handler.audit.AuditLog}. Uses the messages of requests and responses, and nothing that serves them.
+ * broker, and an entry of the audit trail for each change. The descriptor of each API says with an {@link org.milena.broker.handler.audit.Audit} what
+ * its requests change. The package knows no API and nothing that serves one.
  */
 package org.milena.broker.handler.audit;

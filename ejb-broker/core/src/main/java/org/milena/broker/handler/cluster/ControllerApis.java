@@ -10,10 +10,10 @@ import org.apache.kafka.common.errors.NotControllerException;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.controller.channel.ControllerMessages;
+import org.milena.broker.handler.Api;
 import org.milena.broker.handler.ApiRegistry;
-import org.milena.broker.handler.PrivateApi;
 import org.milena.broker.handler.RequestContext;
-import org.milena.broker.handler.member.Members;
+import org.milena.broker.handler.Routing;
 import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.StructMessage;
 
@@ -35,18 +35,18 @@ public final class ControllerApis {
     }
 
     /** @param controller answers a request by its key, as {@link org.milena.broker.controller.Controllership#answer} does */
-    public static void register(ApiRegistry registry, Members members, BiFunction<PrivateApiKey, Struct, CompletableFuture<Struct>> controller) {
+    public static void register(ApiRegistry registry, BiFunction<PrivateApiKey, Struct, CompletableFuture<Struct>> controller) {
         ControllerApis apis = new ControllerApis(controller);
-        registry.register(apis.api(members, PrivateApiKey.REPORT_REPLICAS))
-                .register(apis.api(members, PrivateApiKey.REPORT_LOGS))
-                .register(apis.api(members, PrivateApiKey.ALTER_ISR))
-                .register(apis.api(members, PrivateApiKey.REPORT_LOG_SIZE))
-                .register(apis.api(members, PrivateApiKey.PING))
-                .register(apis.api(members, PrivateApiKey.METADATA_CHANGED));
+        registry.register(apis.api(PrivateApiKey.REPORT_REPLICAS))
+                .register(apis.api(PrivateApiKey.REPORT_LOGS))
+                .register(apis.api(PrivateApiKey.ALTER_ISR))
+                .register(apis.api(PrivateApiKey.REPORT_LOG_SIZE))
+                .register(apis.api(PrivateApiKey.PING))
+                .register(apis.api(PrivateApiKey.METADATA_CHANGED));
     }
 
-    private PrivateApi api(Members members, PrivateApiKey key) {
-        return new PrivateApi(key, members.only(this::answer));
+    private Api<StructMessage, StructMessage> api(PrivateApiKey key) {
+        return Api.interBroker(key, Routing.addressed(), this::answer);
     }
 
     private void answer(RequestContext context, StructMessage message) {

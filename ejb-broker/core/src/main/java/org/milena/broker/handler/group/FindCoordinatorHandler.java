@@ -9,10 +9,21 @@ import java.util.function.ToIntFunction;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData.Coordinator;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.milena.broker.authorizer.Operation;
+import org.milena.broker.authorizer.Resource;
+import org.milena.broker.handler.AccessCheck;
+import org.milena.broker.handler.AccessRule;
+import org.milena.broker.handler.Api;
+import org.milena.broker.handler.ApiSpec;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.RequestHandler;
+import org.milena.broker.handler.ResponseFilter;
+import org.milena.broker.handler.Routing;
+import org.milena.broker.handler.Throttling;
+import org.milena.broker.handler.audit.Audit;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.Address;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
@@ -49,6 +60,29 @@ public final class FindCoordinatorHandler implements RequestHandler<FindCoordina
     public FindCoordinatorHandler(Map<Byte, Kind> kinds, Supplier<MetadataImage> metadata) {
         this.kinds = Map.copyOf(kinds);
         this.metadata = metadata;
+    }
+
+    public Api<FindCoordinatorRequestData, FindCoordinatorResponseData> api() {
+        return new Api<>(ApiSpec.of(ApiKeys.FIND_COORDINATOR, 0, 6),
+                Routing.anyBroker(),
+                AccessRule.of(FindCoordinatorHandler::authorize),
+                ResponseFilter.none(),
+                Audit.none(),
+                Throttling.REQUEST,
+                this);
+    }
+
+    private static void authorize(FindCoordinatorRequestData request, AccessCheck<FindCoordinatorResponseData> check) {
+        boolean transaction = request.keyType() == TRANSACTION;
+        AccessCheck.Refusal<FindCoordinatorResponseData, String> refusal = (response, key, denial) ->
+                response.coordinators().add(error(key, denial.error(), denial.reason()));
+        if (check.version() < 4) {
+            check.require(Operation.DESCRIBE, transaction ? Resource.transactionalId(request.key()) : Resource.group(request.key()));
+        } else if (transaction) {
+            check.retainTransactionalIds(Operation.DESCRIBE, request.coordinatorKeys(), refusal);
+        } else {
+            check.retainGroups(Operation.DESCRIBE, request.coordinatorKeys(), group -> group, refusal);
+        }
     }
 
     @Override

@@ -1,12 +1,23 @@
 package org.milena.broker.handler.group;
 
 import org.apache.kafka.common.message.JoinGroupRequestData;
+import org.apache.kafka.common.message.JoinGroupResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.JoinGroupResponse;
 import org.apache.kafka.common.utils.Utils;
+import org.milena.broker.authorizer.Operation;
+import org.milena.broker.authorizer.Resource;
 import org.milena.broker.group.GroupCoordinator;
+import org.milena.broker.handler.AccessRule;
+import org.milena.broker.handler.Api;
+import org.milena.broker.handler.ApiSpec;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.RequestHandler;
+import org.milena.broker.handler.ResponseFilter;
+import org.milena.broker.handler.Routing;
+import org.milena.broker.handler.Throttling;
+import org.milena.broker.handler.audit.Audit;
 
 /** JoinGroup v0-9. */
 public final class JoinGroupHandler implements RequestHandler<JoinGroupRequestData> {
@@ -18,6 +29,16 @@ public final class JoinGroupHandler implements RequestHandler<JoinGroupRequestDa
 
     public JoinGroupHandler(GroupCoordinator coordinator) {
         this.coordinator = coordinator;
+    }
+
+    Api<JoinGroupRequestData, JoinGroupResponseData> api() {
+        return new Api<>(ApiSpec.of(ApiKeys.JOIN_GROUP, 0, 9),
+                Routing.groupCoordinator(JoinGroupRequestData::groupId),
+                AccessRule.forClients((request, check) -> check.require(Operation.READ, Resource.group(request.groupId()))),
+                ResponseFilter.none(),
+                Audit.none(),
+                Throttling.REQUEST,
+                this);
     }
 
     @Override

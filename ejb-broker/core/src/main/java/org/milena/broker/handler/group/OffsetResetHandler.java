@@ -1,6 +1,7 @@
 package org.milena.broker.handler.group;
 
 import java.lang.System.Logger.Level;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,11 +10,23 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.types.Struct;
+import org.milena.broker.authorizer.Operation;
+import org.milena.broker.authorizer.Resource;
 import org.milena.broker.group.GroupCoordinator;
 import org.milena.broker.group.OffsetReset;
-import org.milena.broker.handler.PrivateApi;
+import org.milena.broker.handler.AccessCheck;
+import org.milena.broker.handler.AccessRule;
+import org.milena.broker.handler.Api;
+import org.milena.broker.handler.ApiSpec;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.RequestHandler;
+import org.milena.broker.handler.ResponseFilter;
+import org.milena.broker.handler.Routing;
+import org.milena.broker.handler.Throttling;
+import org.milena.broker.handler.audit.Audit;
+import org.milena.broker.handler.audit.AuditedRequest;
+import org.milena.broker.handler.audit.Intent;
+import org.milena.broker.handler.audit.Outcome;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.protocol.PrivateApiKey;
@@ -27,14 +40,58 @@ public final class OffsetResetHandler implements RequestHandler<StructMessage> {
     private final GroupCoordinator coordinator;
     private final Supplier<MetadataImage> metadata;
 
-    private OffsetResetHandler(GroupCoordinator coordinator, Supplier<MetadataImage> metadata) {
+    OffsetResetHandler(GroupCoordinator coordinator, Supplier<MetadataImage> metadata) {
         this.coordinator = coordinator;
         this.metadata = metadata;
     }
 
-    static PrivateApi api(GroupCoordinator coordinator, Supplier<MetadataImage> metadata) {
-        return new PrivateApi(PrivateApiKey.RESET_GROUP_OFFSETS,
-                new OffsetResetHandler(coordinator, metadata));
+    Api<StructMessage, StructMessage> api() {
+        return new Api<>(ApiSpec.of(PrivateApiKey.RESET_GROUP_OFFSETS),
+                Routing.groupCoordinator(request -> OffsetResetMessages.group(request.struct())),
+                AccessRule.of(OffsetResetHandler::authorize, OffsetResetHandler::affectedGroups),
+                ResponseFilter.none(),
+                Audit.always(OffsetResetHandler::audited),
+                Throttling.REQUEST,
+                this);
+    }
+
+    /** Refused as a whole, because the offsets are set atomically. */
+    private static void authorize(StructMessage request, AccessCheck<StructMessage> check) {
+        check.refuseWith(e -> new StructMessage(request.api(), OffsetResetMessages.response(Errors.forException(e), e.getMessage())));
+        check.require(Operation.READ, Resource.group(OffsetResetMessages.group(request.struct())));
+        OffsetResetMessages.offsets(request.struct()).forEach(entry ->
+                check.require(Operation.ALTER_OFFSETS, Resource.topic(entry.partition().topic())));
+    }
+
+    /** Removing the members affects all topics of the group. */
+    private static List<Resource> affectedGroups(StructMessage request) {
+        return OffsetResetMessages.members(request.struct()) == OffsetReset.Members.REJOIN
+                ? List.of(Resource.group(OffsetResetMessages.group(request.struct()))) : List.of();
+    }
+
+    private static AuditedRequest<StructMessage> audited(StructMessage request) {
+        return new AuditedRequest<>(request.api().apiName(), response -> outcomes(request.struct(), response.struct()),
+                error -> outcomes(request.struct(), OffsetResetMessages.response(error, null)));
+    }
+
+    private static List<Outcome> outcomes(Struct request, Struct response) {
+        String group = OffsetResetMessages.group(request);
+        Errors error = OffsetResetMessages.error(response);
+        String result = error == Errors.NONE ? Outcome.DONE : error.name();
+        List<Outcome> outcomes = new ArrayList<>();
+        if (OffsetResetMessages.removed(response) > 0) {
+            outcomes.add(new Outcome(OffsetResetMessages.removed(response) + " members",
+                    Intent.withinGroup(group, null, " of group " + group + " removed, to join again", "removed, to join again"), result));
+        }
+        Map<TopicPartition, Long> previous = OffsetResetMessages.before(response);
+        for (OffsetResetMessages.Entry entry : OffsetResetMessages.offsets(request)) {
+            long offset = previous.getOrDefault(entry.partition(), OffsetResetMessages.NONE);
+            String before = offset == OffsetResetMessages.NONE ? null : String.valueOf(offset);
+            String words = (before == null ? "" : " from " + before) + " to " + entry.offset() + " of group " + group;
+            outcomes.add(new Outcome(entry.partition().toString(),
+                    Intent.withinGroup(group, entry.partition().topic(), words, String.valueOf(entry.offset())), result, before));
+        }
+        return outcomes;
     }
 
     @Override

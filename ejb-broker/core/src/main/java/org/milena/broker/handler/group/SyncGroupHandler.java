@@ -2,10 +2,20 @@ package org.milena.broker.handler.group;
 
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.SyncGroupResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.milena.broker.authorizer.Operation;
+import org.milena.broker.authorizer.Resource;
 import org.milena.broker.group.GroupCoordinator;
+import org.milena.broker.handler.AccessRule;
+import org.milena.broker.handler.Api;
+import org.milena.broker.handler.ApiSpec;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.RequestHandler;
+import org.milena.broker.handler.ResponseFilter;
+import org.milena.broker.handler.Routing;
+import org.milena.broker.handler.Throttling;
+import org.milena.broker.handler.audit.Audit;
 
 /** SyncGroup v0-5. */
 public final class SyncGroupHandler implements RequestHandler<SyncGroupRequestData> {
@@ -14,6 +24,16 @@ public final class SyncGroupHandler implements RequestHandler<SyncGroupRequestDa
 
     public SyncGroupHandler(GroupCoordinator coordinator) {
         this.coordinator = coordinator;
+    }
+
+    Api<SyncGroupRequestData, SyncGroupResponseData> api() {
+        return new Api<>(ApiSpec.of(ApiKeys.SYNC_GROUP, 0, 5),
+                Routing.groupCoordinator(SyncGroupRequestData::groupId),
+                AccessRule.forClients((request, check) -> check.require(Operation.READ, Resource.group(request.groupId()))),
+                ResponseFilter.none(),
+                Audit.none(),
+                Throttling.REQUEST,
+                this);
     }
 
     @Override

@@ -9,10 +9,22 @@ import org.apache.kafka.common.message.TxnOffsetCommitRequestData.TxnOffsetCommi
 import org.apache.kafka.common.message.TxnOffsetCommitResponseData;
 import org.apache.kafka.common.message.TxnOffsetCommitResponseData.TxnOffsetCommitResponsePartition;
 import org.apache.kafka.common.message.TxnOffsetCommitResponseData.TxnOffsetCommitResponseTopic;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.milena.broker.authorizer.Operation;
+import org.milena.broker.authorizer.Resource;
 import org.milena.broker.group.GroupCoordinator;
+import org.milena.broker.handler.AccessCheck;
+import org.milena.broker.handler.AccessRule;
+import org.milena.broker.handler.Api;
+import org.milena.broker.handler.ApiSpec;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.RequestHandler;
+import org.milena.broker.handler.ResponseFilter;
+import org.milena.broker.handler.Routing;
+import org.milena.broker.handler.Throttling;
+import org.milena.broker.handler.TopicIds;
+import org.milena.broker.handler.audit.Audit;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.transaction.TransactionAdmission;
@@ -32,6 +44,26 @@ public final class TxnOffsetCommitHandler implements RequestHandler<TxnOffsetCom
         this.coordinator = coordinator;
         this.metadata = metadata;
         this.admission = admission;
+    }
+
+    Api<TxnOffsetCommitRequestData, TxnOffsetCommitResponseData> api() {
+        return new Api<>(ApiSpec.of(ApiKeys.TXN_OFFSET_COMMIT, 0, 6).topicIdsSince(TOPIC_IDS_SINCE),
+                Routing.groupCoordinator(TxnOffsetCommitRequestData::groupId),
+                AccessRule.forClients(this::authorize),
+                ResponseFilter.none(),
+                Audit.none(),
+                Throttling.REQUEST,
+                this);
+    }
+
+    private void authorize(TxnOffsetCommitRequestData request, AccessCheck<TxnOffsetCommitResponseData> check) {
+        check.require(Operation.WRITE, Resource.transactionalId(request.transactionalId()));
+        check.require(Operation.READ, Resource.group(request.groupId()));
+        check.retainTopics(Operation.ALTER_OFFSETS, request.topics(),
+                topic -> check.version() >= TOPIC_IDS_SINCE ? TopicIds.nameOf(metadata.get(), topic.topicId()) : topic.name(),
+                (response, topic, denial) -> response.topics().add(new TxnOffsetCommitResponseTopic().setName(topic.name()).setTopicId(topic.topicId())
+                        .setPartitions(topic.partitions().stream().map(partition -> new TxnOffsetCommitResponsePartition()
+                                .setPartitionIndex(partition.partitionIndex()).setErrorCode(denial.error().code())).toList())));
     }
 
     @Override

@@ -4,11 +4,20 @@ import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.Errors;
-import org.milena.broker.handler.PrivateApi;
+import org.milena.broker.authorizer.Operation;
+import org.milena.broker.handler.AccessCheck;
+import org.milena.broker.handler.AccessRule;
+import org.milena.broker.handler.Api;
+import org.milena.broker.handler.ApiSpec;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.RequestHandler;
+import org.milena.broker.handler.ResponseFilter;
+import org.milena.broker.handler.Routing;
+import org.milena.broker.handler.Throttling;
+import org.milena.broker.handler.audit.Audit;
 import org.milena.broker.handler.offsets.BacklogMessages.Backlog;
 import org.milena.broker.handler.offsets.BacklogMessages.Position;
 import org.milena.broker.replication.Partition;
@@ -30,8 +39,15 @@ public final class BacklogHandler implements RequestHandler<StructMessage> {
         this.clock = clock;
     }
 
-    public static PrivateApi api(ReplicaManager replicas, BrokerClock clock) {
-        return new PrivateApi(PrivateApiKey.DESCRIBE_BACKLOGS, new BacklogHandler(replicas, clock));
+    public static Api<StructMessage, StructMessage> api(ReplicaManager replicas, BrokerClock clock) {
+        return new Api<>(ApiSpec.of(PrivateApiKey.DESCRIBE_BACKLOGS),
+                Routing.leader(request -> BacklogMessages.positions(request.struct()).get(0).partition()),
+                AccessRule.perTopicInHandler(Operation.DESCRIBE,
+                        request -> BacklogMessages.positions(request.struct()).stream().map(position -> position.partition().topic())),
+                ResponseFilter.none(),
+                Audit.none(),
+                Throttling.REQUEST,
+                new BacklogHandler(replicas, clock));
     }
 
     @Override
@@ -44,9 +60,14 @@ public final class BacklogHandler implements RequestHandler<StructMessage> {
                 context.reply(new StructMessage(PrivateApiKey.DESCRIBE_BACKLOGS, BacklogMessages.response(backlogs)));
             }
         };
+        Predicate<String> denied = AccessCheck.deniedTopics(context, Operation.DESCRIBE);
         for (int i = 0; i < backlogs.length; i++) {
             int number = i;
             Position position = positions.get(i);
+            if (denied.test(position.partition().topic())) {
+                backlogs[i] = Backlog.failed(Errors.TOPIC_AUTHORIZATION_FAILED);
+                continue;
+            }
             try {
                 Partition partition = replicas.partition(position.partition().topic(), position.partition().partition());
                 Backlog known = new Backlog(Errors.NONE, partition.log().logStartOffset(), partition.highWatermark(), partition.lastStableOffset(),

@@ -17,9 +17,19 @@ import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsTopic;
 import org.apache.kafka.common.message.ListOffsetsResponseData;
 import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsPartitionResponse;
 import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsTopicResponse;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.milena.broker.authorizer.Operation;
+import org.milena.broker.handler.AccessCheck;
+import org.milena.broker.handler.AccessRule;
+import org.milena.broker.handler.Api;
+import org.milena.broker.handler.ApiSpec;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.RequestHandler;
+import org.milena.broker.handler.ResponseFilter;
+import org.milena.broker.handler.Routing;
+import org.milena.broker.handler.Throttling;
+import org.milena.broker.handler.audit.Audit;
 import org.milena.broker.log.PartitionLog;
 import org.milena.broker.log.PartitionLog.TimestampedOffset;
 import org.milena.broker.replication.Partition;
@@ -50,6 +60,28 @@ public final class ListOffsetsHandler implements RequestHandler<ListOffsetsReque
 
     public ListOffsetsHandler(ReplicaManager replicas) {
         this.replicas = replicas;
+    }
+
+    public Api<ListOffsetsRequestData, ListOffsetsResponseData> api() {
+        return new Api<>(ApiSpec.of(ApiKeys.LIST_OFFSETS),
+                Routing.leader(ListOffsetsHandler::firstPartition),
+                AccessRule.of(ListOffsetsHandler::authorize),
+                ResponseFilter.none(),
+                Audit.none(),
+                Throttling.REQUEST,
+                this);
+    }
+
+    private static TopicPartition firstPartition(ListOffsetsRequestData request) {
+        var topic = request.topics().get(0);
+        return new TopicPartition(topic.name(), topic.partitions().get(0).partitionIndex());
+    }
+
+    private static void authorize(ListOffsetsRequestData request, AccessCheck<ListOffsetsResponseData> check) {
+        check.retainTopics(Operation.DESCRIBE, request.topics(), ListOffsetsTopic::name, (response, topic, denial) -> response.topics().add(
+                new ListOffsetsTopicResponse().setName(topic.name()).setPartitions(topic.partitions().stream().map(partition ->
+                        new ListOffsetsPartitionResponse().setPartitionIndex(partition.partitionIndex()).setErrorCode(denial.error().code()))
+                        .toList())));
     }
 
     @Override

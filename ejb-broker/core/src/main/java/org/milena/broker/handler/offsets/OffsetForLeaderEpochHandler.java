@@ -1,5 +1,6 @@
 package org.milena.broker.handler.offsets;
 
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData;
 import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderPartition;
@@ -7,9 +8,19 @@ import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetFor
 import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData;
 import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData.EpochEndOffset;
 import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData.OffsetForLeaderTopicResult;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.milena.broker.authorizer.Operation;
+import org.milena.broker.handler.AccessCheck;
+import org.milena.broker.handler.AccessRule;
+import org.milena.broker.handler.Api;
+import org.milena.broker.handler.ApiSpec;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.RequestHandler;
+import org.milena.broker.handler.ResponseFilter;
+import org.milena.broker.handler.Routing;
+import org.milena.broker.handler.Throttling;
+import org.milena.broker.handler.audit.Audit;
 import org.milena.broker.log.PartitionLog.EpochEnd;
 import org.milena.broker.replication.Partition;
 import org.milena.broker.replication.ReplicaManager;
@@ -21,6 +32,27 @@ public final class OffsetForLeaderEpochHandler implements RequestHandler<OffsetF
 
     public OffsetForLeaderEpochHandler(ReplicaManager replicas) {
         this.replicas = replicas;
+    }
+
+    public Api<OffsetForLeaderEpochRequestData, OffsetForLeaderEpochResponseData> api() {
+        return new Api<>(ApiSpec.of(ApiKeys.OFFSET_FOR_LEADER_EPOCH, 2, 4),
+                Routing.leader(OffsetForLeaderEpochHandler::firstPartition),
+                AccessRule.forClients(OffsetForLeaderEpochHandler::authorize),
+                ResponseFilter.none(),
+                Audit.none(),
+                Throttling.REQUEST,
+                this);
+    }
+
+    private static TopicPartition firstPartition(OffsetForLeaderEpochRequestData request) {
+        var topic = request.topics().iterator().next();
+        return new TopicPartition(topic.topic(), topic.partitions().get(0).partition());
+    }
+
+    private static void authorize(OffsetForLeaderEpochRequestData request, AccessCheck<OffsetForLeaderEpochResponseData> check) {
+        check.retainTopics(Operation.DESCRIBE, request.topics(), OffsetForLeaderTopic::topic, (response, topic, denial) -> response.topics().add(
+                new OffsetForLeaderTopicResult().setTopic(topic.topic()).setPartitions(topic.partitions().stream().map(partition ->
+                        new EpochEndOffset().setPartition(partition.partition()).setErrorCode(denial.error().code())).toList())));
     }
 
     @Override

@@ -1,14 +1,25 @@
 package org.milena.broker.handler.producer;
 
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.message.DescribeProducersRequestData;
 import org.apache.kafka.common.message.DescribeProducersRequestData.TopicRequest;
 import org.apache.kafka.common.message.DescribeProducersResponseData;
 import org.apache.kafka.common.message.DescribeProducersResponseData.PartitionResponse;
 import org.apache.kafka.common.message.DescribeProducersResponseData.TopicResponse;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.milena.broker.authorizer.Operation;
+import org.milena.broker.handler.AccessCheck;
+import org.milena.broker.handler.AccessRule;
+import org.milena.broker.handler.Api;
+import org.milena.broker.handler.ApiSpec;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.RequestHandler;
+import org.milena.broker.handler.ResponseFilter;
+import org.milena.broker.handler.Routing;
+import org.milena.broker.handler.Throttling;
+import org.milena.broker.handler.audit.Audit;
 import org.milena.broker.replication.ReplicaManager;
 
 /** DescribeProducers (KIP-664): the idempotent and transactional producers active in partitions. */
@@ -18,6 +29,27 @@ public final class DescribeProducersHandler implements RequestHandler<DescribePr
 
     public DescribeProducersHandler(ReplicaManager replicas) {
         this.replicas = replicas;
+    }
+
+    public Api<DescribeProducersRequestData, DescribeProducersResponseData> api() {
+        return new Api<>(ApiSpec.of(ApiKeys.DESCRIBE_PRODUCERS),
+                Routing.leader(DescribeProducersHandler::firstPartition),
+                AccessRule.of(DescribeProducersHandler::authorize),
+                ResponseFilter.none(),
+                Audit.none(),
+                Throttling.REQUEST,
+                this);
+    }
+
+    private static TopicPartition firstPartition(DescribeProducersRequestData request) {
+        var topic = request.topics().get(0);
+        return new TopicPartition(topic.name(), topic.partitionIndexes().get(0));
+    }
+
+    private static void authorize(DescribeProducersRequestData request, AccessCheck<DescribeProducersResponseData> check) {
+        check.retainTopics(Operation.DESCRIBE_PRODUCERS, request.topics(), TopicRequest::name, (response, topic, denial) -> response.topics().add(
+                new TopicResponse().setName(topic.name()).setPartitions(topic.partitionIndexes().stream().map(index -> new PartitionResponse()
+                        .setPartitionIndex(index).setErrorCode(denial.error().code()).setErrorMessage(denial.reason())).toList())));
     }
 
     @Override

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.internals.Topic;
@@ -15,11 +16,22 @@ import org.apache.kafka.common.message.AddPartitionsToTxnResponseData;
 import org.apache.kafka.common.message.AddPartitionsToTxnResponseData.AddPartitionsToTxnPartitionResult;
 import org.apache.kafka.common.message.AddPartitionsToTxnResponseData.AddPartitionsToTxnResult;
 import org.apache.kafka.common.message.AddPartitionsToTxnResponseData.AddPartitionsToTxnTopicResult;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AddPartitionsToTxnRequest;
+import org.milena.broker.authorizer.Operation;
+import org.milena.broker.authorizer.Resource;
+import org.milena.broker.handler.AccessCheck;
+import org.milena.broker.handler.AccessRule;
+import org.milena.broker.handler.Api;
+import org.milena.broker.handler.ApiSpec;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.RequestHandler;
+import org.milena.broker.handler.ResponseFilter;
+import org.milena.broker.handler.Routing;
+import org.milena.broker.handler.Throttling;
+import org.milena.broker.handler.audit.Audit;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.transaction.TransactionCoordinator;
@@ -41,6 +53,25 @@ public final class AddPartitionsToTxnHandler implements RequestHandler<AddPartit
         this.metadata = metadata;
     }
 
+    Api<AddPartitionsToTxnRequestData, AddPartitionsToTxnResponseData> api() {
+        return new Api<>(ApiSpec.of(ApiKeys.ADD_PARTITIONS_TO_TXN, 0, 5),
+                Routing.transactionCoordinator(request -> request.transactions().iterator().next().transactionalId()),
+                AccessRule.forClients(AddPartitionsToTxnHandler::authorize),
+                ResponseFilter.none(),
+                Audit.none(),
+                Throttling.REQUEST,
+                this);
+    }
+
+    /** {@link #errors} authorizes WRITE on each topic, because one refused topic keeps the others from being added. */
+    private static void authorize(AddPartitionsToTxnRequestData request, AccessCheck<AddPartitionsToTxnResponseData> check) {
+        if (check.version() >= BATCHED) {
+            check.require(Operation.CLUSTER_ACTION, Resource.CLUSTER);
+        } else {
+            check.require(Operation.WRITE, Resource.transactionalId(request.v3AndBelowTransactionalId()));
+        }
+    }
+
     @Override
     public void handle(RequestContext context, AddPartitionsToTxnRequestData data) {
         short version = context.apiVersion();
@@ -49,7 +80,7 @@ public final class AddPartitionsToTxnHandler implements RequestHandler<AddPartit
         List<CompletableFuture<AddPartitionsToTxnResult>> results = new ArrayList<>();
         for (AddPartitionsToTxnTransaction transaction : normal.data().transactions()) {
             List<TopicPartition> partitions = AddPartitionsToTxnRequest.getPartitions(transaction.topics());
-            results.add((context.member() < 0 ? errors(transaction, partitions, version) : admit(transaction, partitions))
+            results.add((context.member() < 0 ? errors(context, transaction, partitions) : admit(transaction, partitions))
                     .thenApply(errors -> result(transaction, errors)));
         }
         Replies.reply(context, CompletableFuture.allOf(results.toArray(CompletableFuture[]::new)),
@@ -78,12 +109,15 @@ public final class AddPartitionsToTxnHandler implements RequestHandler<AddPartit
         return response;
     }
 
-    private CompletableFuture<Map<TopicPartition, Errors>> errors(AddPartitionsToTxnTransaction transaction, List<TopicPartition> partitions,
-                                                                  short version) {
+    private CompletableFuture<Map<TopicPartition, Errors>> errors(RequestContext context, AddPartitionsToTxnTransaction transaction,
+                                                                  List<TopicPartition> partitions) {
+        short version = context.apiVersion();
         Map<TopicPartition, Errors> refused = new HashMap<>();
         partitions.stream().filter(partition -> !exists(partition)).forEach(p -> refused.put(p, Errors.UNKNOWN_TOPIC_OR_PARTITION));
         if (version < BATCHED) { // a client, which may not write there
-            partitions.stream().filter(p -> Topic.isInternal(p.topic())).forEach(p -> refused.put(p, Errors.TOPIC_AUTHORIZATION_FAILED));
+            Predicate<String> denied = AccessCheck.deniedTopics(context, Operation.WRITE);
+            partitions.stream().filter(p -> Topic.isInternal(p.topic()) || denied.test(p.topic()))
+                    .forEach(p -> refused.put(p, Errors.TOPIC_AUTHORIZATION_FAILED));
         }
         if (!refused.isEmpty()) {
             // All or none.

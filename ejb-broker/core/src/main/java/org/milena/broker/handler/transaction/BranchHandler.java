@@ -4,12 +4,24 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.protocol.types.Struct;
-import org.milena.broker.handler.PrivateApi;
+import org.apache.kafka.common.resource.ResourceType;
+import org.milena.broker.authorizer.Authorization;
+import org.milena.broker.authorizer.Operation;
+import org.milena.broker.authorizer.Resource;
+import org.milena.broker.handler.AccessCheck;
+import org.milena.broker.handler.AccessRule;
+import org.milena.broker.handler.Api;
+import org.milena.broker.handler.ApiSpec;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.RequestHandler;
+import org.milena.broker.handler.ResponseFilter;
+import org.milena.broker.handler.Routing;
+import org.milena.broker.handler.Throttling;
+import org.milena.broker.handler.audit.Audit;
 import org.milena.broker.transaction.BranchContent;
 import org.milena.broker.transaction.BranchCoordinator;
 import org.milena.broker.transaction.BranchRequest;
+import org.milena.broker.transaction.RecoveredBranch;
 import org.milena.broker.transaction.XaAnswer;
 import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.StructMessage;
@@ -34,9 +46,36 @@ public final class BranchHandler implements RequestHandler<StructMessage> {
         this.replies = new BranchReplies(PrivateApiKey.XA_BRANCHES, BranchMessages::response, metrics);
     }
 
-    static PrivateApi api(BranchCoordinator branches, ResourceManagerNames names, OtherNames elsewhere, BranchListener metrics) {
-        return new PrivateApi(PrivateApiKey.XA_BRANCHES,
-                new BranchHandler(branches, names, elsewhere, metrics));
+    Api<StructMessage, StructMessage> api() {
+        return new Api<>(ApiSpec.of(PrivateApiKey.XA_BRANCHES),
+                Routing.transactionCoordinator(BranchHandler::firstTransactionalId),
+                AccessRule.forClients(BranchHandler::authorize),
+                ResponseFilter.none(),
+                Audit.none(),
+                Throttling.REQUEST,
+                this);
+    }
+
+    private static String firstTransactionalId(StructMessage request) {
+        return BranchMessages.branches(request.struct()).stream().map(BranchRequest::transactionalId).findFirst().orElse(null);
+    }
+
+    /**
+     * The handler authorizes WRITE on the transactional id of each branch, and recovers only such branches. A refusal is reported as XAER_RMFAIL,
+     * because after any other error the transaction manager would give up a branch that is still in doubt.
+     */
+    private static void authorize(StructMessage request, AccessCheck<StructMessage> check) {
+        check.refuseWith(refusal -> new StructMessage(request.api(), BranchMessages.response(XaAnswer.UNAVAILABLE)));
+        check.require(Operation.WRITE, Resource.any(ResourceType.TRANSACTIONAL_ID));
+    }
+
+    private static boolean mayComplete(RequestContext context, BranchRequest branch) {
+        Authorization caller = context.authorization();
+        return caller.allowsEverything() || caller.authorize(Operation.WRITE, Resource.transactionalId(branch.transactionalId())).isAllowed();
+    }
+
+    private static List<RecoveredBranch> recoverable(Authorization caller, List<RecoveredBranch> found) {
+        return found.stream().filter(branch -> caller.allows(Operation.WRITE, Resource.transactionalId(branch.request().transactionalId()))).toList();
     }
 
     @Override
@@ -61,8 +100,9 @@ public final class BranchHandler implements RequestHandler<StructMessage> {
             if (elsewhere == null) {
                 names.take(resourceManager, process, context);
             }
-            replies.reply(context, request, named, i -> answer(action, named.get(i), BranchMessages.acknowledged(struct, i)), answers ->
-                    BranchMessages.response(named, answers));
+            replies.reply(context, request, named, i -> mayComplete(context, named.get(i))
+                    ? answer(action, named.get(i), BranchMessages.acknowledged(struct, i)) : CompletableFuture.completedFuture(XaAnswer.UNAVAILABLE),
+                    answers -> BranchMessages.response(named, answers));
         } else if (elsewhere == null) {
             answer(context, action, resourceManager, names.take(resourceManager, process, context));
         } else {
@@ -79,7 +119,8 @@ public final class BranchHandler implements RequestHandler<StructMessage> {
     private void answer(RequestContext context, Action action, String resourceManager, boolean taken) {
         String request = BranchReplies.name("", action);
         if (action == Action.RECOVER && taken) {
-            replies.reply(context, request, branches.recover(resourceManager), BranchMessages::response);
+            replies.reply(context, request, branches.recover(resourceManager),
+                    found -> BranchMessages.response(recoverable(context.authorization(), found)));
         } else {
             replies.reply(context, request, taken ? XaAnswer.OK : XaAnswer.NAME_TAKEN);
         }

@@ -1,11 +1,25 @@
 package org.milena.broker.handler.transaction;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.protocol.types.Struct;
-import org.milena.broker.handler.PrivateApi;
+import org.apache.kafka.common.resource.ResourceType;
+import org.milena.broker.authorizer.Operation;
+import org.milena.broker.authorizer.Resource;
+import org.milena.broker.handler.AccessCheck;
+import org.milena.broker.handler.AccessRule;
+import org.milena.broker.handler.Api;
+import org.milena.broker.handler.ApiSpec;
+import org.milena.broker.handler.Redactor;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.RequestHandler;
+import org.milena.broker.handler.Routing;
+import org.milena.broker.handler.Throttling;
+import org.milena.broker.handler.audit.Audit;
+import org.milena.broker.handler.audit.AuditedRequest;
+import org.milena.broker.handler.audit.Intent;
+import org.milena.broker.handler.audit.Outcome;
 import org.milena.broker.time.BrokerClock;
 import org.milena.broker.transaction.BranchCoordinator;
 import org.milena.broker.transaction.BranchRequest;
@@ -27,9 +41,56 @@ public final class OperatorHandler implements RequestHandler<StructMessage> {
         this.replies = new BranchReplies(PrivateApiKey.OPERATE_XA_BRANCHES, answer -> OperatorMessages.response(answer, clock.millis()), metrics);
     }
 
-    static PrivateApi api(BranchCoordinator branches, BrokerClock clock, BranchListener metrics) {
-        return new PrivateApi(PrivateApiKey.OPERATE_XA_BRANCHES,
-                new OperatorHandler(branches, clock, metrics));
+    Api<StructMessage, StructMessage> api() {
+        return new Api<>(ApiSpec.of(PrivateApiKey.OPERATE_XA_BRANCHES),
+                Routing.transactionCoordinator(OperatorHandler::firstTransactionalId),
+                AccessRule.of(OperatorHandler::authorize),
+                OperatorHandler::filter,
+                Audit.always(OperatorHandler::audited),
+                Throttling.REQUEST,
+                this);
+    }
+
+    /** Null for the list, which any broker collects from all coordinators. */
+    private static String firstTransactionalId(StructMessage request) {
+        return OperatorMessages.branches(request.struct()).stream().map(BranchRequest::transactionalId).findFirst().orElse(null);
+    }
+
+    /** A decision does not name the partitions of its branch, so it needs the operation on all topics. */
+    private static void authorize(StructMessage request, AccessCheck<StructMessage> check) {
+        if (OperatorMessages.action(request.struct()) == Action.LIST) {
+            check.require(Operation.MONITOR, Resource.CLUSTER);
+        } else {
+            check.require(Operation.DECIDE_XA_BRANCH, Resource.all(ResourceType.TOPIC));
+        }
+    }
+
+    private static StructMessage filter(StructMessage response, Redactor redactor) {
+        return redactor.mayDescribe(Resource.CLUSTER) ? response
+                : new StructMessage(response.api(), OperatorMessages.only(response.struct(), held -> redactor.mayDescribeTopic(held.topic())));
+    }
+
+    private static AuditedRequest<StructMessage> audited(StructMessage request) {
+        Action action = OperatorMessages.action(request.struct());
+        return new AuditedRequest<>("XA " + (action == null ? "" : action.name().toLowerCase(Locale.ROOT)),
+                response -> outcomes(request.struct(), response.struct()), error -> failed(request.struct(), error.name()));
+    }
+
+    private static List<Outcome> outcomes(Struct request, Struct response) {
+        XaAnswer whole = OperatorMessages.answer(response);
+        if (whole != XaAnswer.OK) {
+            return failed(request, whole.xaName());
+        }
+        return OperatorMessages.answers(response).stream().filter(result -> result.state() < 0) // the others were only listed
+                .map(result -> outcome(result.branch(), result.answer() == XaAnswer.OK ? Outcome.DONE : result.answer().xaName())).toList();
+    }
+
+    private static List<Outcome> failed(Struct request, String error) {
+        return OperatorMessages.branches(request).stream().map(branch -> outcome(branch, error)).toList();
+    }
+
+    private static Outcome outcome(BranchRequest branch, String result) {
+        return new Outcome(branch.xid() + " of " + branch.resourceManager(), Intent.other(""), result);
     }
 
     @Override

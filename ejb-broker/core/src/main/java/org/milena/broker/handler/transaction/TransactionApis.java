@@ -2,7 +2,6 @@ package org.milena.broker.handler.transaction;
 
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.time.BrokerClock;
@@ -24,14 +23,14 @@ public final class TransactionApis {
     public static void register(ApiRegistry registry, TransactionCoordinator coordinator, Supplier<MetadataImage> metadata,
                                 ToIntFunction<String> groupPartition, TransactionMarkers markers, ResourceManagerNames names, OtherNames otherNames,
                                 BrokerClock clock, BranchListener metrics) {
-        registry.register(ApiKeys.INIT_PRODUCER_ID, 0, 5, new InitProducerIdHandler(coordinator))
-                .register(ApiKeys.ADD_PARTITIONS_TO_TXN, 0, 5, new AddPartitionsToTxnHandler(coordinator, metadata))
-                .register(ApiKeys.ADD_OFFSETS_TO_TXN, 0, 4, new AddOffsetsToTxnHandler(coordinator, groupPartition))
-                .register(ApiKeys.END_TXN, 0, 5, new EndTxnHandler(coordinator))
-                .register(ApiKeys.WRITE_TXN_MARKERS, 1, 2, new WriteTxnMarkersHandler(coordinator, markers))
-                .register(ApiKeys.DESCRIBE_TRANSACTIONS, 0, 0, new DescribeTransactionsHandler(coordinator))
-                .register(ApiKeys.LIST_TRANSACTIONS, 0, 2, new ListTransactionsHandler(coordinator))
-                .register(BranchHandler.api(coordinator.branches(), names, otherNames, metrics))
-                .register(OperatorHandler.api(coordinator.branches(), clock, metrics));
+        registry.register(new InitProducerIdHandler(coordinator).api())
+                .register(new AddPartitionsToTxnHandler(coordinator, metadata).api())
+                .register(new AddOffsetsToTxnHandler(coordinator, groupPartition).api())
+                .register(new EndTxnHandler(coordinator).api())
+                .register(new WriteTxnMarkersHandler(coordinator, markers).api())
+                .register(new DescribeTransactionsHandler(coordinator).api())
+                .register(new ListTransactionsHandler(coordinator).api())
+                .register(new BranchHandler(coordinator.branches(), names, otherNames, metrics).api())
+                .register(new OperatorHandler(coordinator.branches(), clock, metrics).api());
     }
 }

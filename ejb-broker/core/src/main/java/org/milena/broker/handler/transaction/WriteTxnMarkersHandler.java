@@ -12,9 +12,23 @@ import org.apache.kafka.common.message.WriteTxnMarkersResponseData;
 import org.apache.kafka.common.message.WriteTxnMarkersResponseData.WritableTxnMarkerPartitionResult;
 import org.apache.kafka.common.message.WriteTxnMarkersResponseData.WritableTxnMarkerResult;
 import org.apache.kafka.common.message.WriteTxnMarkersResponseData.WritableTxnMarkerTopicResult;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.milena.broker.authorizer.Operation;
+import org.milena.broker.authorizer.Resource;
+import org.milena.broker.handler.AccessCheck;
+import org.milena.broker.handler.AccessRule;
+import org.milena.broker.handler.Api;
+import org.milena.broker.handler.ApiSpec;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.RequestHandler;
+import org.milena.broker.handler.ResponseFilter;
+import org.milena.broker.handler.Routing;
+import org.milena.broker.handler.Throttling;
+import org.milena.broker.handler.audit.Audit;
+import org.milena.broker.handler.audit.Changes;
+import org.milena.broker.handler.audit.Intent;
+import org.milena.broker.handler.audit.Results;
 import org.milena.broker.replication.TransactionPartitions;
 import org.milena.broker.transaction.TransactionCoordinator;
 import org.milena.broker.transaction.TransactionMarkers;
@@ -32,6 +46,46 @@ public final class WriteTxnMarkersHandler implements RequestHandler<WriteTxnMark
     public WriteTxnMarkersHandler(TransactionCoordinator coordinator, TransactionMarkers here) {
         this.coordinator = coordinator;
         this.here = here;
+    }
+
+    Api<WriteTxnMarkersRequestData, WriteTxnMarkersResponseData> api() {
+        return new Api<>(ApiSpec.of(ApiKeys.WRITE_TXN_MARKERS, 1, 2),
+                Routing.leader(WriteTxnMarkersHandler::firstPartition),
+                AccessRule.of(WriteTxnMarkersHandler::authorize),
+                ResponseFilter.none(),
+                Audit.always(WriteTxnMarkersHandler::changes, WriteTxnMarkersHandler::results),
+                Throttling.EXEMPT,
+                this);
+    }
+
+    private static TopicPartition firstPartition(WriteTxnMarkersRequestData request) {
+        var topic = request.markers().get(0).topics().get(0);
+        return new TopicPartition(topic.name(), topic.partitionIndexes().get(0));
+    }
+
+    /** Refused as a whole, as in Kafka, where it is an operation on the cluster. */
+    private static void authorize(WriteTxnMarkersRequestData request, AccessCheck<WriteTxnMarkersResponseData> check) {
+        if (!check.allows(Operation.CLUSTER_ACTION, Resource.CLUSTER)) {
+            check.requireTopics(Operation.WRITE_TXN_MARKERS,
+                    request.markers().stream().flatMap(marker -> marker.topics().stream()).map(topic -> topic.name()));
+        }
+    }
+
+    private static void changes(WriteTxnMarkersRequestData request, Changes changes) {
+        for (WritableTxnMarker marker : request.markers()) {
+            String result = marker.transactionResult() ? "committed" : "aborted";
+            marker.topics().forEach(topic -> topic.partitionIndexes().forEach(partition ->
+                    changes.add(auditedName(marker.producerId(), topic.name(), partition), Intent.onTopic(topic.name(), " " + result, result))));
+        }
+    }
+
+    private static void results(WriteTxnMarkersResponseData response, Results results) {
+        response.markers().forEach(marker -> marker.topics().forEach(topic -> topic.partitions().forEach(partition ->
+                results.add(auditedName(marker.producerId(), topic.name(), partition.partitionIndex()), partition.errorCode()))));
+    }
+
+    private static String auditedName(long producerId, String topic, int partition) {
+        return "producer " + producerId + " in " + topic + "-" + partition;
     }
 
     @Override

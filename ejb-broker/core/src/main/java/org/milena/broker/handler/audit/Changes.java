@@ -1,0 +1,77 @@
+package org.milena.broker.handler.audit;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
+import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestTopics;
+
+/** Collects what one request is to change, by the names that the audit log shows, and how to find the value that each change replaces. */
+public final class Changes {
+
+    private static final Logger LOG = System.getLogger(AuditLog.CATEGORY);
+
+    private final Map<String, Intent> intents = new LinkedHashMap<>();
+    private final Map<String, Function<FormerState, String>> lookups = new HashMap<>();
+    private OffsetFetchRequestGroup offsets;
+
+    Changes() {
+    }
+
+    public void add(String name, Intent intent) {
+        intents.put(name, intent);
+    }
+
+    /** @param before returns the current value, or null if there is none */
+    public void add(String name, Intent intent, Function<FormerState, String> before) {
+        add(name, intent);
+        lookups.put(name, before);
+    }
+
+    /** @param values by key; null stands for the default */
+    public void addConfigs(byte resourceType, String name, Map<String, String> values) {
+        ConfigResource.Type type = ConfigResource.Type.forId(resourceType);
+        Intent intent = new Intent(": " + String.join(", ", new TreeSet<>(values.keySet())), "", SettingsInWords.of(type, values),
+                type == ConfigResource.Type.TOPIC ? name : null, type == ConfigResource.Type.GROUP ? name : null);
+        add(SettingsInWords.resource(resourceType, name), intent, former -> former.configs(type, name, values.keySet()));
+    }
+
+    /** @param offset the new committed offset; null if it is deleted */
+    public void addOffset(String group, String topic, int partition, Long offset) {
+        add(topic + "-" + partition, Intent.withinGroup(group, topic, (offset == null ? "" : " to " + offset) + " of group " + group,
+                offset == null ? null : offset.toString()));
+        if (offsets == null) {
+            offsets = new OffsetFetchRequestGroup().setGroupId(group);
+        }
+        offsets.topics().add(new OffsetFetchRequestTopics().setName(topic).setPartitionIndexes(List.of(partition)));
+    }
+
+    /** If the previous values cannot be read, the changes are recorded without them. */
+    CompletableFuture<Map<String, String>> before(FormerState former) {
+        try {
+            if (former.metadata().get() == null) {
+                return FormerState.NOTHING;
+            }
+            if (offsets != null) {
+                return former.committedOffsets(offsets);
+            }
+            Map<String, String> before = new HashMap<>();
+            lookups.forEach((name, lookup) -> before.put(name, lookup.apply(former)));
+            return CompletableFuture.completedFuture(before);
+        } catch (RuntimeException e) {
+            LOG.log(Level.WARNING, "The audit lacks what held before a change", e);
+            return FormerState.NOTHING;
+        }
+    }
+
+    List<Outcome> outcomes(Results results) {
+        return intents.entrySet().stream().map(change -> Outcome.of(change.getKey(), change.getValue(), results.of(change.getKey()))).toList();
+    }
+}

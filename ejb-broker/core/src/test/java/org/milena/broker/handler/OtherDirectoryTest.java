@@ -54,6 +54,7 @@ import org.milena.broker.replication.CoordinatorPartitions;
 import org.milena.broker.replication.Leaders;
 import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.replication.TopicMetrics;
+import org.milena.broker.testing.TestAuthorizers;
 import org.milena.broker.time.BrokerClock;
 import org.milena.broker.time.Timer;
 
@@ -147,6 +148,12 @@ class OtherDirectoryTest {
             switch (method.getName()) {
                 case "apiVersion":
                     return (short) version;
+                case "authorization":
+                    return TestAuthorizers.UNRESTRICTED;
+                case "principal":
+                    return TestAuthorizers.UNRESTRICTED.principal().identity();
+                case "member":
+                    return -1;
                 case "connectionId":
                     return connection;
                 case "waited":

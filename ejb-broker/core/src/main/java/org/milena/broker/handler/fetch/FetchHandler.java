@@ -6,6 +6,8 @@ import java.util.Optional;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.protocol.Errors;
+import org.milena.broker.authorizer.Operation;
+import org.milena.broker.authorizer.TopicAuthorization;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.RequestHandler;
 import org.milena.broker.replication.Follower;
@@ -13,7 +15,10 @@ import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.replication.TopicMetrics;
 import org.milena.broker.time.BrokerClock;
 
-/** Fetch: finds the session the request belongs to and starts the {@link FetchOperation}. */
+/**
+ * Fetch: finds the session the request belongs to and starts the {@link FetchOperation}. Each request is authorized for every topic of its session,
+ * named in the request or not; a denied topic fails and the others are served.
+ */
 public final class FetchHandler implements RequestHandler<FetchRequestData> {
 
     private static final int FINAL_EPOCH = -1;
@@ -54,16 +59,17 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
         int epoch = request.sessionEpoch();
         boolean topicIds = context.apiVersion() >= TOPIC_IDS_SINCE;
         if (epoch == FINAL_EPOCH || epoch == INITIAL_EPOCH) {
-            if (request.sessionId() != 0) {
+            if (request.sessionId() != 0 && ownSession(context, request.sessionId()) != null) {
                 sessions.close(request.sessionId());
             }
-            Optional<FetchSession> session = epoch == INITIAL_EPOCH ? sessions.create(request, topicIds) : Optional.empty();
+            Optional<FetchSession> session = epoch == FINAL_EPOCH ? Optional.empty()
+                    : sessions.create(new FetchSession.Owner(context.principal(), context.member()), request, topicIds);
             List<FetchPartition> partitions = session.map(s -> s.update(request))
                     .orElseGet(() -> new ArrayList<>(FetchSession.partitionsOf(request).values()));
             start(context, request, session.orElse(null), true, partitions);
             return;
         }
-        FetchSession session = sessions.get(request.sessionId());
+        FetchSession session = ownSession(context, request.sessionId());
         Errors error = session == null ? Errors.FETCH_SESSION_ID_NOT_FOUND
                 : session.usesTopicIds() != topicIds ? Errors.FETCH_SESSION_TOPIC_ID_ERROR
                 : session.advance(epoch, clock.monotonicMillis()) ? Errors.NONE : Errors.INVALID_FETCH_SESSION_EPOCH;
@@ -80,10 +86,17 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
         }
     }
 
+    /** Null if there is no such session, or if it belongs to another principal. */
+    private FetchSession ownSession(RequestContext context, int id) {
+        FetchSession session = sessions.get(id);
+        return session != null && session.belongsTo(context.principal(), context.member()) ? session : null;
+    }
+
     private void start(RequestContext context, FetchRequestData request, FetchSession session, boolean full, List<FetchPartition> partitions) {
         int limit = Math.min(request.maxBytes(), maxBytes);
         PartitionReader reader = reader(context, request);
-        PartitionLookup lookup = new PartitionLookup(replicas, context.apiVersion(), reader.follows() ? "" : request.rackId(), redirects);
+        PartitionLookup lookup = new PartitionLookup(replicas, context.apiVersion(), reader.follows() ? "" : request.rackId(), redirects,
+                TopicAuthorization.of(context.authorization(), Operation.READ));
         new FetchOperation(context, request, lookup, metrics, clock, session, full, partitions, limit, budget, reader).start();
     }
 

@@ -5,26 +5,37 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
 /**
  * An incremental fetch session (KIP-227): the partitions a client fetches and what it was told of them, so that requests and
- * responses carry only what changed. Guarded by its own lock.
+ * responses carry only what changed. It belongs to the principal that created it. Guarded by its own lock.
  */
 final class FetchSession {
 
     private final int id;
+    private final Owner owner;
     private final boolean usesTopicIds;
     private final Map<FetchPartition.Key, FetchPartition> partitions;
     private int nextEpoch = 1;
     private final long createdMs;
     private long lastUsedMs;
 
-    FetchSession(int id, boolean usesTopicIds, Map<FetchPartition.Key, FetchPartition> partitions, long nowMs) {
+    /** @param broker the id of a follower, whose principal may be that of a client too; otherwise -1 */
+    record Owner(KafkaPrincipal principal, int broker) {
+    }
+
+    FetchSession(int id, Owner owner, boolean usesTopicIds, Map<FetchPartition.Key, FetchPartition> partitions, long nowMs) {
         this.id = id;
+        this.owner = owner;
         this.usesTopicIds = usesTopicIds;
         this.partitions = partitions;
         this.createdMs = nowMs;
         this.lastUsedMs = nowMs;
+    }
+
+    boolean belongsTo(KafkaPrincipal principal, int broker) {
+        return owner.broker() == broker && owner.principal().equals(principal);
     }
 
     long createdMs() {

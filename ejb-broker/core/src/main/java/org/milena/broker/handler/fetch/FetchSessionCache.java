@@ -39,7 +39,7 @@ final class FetchSessionCache {
     }
 
     /** @return empty when the cache is full of sessions in use */
-    synchronized Optional<FetchSession> create(FetchRequestData request, boolean usesTopicIds) {
+    synchronized Optional<FetchSession> create(FetchSession.Owner owner, FetchRequestData request, boolean usesTopicIds) {
         Map<FetchPartition.Key, FetchPartition> partitions = FetchSession.partitionsOf(request);
         if (slots <= 0 || sessions.size() >= slots && !evict(partitions.size())) {
             return Optional.empty();
@@ -48,7 +48,7 @@ final class FetchSessionCache {
         do {
             id = ThreadLocalRandom.current().nextInt(1, Integer.MAX_VALUE);
         } while (sessions.containsKey(id));
-        FetchSession session = new FetchSession(id, usesTopicIds, partitions, clock.monotonicMillis());
+        FetchSession session = new FetchSession(id, owner, usesTopicIds, partitions, clock.monotonicMillis());
         sessions.put(id, session);
         return Optional.of(session);
     }

@@ -6,25 +6,30 @@ import org.apache.kafka.common.errors.InconsistentTopicIdException;
 import org.apache.kafka.common.errors.UnknownTopicIdException;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.CompressionType;
+import org.milena.broker.authorizer.TopicAuthorization;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
+import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.replication.Partition;
 import org.milena.broker.replication.ReadableReplica;
 import org.milena.broker.replication.ReplicaManager;
 
 /**
- * Finds the partitions that a fetch names, by the rules of its version.
+ * Authorizes and finds the partitions of a fetch, by the rules of its version.
  *
  * @param version   of the request
  * @param rack      of a consumer that has one, and may therefore read from followers (KIP-392); else empty
  * @param redirects whether leaders send such consumers to followers in their racks
  */
-record PartitionLookup(ReplicaManager replicas, short version, String rack, boolean redirects) {
+record PartitionLookup(ReplicaManager replicas, short version, String rack, boolean redirects, TopicAuthorization authorization) {
 
     private static final int ZSTD_SINCE = 10;
 
     /** @throws ApiException what the client is to be told of this partition */
     ReadableReplica find(FetchPartition want) {
         boolean byName = version < FetchHandler.TOPIC_IDS_SINCE;
+        if (authorization.isRestricted()) {
+            authorize(want, byName);
+        }
         FetchPartition.Key key = want.key();
         ReadableReplica partition = rack.isEmpty() ? null : replicas.readableFollower(
                 byName ? replicas.metadata().topic(key.topic()) : replicas.metadata().topic(key.topicId()), key.index(), want.fetchOffset());
@@ -33,6 +38,15 @@ record PartitionLookup(ReplicaManager replicas, short version, String rack, bool
         }
         ensureReadable(partition);
         return partition;
+    }
+
+    private void authorize(FetchPartition want, boolean byName) {
+        if (byName) {
+            authorization.requireByName(want.key().topic());
+        } else {
+            TopicImage topic = replicas.metadata().topic(want.key().topicId());
+            authorization.requireById(topic == null ? want.name() : topic.name()); // the session remembers the name of a deleted topic
+        }
     }
 
     /** The follower in the consumer's rack that it is to read from; -1 where it stays here, as when this broker is in that rack. */

@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.InvalidMetadataException;
 import org.apache.kafka.common.errors.InvalidRequiredAcksException;
 import org.apache.kafka.common.errors.InvalidTopicException;
@@ -18,12 +19,16 @@ import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
 import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
 import org.apache.kafka.common.message.ProduceResponseData.TopicProduceResponse;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.milena.broker.authorizer.Operation;
+import org.milena.broker.authorizer.Resource;
+import org.milena.broker.authorizer.TopicAuthorization;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.RequestHandler;
 import org.milena.broker.log.AppendOrigin;
 import org.milena.broker.log.LogAppendInfo;
 import org.milena.broker.log.TransactionGuard;
 import org.milena.broker.log.validate.BatchCursor;
+import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.replication.Partition;
 import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.replication.TopicMetrics;
@@ -33,7 +38,8 @@ import org.milena.broker.transaction.TransactionAdmission;
  * Produce. The connection already lives on a data loop of a log directory, so appends to that directory happen right here, on
  * the thread that read the request; appends to another directory are handed to its threads. The answer leaves when every
  * partition's records are committed. Where a batch begins a transaction in its partition, the transaction coordinator is asked first,
- * and the connection's next requests wait behind; nobody else does.
+ * and the connection's next requests wait behind; nobody else does. A topic that the principal may not write to fails, and the others
+ * are served.
  */
 public final class ProduceHandler implements RequestHandler<ProduceRequestData> {
 
@@ -93,7 +99,10 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
         }
         TransactionAdmissions admissions = new TransactionAdmissions(context, request.transactionalId());
         try {
-            collect(admissions, context, request);
+            if (operation.authorization().isRestricted() && isTransactional(request)) {
+                context.authorization().require(Operation.WRITE, Resource.transactionalId(request.transactionalId()));
+            }
+            collect(admissions, operation, request);
         } catch (ApiException e) {
             context.fail(e);
             return;
@@ -117,14 +126,14 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
         return false;
     }
 
-    private void collect(TransactionAdmissions admissions, RequestContext context, ProduceRequestData request) {
+    private void collect(TransactionAdmissions admissions, ProduceOperation operation, ProduceRequestData request) {
         for (TopicProduceData topic : request.topicData()) {
             for (PartitionProduceData data : topic.partitionData()) {
                 try {
                     if (data.records() instanceof MemoryRecords records) {
-                        admissions.add(find(context, topic, data.index()), records.buffer());
+                        admissions.add(find(operation, topic, data.index()), records.buffer());
                     }
-                } catch (InvalidMetadataException | InvalidTopicException e) {
+                } catch (InvalidMetadataException | InvalidTopicException | AuthorizationException e) {
                     // the append will say so
                 }
             }
@@ -145,19 +154,33 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
     }
 
     /** Asked before a transaction grows, too: none shall hold a partition that its client may not write to. */
-    private Partition find(RequestContext context, TopicProduceData topic, int index) {
-        Partition partition = context.apiVersion() >= TOPIC_IDS_SINCE ? replicas.partition(topic.topicId(), index) : replicas.partition(topic.name(), index);
+    private Partition find(ProduceOperation operation, TopicProduceData topic, int index) {
+        RequestContext context = operation.context();
+        boolean byId = context.apiVersion() >= TOPIC_IDS_SINCE;
+        if (operation.authorization().isRestricted()) {
+            authorize(operation.authorization(), topic, byId);
+        }
+        Partition partition = byId ? replicas.partition(topic.topicId(), index) : replicas.partition(topic.name(), index);
         if (Topic.isInternal(partition.topicPartition().topic()) && !context.clientId().equals(MAY_WRITE_INTERNAL_TOPICS)) {
             throw new InvalidTopicException("Cannot append to internal topic " + partition.topicPartition().topic());
         }
         return partition;
     }
 
+    private void authorize(TopicAuthorization authorization, TopicProduceData topic, boolean byId) {
+        if (byId) {
+            TopicImage found = replicas.metadata().topic(topic.topicId());
+            authorization.requireById(found == null ? null : found.name());
+        } else {
+            authorization.requireByName(topic.name());
+        }
+    }
+
     private void append(ProduceOperation operation, TopicProduceData topic, PartitionProduceData data, PartitionProduceResponse answer,
                         Map<TopicPartition, TransactionAdmissions.Admitted> admitted) {
         Partition partition;
         try {
-            partition = find(operation.context(), topic, data.index());
+            partition = find(operation, topic, data.index());
         } catch (ApiException e) {
             operation.failed(answer, e);
             return;

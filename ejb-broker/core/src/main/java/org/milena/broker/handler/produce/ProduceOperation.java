@@ -10,6 +10,8 @@ import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.message.ProduceResponseData.BatchIndexAndErrorMessage;
 import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
 import org.apache.kafka.common.protocol.Errors;
+import org.milena.broker.authorizer.Operation;
+import org.milena.broker.authorizer.TopicAuthorization;
 import org.milena.broker.handler.NewLeaders;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.metadata.MetadataImage;
@@ -27,6 +29,7 @@ final class ProduceOperation {
     private static final short NEW_LEADERS_SINCE = 10;
 
     private final RequestContext context;
+    private final TopicAuthorization authorization;
     private final short acks;
     private final int timeoutMs;
     private final Supplier<MetadataImage> metadata;
@@ -36,9 +39,14 @@ final class ProduceOperation {
 
     ProduceOperation(RequestContext context, short acks, int timeoutMs, Supplier<MetadataImage> metadata) {
         this.context = context;
+        this.authorization = TopicAuthorization.of(context.authorization(), Operation.WRITE);
         this.acks = acks;
         this.timeoutMs = Math.max(0, timeoutMs);
         this.metadata = metadata;
+    }
+
+    TopicAuthorization authorization() {
+        return authorization;
     }
 
     short acks() {

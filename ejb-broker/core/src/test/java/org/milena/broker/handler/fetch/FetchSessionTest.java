@@ -19,6 +19,7 @@ import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -122,7 +123,7 @@ class FetchSessionTest {
     }
 
     private FetchSession create(int partitions) {
-        return cache.create(request(partitions), false).orElse(null);
+        return cache.create(new FetchSession.Owner(KafkaPrincipal.ANONYMOUS, -1), request(partitions), false).orElse(null);
     }
 
     @Test

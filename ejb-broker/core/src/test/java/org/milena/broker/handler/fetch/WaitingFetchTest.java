@@ -31,6 +31,7 @@ import org.milena.broker.replication.Leaders;
 import org.milena.broker.replication.Partition;
 import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.replication.TopicMetrics;
+import org.milena.broker.testing.TestAuthorizers;
 import org.milena.broker.time.BrokerClock;
 import org.milena.broker.time.Timer;
 
@@ -89,6 +90,9 @@ class WaitingFetchTest {
     private void fetch() {
         RequestContext context = stub(RequestContext.class, (method, args) -> switch (method) {
             case "apiVersion" -> (short) 12;
+            case "authorization" -> TestAuthorizers.UNRESTRICTED;
+            case "principal" -> TestAuthorizers.UNRESTRICTED.principal().identity();
+            case "member" -> -1;
             case "executor" -> (Executor) onTheLoop::add;
             case "schedule" -> {
                 if ((long) args[0] < 1000) {

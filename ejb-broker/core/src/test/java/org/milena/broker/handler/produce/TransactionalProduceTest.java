@@ -45,6 +45,7 @@ import org.milena.broker.replication.AppendGate;
 import org.milena.broker.replication.Leaders;
 import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.replication.TopicMetrics;
+import org.milena.broker.testing.TestAuthorizers;
 import org.milena.broker.time.BrokerClock;
 import org.milena.broker.transaction.TransactionAdmission;
 
@@ -106,6 +107,8 @@ class TransactionalProduceTest {
             switch (method.getName()) {
                 case "apiVersion":
                     return (short) version;
+                case "authorization":
+                    return TestAuthorizers.UNRESTRICTED;
                 case "connectionId":
                     return connection;
                 case "clientId":

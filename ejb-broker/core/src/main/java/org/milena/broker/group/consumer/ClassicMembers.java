@@ -92,10 +92,11 @@ final class ClassicMembers {
         ConsumerMember stepped = rebalance.apply(new Rebalance.Ask(group, before, after, entrant.replaced(),
                 ClassicWire.owned(subscription, context.metadata().get()), names || regex.changed(), names || regex.bump()), records);
         response.setGenerationId(stepped.current().epoch());
-        return Result.<Void>of(null, records).whenReplayed(() -> joined(group, entrant, stepped)).whenCommitted(() -> answer.complete(response)).whenRejected(answer::completeExceptionally);
+        return Result.<Void>of(null, records).whenReplayed(() -> joined(info, group, entrant, stepped))
+                .whenCommitted(() -> answer.complete(response)).whenRejected(answer::completeExceptionally);
     }
 
-    private void joined(ConsumerGroup group, Membership.Entrant entrant, ConsumerMember member) {
+    private void joined(RequestInfo info, ConsumerGroup group, Membership.Entrant entrant, ConsumerMember member) {
         if (entrant.replaced() != null) {
             membership.timeouts().cancelAll(group.groupId(), entrant.replaced());
         }
@@ -103,7 +104,7 @@ final class ClassicMembers {
         membership.timeouts().cancelJoin(group.groupId(), member.memberId());
         membership.watch(group.groupId(), member);
         membership.timeouts().sync(group.groupId(), member.memberId(), member.metadata().rebalanceTimeoutMs());
-        regexes.refresh(group);
+        regexes.refresh(group, info.mayDescribe());
     }
 
     private void checkProtocols(ConsumerGroup group, String memberId, String type, List<ClassicProtocol> protocols) {

@@ -116,7 +116,7 @@ final class Heartbeats {
         if (full || !sameAssignment(before, stepped)) {
             response.setAssignment(assignment(stepped.current().assigned()));
         }
-        return Result.of(response, records).whenReplayed(() -> replayed(groupId, found, entrant, stepped, request.topicPartitions()));
+        return Result.of(response, records).whenReplayed(() -> replayed(info, groupId, found, entrant, stepped, request.topicPartitions()));
     }
 
     /** The group as it will be once {@code records} are replayed: an upgraded or new one is worked on before it is in the shard. */
@@ -168,7 +168,7 @@ final class Heartbeats {
         return assignment;
     }
 
-    private void replayed(String groupId, Group found, Membership.Entrant entrant, ConsumerMember stepped,
+    private void replayed(RequestInfo info, String groupId, Group found, Membership.Entrant entrant, ConsumerMember stepped,
                           List<ConsumerGroupHeartbeatRequestData.TopicPartitions> owned) {
         ConsumerGroup group = (ConsumerGroup) context.groups().get(groupId);
         if (found instanceof ClassicGroup old) {
@@ -184,7 +184,7 @@ final class Heartbeats {
         if (!stepped.current().equals(entrant.member().current())) {
             membership.watchRevocation(groupId, stepped);
         }
-        regexes.refresh(group);
+        regexes.refresh(group, info.mayDescribe());
     }
 
     private Result<ConsumerGroupHeartbeatResponseData> leave(ConsumerGroupHeartbeatRequestData request) {

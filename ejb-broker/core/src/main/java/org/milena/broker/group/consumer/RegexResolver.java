@@ -11,13 +11,16 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.errors.InvalidRegularExpression;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.regex.RegexLimits;
 
 /**
  * Finds the topics that match subscribed regular expressions (RE2/J: linear time, whatever the expression). Shared by the shards
- * of a broker: groups that subscribe to the same expression share one resolution per set of topics. Thread-safe.
+ * of a broker: groups that subscribe to the same expression share one resolution per set of topics. The cache holds the matches
+ * before authorization, which is applied to each resolution. Thread-safe.
  */
 public final class RegexResolver {
 
@@ -99,14 +102,18 @@ public final class RegexResolver {
         }
     }
 
-    /** The names, of all topics of the image, that match as a whole, for each expression; one that cannot be read matches none. */
-    CompletableFuture<Map<String, Set<String>>> resolve(Set<String> regexes, MetadataImage image) {
+    /** For each expression, the topics whose whole name matches and that the member may describe. An invalid expression matches none. */
+    CompletableFuture<Map<String, Set<String>>> resolve(Set<String> regexes, MetadataImage image, Predicate<String> mayDescribe) {
         return CompletableFuture.supplyAsync(() -> {
             Set<String> among = image.topicsByName().keySet();
             Map<String, Set<String>> resolved = new HashMap<>();
-            regexes.forEach(regex -> resolved.put(regex, resolve(regex, among)));
+            regexes.forEach(regex -> resolved.put(regex, filter(resolve(regex, among), mayDescribe)));
             return resolved;
         }, executor);
+    }
+
+    private static Set<String> filter(Set<String> topics, Predicate<String> mayDescribe) {
+        return topics.stream().allMatch(mayDescribe) ? topics : topics.stream().filter(mayDescribe).collect(Collectors.toCollection(TreeSet::new));
     }
 
     private Set<String> resolve(String regex, Set<String> among) {

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import org.milena.broker.coordinator.Result;
 import org.milena.broker.group.ShardContext;
 import org.milena.broker.group.record.GroupRecord;
@@ -82,8 +83,12 @@ final class Regexes {
         return group.members().values().stream().filter(member -> regex.equals(member.regex())).count();
     }
 
-    /** Starts a resolution if one is due. Called after a heartbeat's records were replayed. */
-    void refresh(ConsumerGroup group) {
+    /**
+     * Starts a resolution if one is due. Called after a heartbeat's records were replayed.
+     *
+     * @param mayDescribe the rights of the heartbeat's sender. As in Kafka, the result holds for the whole group until the next resolution
+     */
+    void refresh(ConsumerGroup group, Predicate<String> mayDescribe) {
         Set<String> regexes = group.subscribedRegexes();
         if (regexes.isEmpty()) {
             resolutions.remove(group.groupId());
@@ -102,7 +107,7 @@ final class Regexes {
             }
         }
         MetadataImage image = context.metadata().get();
-        underWay.put(group.groupId(), resolver.resolve(Set.copyOf(regexes), image));
+        underWay.put(group.groupId(), resolver.resolve(Set.copyOf(regexes), image, mayDescribe));
         await(group.groupId(), image.version());
     }
 

@@ -42,6 +42,8 @@ final class GroupHarness {
     final List<GroupRecord> log = new ArrayList<>();
     /** Sees each record of this shard's own before it is replayed. */
     Consumer<GroupRecord> watcher = record -> { };
+    /** The sender of the following heartbeats. */
+    RequestInfo sender = V1;
     Executor background = Runnable::run;
     Groups groups;
     GroupCoordinatorShard shard;
@@ -121,7 +123,7 @@ final class GroupHarness {
     }
 
     ConsumerGroupHeartbeatResponseData beat(ConsumerGroupHeartbeatRequestData request) {
-        return run(protocol.heartbeat(V1, request));
+        return run(protocol.heartbeat(sender, request));
     }
 
     /** Lets time pass; timers fire in order. */

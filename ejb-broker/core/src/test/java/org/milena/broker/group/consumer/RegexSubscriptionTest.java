@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.InvalidRegularExpression;
 import org.junit.jupiter.api.Test;
+import org.milena.broker.group.RequestInfo;
 import org.milena.broker.group.record.GroupValue.ConsumerGroupMemberMetadata;
 import org.milena.broker.testing.Logged;
 
@@ -58,6 +59,22 @@ class RegexSubscriptionTest {
         assertThat(m.wanted).containsOnlyKeys(foo1);
         assertThat(shard.group("g").isSubscribedToTopic("foo-1")).isTrue();
         assertThat(shard.protocol.describe("g").members().get(0).subscribedTopicRegex()).isEqualTo("foo-.*");
+    }
+
+    @Test
+    void anExpressionMatchesOnlyWhatTheMemberMayDescribeWhateverOtherGroupsHaveResolved() {
+        shard.topic("foo-secret", 1);
+        RequestInfo restricted = new RequestInfo((short) 1, "client", "/10.0.0.1", topic -> !topic.equals("foo-secret"));
+        assertThat(resolvedFor("first", restricted)).containsExactly("foo-1");
+        assertThat(resolvedFor("second", GroupHarness.V1)).containsExactlyInAnyOrder("foo-1", "foo-secret");
+        assertThat(resolvedFor("third", restricted)).containsExactly("foo-1");
+    }
+
+    private List<String> resolvedFor(String group, RequestInfo sender) {
+        shard.sender = sender;
+        new TestMember(shard, group, "m").regex("foo-.*").join();
+        resolve();
+        return shard.group(group).resolved().get("foo-.*").topics();
     }
 
     @Test
@@ -229,11 +246,11 @@ class RegexSubscriptionTest {
             runs.incrementAndGet();
             task.run();
         });
-        Set<String> first = resolver.resolve(Set.of("foo-.*"), shard.image).join().get("foo-.*");
-        Set<String> second = resolver.resolve(Set.of("foo-.*"), shard.image).join().get("foo-.*");
+        Set<String> first = resolver.resolve(Set.of("foo-.*"), shard.image, topic -> true).join().get("foo-.*");
+        Set<String> second = resolver.resolve(Set.of("foo-.*"), shard.image, topic -> true).join().get("foo-.*");
         assertThat(second).isSameAs(first);
         shard.topic("foo-9", 1);
-        CompletableFuture<?> third = resolver.resolve(Set.of("foo-.*", "("), shard.image);
+        CompletableFuture<?> third = resolver.resolve(Set.of("foo-.*", "("), shard.image, topic -> true);
         assertThat(third.join()).isEqualTo(new TreeMap<>(java.util.Map.of("foo-.*", Set.of("foo-1", "foo-9"), "(", Set.of())));
         assertThat(runs).hasValue(3);
     }

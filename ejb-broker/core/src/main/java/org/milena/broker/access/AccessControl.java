@@ -12,7 +12,9 @@ import org.milena.broker.api.access.AuditTrail;
 import org.milena.broker.api.access.Users;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.NameLimits;
+import org.milena.broker.authorizer.Authorization;
 import org.milena.broker.authorizer.Authorizer;
+import org.milena.broker.authorizer.Principal;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.handler.Access;
 import org.milena.broker.handler.audit.AuditLog;
@@ -62,11 +64,11 @@ public final class AccessControl implements AutoCloseable {
         CompanyLogin company = CompanyLogin.of(config);
         administrator = new AdministratorPassword(config.dataDir(), config.password(ADMIN_PASSWORD), consolePath);
         thread = new ScheduledThreadPoolExecutor(1, threads);
-        trail = new StoredAudit(store, name -> users().find(name), thread);
+        authorizer = new RoleAuthorizer(name -> users().find(name));
+        trail = new StoredAudit(store, authorizer, thread);
         audit = new AuditLog(former, trail::add);
         users = new UserDirectory(store, clock, audit, company, new Passwords(), administrator::changed);
         permissions = new Permissions(users::find);
-        authorizer = new RoleAuthorizer(users::find);
     }
 
     /** The first start ever makes an administrator. */
@@ -136,7 +138,7 @@ public final class AccessControl implements AutoCloseable {
 
     /** What a list may show that is made without a request. */
     public NameLimits limits(Caller caller) {
-        return permissions.limits(caller);
+        return new Authorization(authorizer, Principal.of(caller)).nameLimits();
     }
 
     /** Writes down what still waits. Interrupts nothing at first: H2 closes its file when it is interrupted. */

@@ -5,19 +5,22 @@ import java.lang.System.Logger.Level;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.milena.broker.api.access.AuditTrail;
-import org.milena.broker.api.access.Role;
-import org.milena.broker.api.access.User;
 import org.milena.broker.api.operation.Caller;
+import org.milena.broker.api.operation.NameLimits;
+import org.milena.broker.authorizer.Authorization;
+import org.milena.broker.authorizer.Authorizer;
+import org.milena.broker.authorizer.Decision;
+import org.milena.broker.authorizer.Operation;
+import org.milena.broker.authorizer.Principal;
+import org.milena.broker.authorizer.Resource;
 import org.milena.broker.handler.audit.AuditedChange;
 
 /**
@@ -32,7 +35,7 @@ final class StoredAudit implements AuditTrail {
     private static final Logger LOG = System.getLogger(StoredAudit.class.getName());
 
     private final AccessStore store;
-    private final Function<String, Optional<User>> users;
+    private final Authorizer authorizer;
     private final Executor writer;
     private final BlockingQueue<AuditedChange> waiting = new LinkedBlockingQueue<>(MOST_WAITING);
     private final AtomicLong missing = new AtomicLong();
@@ -43,9 +46,9 @@ final class StoredAudit implements AuditTrail {
     private List<AuditedChange> latest;
 
     /** @param writer of one thread that may wait */
-    StoredAudit(AccessStore store, Function<String, Optional<User>> users, Executor writer) {
+    StoredAudit(AccessStore store, Authorizer authorizer, Executor writer) {
         this.store = store;
-        this.users = users;
+        this.authorizer = authorizer;
         this.writer = writer;
     }
 
@@ -126,15 +129,28 @@ final class StoredAudit implements AuditTrail {
 
     @Override
     public List<Entry> search(Caller caller, Query query) {
-        Refusals.checkAdministrator(users.apply(caller.name()), caller);
+        Decision decision = asUser(caller).authorize(Operation.DESCRIBE, Resource.CLUSTER);
+        if (!decision.isAllowed()) {
+            throw Refusals.refused(decision.error(), decision.reason());
+        }
         write();
         return store.audit(new Query(query.text(), query.from(), query.until(), query.before(), Math.max(1, Math.min(query.limit(), MOST_FOUND))));
     }
 
     @Override
     public List<Entry> latest(Caller caller, int count) {
-        User user = users.apply(caller.name()).orElse(null);
-        return user == null ? List.of() : latest().stream().filter(change -> isVisible(user, change)).limit(count).map(AuditedChange::entry).toList();
+        Authorization user = asUser(caller);
+        if (!user.allows(Operation.MONITOR, Resource.CLUSTER)) {
+            return List.of();
+        }
+        boolean seesAll = user.allows(Operation.DESCRIBE, Resource.CLUSTER);
+        NameLimits limits = user.nameLimits();
+        return latest().stream().filter(change -> seesAll || isVisible(limits, change)).limit(count).map(AuditedChange::entry).toList();
+    }
+
+    /** The audit is not open to applications as such: they have the rights of the user they name. */
+    private Authorization asUser(Caller caller) {
+        return new Authorization(authorizer, Principal.of(new Caller(caller.name(), Caller.Origin.CONSOLE, caller.address())));
     }
 
     private synchronized List<AuditedChange> latest() {
@@ -145,15 +161,12 @@ final class StoredAudit implements AuditTrail {
         return latest;
     }
 
-    /** Who manages users sees what happened to them; who is limited, what happened to his topics and groups. */
-    private static boolean isVisible(User user, AuditedChange change) {
-        if (user.role() == Role.ADMINISTRATOR) {
-            return true;
-        }
+    /** Changes of users are hidden, and a limited user sees only the changes of its topics and groups. */
+    private static boolean isVisible(NameLimits limits, AuditedChange change) {
         if (change.topic() == null && change.group() == null) {
-            return !user.isLimited() && !UserDirectory.CHANGES.contains(change.entry().operation());
+            return limits == NameLimits.NONE && !UserDirectory.CHANGES.contains(change.entry().operation());
         }
-        return (change.topic() == null || user.mayUseTopic(change.topic())) && (change.group() == null || user.mayUseGroup(change.group()));
+        return (change.topic() == null || limits.topics().test(change.topic())) && (change.group() == null || limits.groups().test(change.group()));
     }
 
     void forget(Instant before, long most) {

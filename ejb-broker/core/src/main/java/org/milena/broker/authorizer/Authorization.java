@@ -1,5 +1,8 @@
 package org.milena.broker.authorizer;
 
+import org.apache.kafka.common.resource.ResourceType;
+import org.milena.broker.api.operation.NameLimits;
+
 /** An authorizer bound to the principal of a connection or request. */
 public record Authorization(Authorizer authorizer, Principal principal) {
 
@@ -24,5 +27,18 @@ public record Authorization(Authorizer authorizer, Principal principal) {
     /** See {@link Authorizer#allows}. */
     public boolean allows(Operation operation, Resource resource) {
         return authorizer.allows(principal, operation, resource);
+    }
+
+    /** The topics and groups that the principal may see in a list; {@link NameLimits#NONE} if it may describe all. */
+    public NameLimits nameLimits() {
+        if (allows(Operation.DESCRIBE, Resource.all(ResourceType.TOPIC)) && allows(Operation.DESCRIBE, Resource.all(ResourceType.GROUP))) {
+            return NameLimits.NONE;
+        }
+        return new NameLimits(topic -> allows(Operation.DESCRIBE, Resource.topic(topic)), group -> allows(Operation.DESCRIBE, Resource.group(group)));
+    }
+
+    /** See {@link Authorizer#forForwarding}. */
+    public Principal forwardedPrincipal() {
+        return authorizer.forForwarding(principal);
     }
 }

@@ -35,4 +35,9 @@ public interface Authorizer {
     default boolean allowsEverything(Principal principal) {
         return false;
     }
+
+    /** The principal with whatever another broker needs to decide as this one does. */
+    default Principal forForwarding(Principal principal) {
+        return principal;
+    }
 }

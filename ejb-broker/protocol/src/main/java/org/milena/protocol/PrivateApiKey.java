@@ -17,6 +17,7 @@ import org.milena.protocol.schema.BrokerProofSchemas;
 import org.milena.protocol.schema.CacheSchemas;
 import org.milena.protocol.schema.ControllerSchemas;
 import org.milena.protocol.schema.CoordinatorSchemas;
+import org.milena.protocol.schema.EnvelopeSchemas;
 import org.milena.protocol.schema.OffsetResetSchemas;
 import org.milena.protocol.schema.PartitionSchemas;
 import org.milena.protocol.schema.ResourceManagerSchemas;
@@ -63,6 +64,8 @@ public enum PrivateApiKey {
     CACHE_PACKET(30_018, "SegmentCachePacket", BROKER, new Version(CacheSchemas.PACKET_REQUEST, CacheSchemas.PACKET_RESPONSE)),
     /** Returns the size and the hit counts of a broker's segment cache. */
     CACHE_STATISTICS(30_019, "CacheStatistics", BROKER, new Version(StatisticsSchemas.REQUEST, CacheSchemas.STATISTICS_RESPONSE)),
+    /** Forwards a request with the principal of its first sender. */
+    ENVELOPE(30_020, "Envelope", BROKER, new Version(EnvelopeSchemas.REQUEST, EnvelopeSchemas.RESPONSE)),
     /** Has a follower flush its replica up to an offset. */
     FLUSH_REPLICA(30_100, "FlushReplica", BROKER, new Version(PartitionSchemas.FLUSH_REQUEST, PartitionSchemas.RESPONSE)),
     /** Returns the process that uses a resource manager's name at a broker. */
@@ -78,7 +81,7 @@ public enum PrivateApiKey {
 
     private static final short FIRST_ID = 30_000;
     private static final short FIRST_DIRECT_ID = 30_100;
-    private static final Set<PrivateApiKey> OPTIONAL = EnumSet.of(CACHE_PACKET, CACHE_STATISTICS, LIST_STALLED_FOLLOWERS);
+    private static final Set<PrivateApiKey> OPTIONAL = EnumSet.of(CACHE_PACKET, CACHE_STATISTICS, ENVELOPE, LIST_STALLED_FOLLOWERS);
     private static final PrivateApiKey[] BY_ID = indexById();
 
     private record Version(Schema request, Schema response) {

@@ -39,7 +39,7 @@ public final class RoleAuthorizer implements Authorizer {
         if (allowsEverything(principal)) {
             return Decision.ALLOWED;
         }
-        User user = users.apply(principal.name()).orElse(null);
+        User user = user(principal);
         if (user == null) {
             return Decision.denied(Resource.CLUSTER, Refusals.unknown(principal.name()));
         }
@@ -55,6 +55,16 @@ public final class RoleAuthorizer implements Authorizer {
             case ANY -> Decision.ALLOWED;
             case ALL -> denyAll(user, operation, resource);
         };
+    }
+
+    /** Brokers read changed users from the database about once a second, so the receiver may not know this user or role yet. */
+    @Override
+    public Principal forForwarding(Principal principal) {
+        return allowsEverything(principal) ? principal : new Principal(principal.identity(), principal.host(), principal.origin(), user(principal));
+    }
+
+    private User user(Principal principal) {
+        return principal.user() != null ? principal.user() : users.apply(principal.name()).orElse(null);
     }
 
     private static Role requiredRole(Operation operation, ResourceType type) {

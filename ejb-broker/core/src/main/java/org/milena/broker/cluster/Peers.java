@@ -4,6 +4,7 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.types.Struct;
+import org.milena.broker.authorizer.Principal;
 import org.milena.protocol.PrivateApiKey;
 
 /**
@@ -21,4 +22,12 @@ public interface Peers {
 
     /** Sends a private request. An {@linkplain PrivateApiKey#isOptional optional} one may fail with UnsupportedVersionException. */
     CompletableFuture<Struct> send(int broker, PrivateApiKey api, Struct request);
+
+    /**
+     * Returns peers whose requests the receiver authorizes for the given principal, not for this broker. A receiver that cannot take a principal
+     * relies on the sender's authorization, so the sender must always authorize first.
+     */
+    default Peers onBehalfOf(Principal principal) {
+        return this;
+    }
 }

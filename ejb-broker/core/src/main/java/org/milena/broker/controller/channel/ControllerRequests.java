@@ -26,6 +26,7 @@ import org.apache.kafka.common.requests.DeleteTopicsResponse;
 import org.apache.kafka.common.requests.ElectLeadersResponse;
 import org.apache.kafka.common.requests.IncrementalAlterConfigsResponse;
 import org.apache.kafka.common.requests.ListPartitionReassignmentsResponse;
+import org.milena.broker.authorizer.Authorization;
 import org.milena.broker.cluster.Peers;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.time.BrokerClock;
@@ -85,9 +86,18 @@ public final class ControllerRequests {
      * @return fails with {@link NotControllerException} when there is none, upon which clients try again; also when it is this broker by now
      */
     public CompletableFuture<ApiMessage> send(ApiKeys api, short version, ApiMessage request, int timeoutMs) {
+        return send(peers, api, version, request, timeoutMs);
+    }
+
+    /** Like {@link #send}, for the request of a client or user: the controller authorizes it for that principal. */
+    public CompletableFuture<ApiMessage> forward(Authorization sender, ApiKeys api, short version, ApiMessage request, int timeoutMs) {
+        return send(peers.onBehalfOf(sender.forwardedPrincipal()), api, version, request, timeoutMs);
+    }
+
+    private CompletableFuture<ApiMessage> send(Peers route, ApiKeys api, short version, ApiMessage request, int timeoutMs) {
         CompletableFuture<ApiMessage> answer = new CompletableFuture<>();
         long patience = TimeUnit.MILLISECONDS.toNanos(Math.max(0, Math.min(PATIENCE_MS, timeoutMs)));
-        new Attempt(api, version, request, clock.nanoTime() + patience, answer).run();
+        new Attempt(route, api, version, request, clock.nanoTime() + patience, answer).run();
         return answer.thenCompose(done -> caughtUp().handle((caughtUp, error) -> done)); // with an old image the client merely has to ask again
     }
 
@@ -100,13 +110,15 @@ public final class ControllerRequests {
 
     private final class Attempt implements Runnable {
 
+        private final Peers route;
         private final ApiKeys api;
         private final short version;
         private final ApiMessage request;
         private final long deadline;
         private final CompletableFuture<ApiMessage> answer;
 
-        private Attempt(ApiKeys api, short version, ApiMessage request, long deadline, CompletableFuture<ApiMessage> answer) {
+        private Attempt(Peers route, ApiKeys api, short version, ApiMessage request, long deadline, CompletableFuture<ApiMessage> answer) {
+            this.route = route;
             this.api = api;
             this.version = version;
             this.request = request;
@@ -122,7 +134,7 @@ public final class ControllerRequests {
             } else if (controller < 0) {
                 again(null);
             } else {
-                peers.send(controller, api, version, request).whenComplete(this::answered);
+                route.send(controller, api, version, request).whenComplete(this::answered);
             }
         }
 

@@ -13,6 +13,8 @@ import org.apache.kafka.common.protocol.Message;
 import org.apache.kafka.common.protocol.MessageSizeAccumulator;
 import org.apache.kafka.common.protocol.ObjectSerializationCache;
 import org.apache.kafka.common.protocol.types.Struct;
+import org.milena.broker.authorizer.Principal;
+import org.milena.broker.network.Envelope;
 import org.milena.protocol.ClientSoftware;
 import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.StructMessage;
@@ -23,11 +25,12 @@ import org.milena.protocol.StructMessage;
  * @param key     of its API
  * @param number  by which the answer is known; no other request under way has it
  * @param frame   with its size
+ * @param envelope the same request with its principal, for a broker that serves envelopes; null for a request of this broker's own
  * @param lane    whom it may share a connection with
  * @param due     by {@link System#nanoTime}: without an answer until then it fails
  * @param reader  of the answer without its header
  */
-record Call<T>(String name, short key, int number, ByteBuffer frame, Lane lane, long due, short responseHeaderVersion,
+record Call<T>(String name, short key, int number, ByteBuffer frame, ByteBuffer envelope, Lane lane, long due, short responseHeaderVersion,
                Function<ByteBuffer, T> reader, CompletableFuture<T> answer) {
 
     private static final AtomicInteger NUMBERS = new AtomicInteger();
@@ -46,7 +49,7 @@ record Call<T>(String name, short key, int number, ByteBuffer frame, Lane lane, 
 
     static Call<ApiMessage> of(ApiKeys api, short version, ApiMessage request, long due) {
         int number = NUMBERS.getAndIncrement();
-        return new Call<>(api.name, api.id, number, frame(number, api.id, version, api.requestHeaderVersion(version), request),
+        return new Call<>(api.name, api.id, number, frame(number, api.id, version, api.requestHeaderVersion(version), request), null,
                 api == ApiKeys.FETCH ? Lane.FETCH : Lane.ANY, due,
                 api.responseHeaderVersion(version), bytes -> {
                     ApiMessage answer = api.messageType.newResponse();
@@ -59,9 +62,16 @@ record Call<T>(String name, short key, int number, ByteBuffer frame, Lane lane, 
         int number = NUMBERS.getAndIncrement();
         short version = api.versionOf(request);
         return new Call<>(api.apiName(), api.id(), number,
-                frame(number, api.id(), version, PrivateApiKey.REQUEST_HEADER_VERSION, new StructMessage(api, request)),
+                frame(number, api.id(), version, PrivateApiKey.REQUEST_HEADER_VERSION, new StructMessage(api, request)), null,
                 api == PrivateApiKey.CACHE_PACKET ? Lane.CACHE : api.isDirect() ? Lane.DIRECT : Lane.ANY, due,
                 PrivateApiKey.RESPONSE_HEADER_VERSION, api.responseSchema(version)::read, new CompletableFuture<>());
+    }
+
+    Call<T> onBehalfOf(Principal principal) {
+        PrivateApiKey api = PrivateApiKey.ENVELOPE;
+        Struct request = new Envelope(principal, frame.slice(Integer.BYTES, frame.remaining() - Integer.BYTES)).toStruct();
+        ByteBuffer wrapped = frame(number, api.id(), api.versionOf(request), PrivateApiKey.REQUEST_HEADER_VERSION, new StructMessage(api, request));
+        return new Call<>(name, key, number, frame, wrapped, lane, due, responseHeaderVersion, reader, answer);
     }
 
     private static ByteBuffer frame(int number, short api, short version, short headerVersion, Message body) {

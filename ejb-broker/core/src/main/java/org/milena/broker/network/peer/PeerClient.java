@@ -17,6 +17,7 @@ import org.apache.kafka.common.errors.NetworkException;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.types.Struct;
+import org.milena.broker.authorizer.Principal;
 import org.milena.broker.cluster.PeerListener;
 import org.milena.broker.cluster.Peers;
 import org.milena.broker.metadata.MetadataImage;
@@ -91,6 +92,21 @@ public final class PeerClient implements Peers, AutoCloseable {
     @Override
     public CompletableFuture<Struct> send(int broker, PrivateApiKey api, Struct request) {
         return send(broker, due -> Call.of(api, request, due));
+    }
+
+    @Override
+    public Peers onBehalfOf(Principal principal) {
+        return new Peers() {
+            @Override
+            public CompletableFuture<ApiMessage> send(int broker, ApiKeys api, short version, ApiMessage request) {
+                return PeerClient.this.send(broker, due -> Call.of(api, version, request, due).onBehalfOf(principal));
+            }
+
+            @Override
+            public CompletableFuture<Struct> send(int broker, PrivateApiKey api, Struct request) {
+                return PeerClient.this.send(broker, due -> Call.of(api, request, due).onBehalfOf(principal));
+            }
+        };
     }
 
     private <T> CompletableFuture<T> send(int broker, LongFunction<Call<T>> encode) {

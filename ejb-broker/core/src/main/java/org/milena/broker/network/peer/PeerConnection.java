@@ -110,7 +110,8 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
             return;
         }
         underWay.add(call);
-        channel.writeAndFlush(Unpooled.wrappedBuffer(call.frame()), channel.voidPromise());
+        boolean inEnvelope = call.envelope() != null && served.find(PrivateApiKey.ENVELOPE.id()) != null;
+        channel.writeAndFlush(Unpooled.wrappedBuffer(inEnvelope ? call.envelope() : call.frame()), channel.voidPromise());
     }
 
     /** What was not sent has not been carried out; behind an answer that doesn't come there is no other. */

@@ -3,10 +3,13 @@ package org.milena.broker;
 import java.util.Map;
 import java.util.function.ToIntFunction;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.milena.broker.access.AccessControl;
 import org.milena.broker.config.BrokerConfig;
+import org.milena.broker.group.GroupCoordinator;
 import org.milena.broker.group.OffsetsTopic;
 import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.handler.admin.AdminHandlers;
+import org.milena.broker.handler.admin.UnregisterBrokerHandler;
 import org.milena.broker.handler.fetch.FetchHandler;
 import org.milena.broker.handler.group.FindCoordinatorHandler;
 import org.milena.broker.handler.group.FindCoordinatorHandler.Kind;
@@ -25,41 +28,51 @@ final class Apis {
     /** Where there are several log directories, records are copied to be sent: so much of the heap at most. */
     private static final long COPY_BYTES = Runtime.getRuntime().maxMemory() / 16;
 
-    private final Broker broker;
+    private final BrokerContext context;
+    private final PartitionStage partitions;
+    private final GroupCoordinator groups;
+    private final TransactionStage transactions;
 
-    Apis(Broker broker) {
-        this.broker = broker;
+    Apis(BrokerContext context, PartitionStage partitions, GroupCoordinator groups, TransactionStage transactions) {
+        this.context = context;
+        this.partitions = partitions;
+        this.groups = groups;
+        this.transactions = transactions;
     }
 
-    ApiRegistry registry() {
-        ApiRegistry registry = new ApiRegistry().guard(broker.access().permissions(), broker.access().audit());
+    ApiRegistry registry(AccessControl access) {
+        Topology topology = partitions.topology();
+        ApiRegistry registry = new ApiRegistry().guard(access.permissions(), access.audit());
         records(registry);
-        AdminHandlers.register(registry, broker.metadata(), broker.config(), broker.topics());
-        registry.register(ApiKeys.UNREGISTER_BROKER, 0, 0, broker.unregistering());
+        AdminHandlers.register(registry, context.metadata(), context.config(), partitions.topics());
+        registry.register(ApiKeys.UNREGISTER_BROKER, 0, 0,
+                new UnregisterBrokerHandler(topology::members, topology::unregister, partitions.metadataThread()));
         registry.register(ApiKeys.FIND_COORDINATOR, 0, 6, new FindCoordinatorHandler(Map.of(
-                FindCoordinatorHandler.GROUP, kind(OffsetsTopic.NAME, broker.groups()::partitionFor),
-                FindCoordinatorHandler.TRANSACTION, kind(TransactionTopic.NAME, broker.transactions()::partitionFor)), broker.metadata()::image));
-        GroupApis.register(registry, broker.groups(), broker.metadata()::image, broker.admission());
-        TransactionApis.register(registry, broker.transactions(), broker.metadata()::image, broker.groups()::partitionFor,
-                broker.markers(), broker.names(), broker.otherNames(), broker.environment().clock(), broker.metrics());
+                FindCoordinatorHandler.GROUP, kind(OffsetsTopic.NAME, groups::partitionFor),
+                FindCoordinatorHandler.TRANSACTION, kind(TransactionTopic.NAME, transactions.coordinator()::partitionFor)),
+                context.metadata()::image));
+        GroupApis.register(registry, groups, context.metadata()::image, transactions.admission());
+        TransactionApis.register(registry, transactions.coordinator(), context.metadata()::image, groups::partitionFor,
+                transactions.markers(), topology.nameClaims(transactions.names()), context.clock(),
+                context.metrics());
         return registry;
     }
 
     private Kind kind(String topic, ToIntFunction<String> partitionFor) {
-        return new Kind(topic, partitionFor, () -> broker.topics().internalTopic(topic));
+        return new Kind(topic, partitionFor, () -> partitions.topics().internalTopic(topic));
     }
 
     private void records(ApiRegistry registry) {
-        BrokerConfig config = broker.config().get();
-        registry.register(ApiKeys.PRODUCE, new ProduceHandler(broker.replicas(), broker.metrics(), broker.admission()));
-        FetchHandler fetch = new FetchHandler(broker.replicas(), broker.metrics(), broker.environment().clock(),
+        BrokerConfig config = context.config().get();
+        registry.register(ApiKeys.PRODUCE, new ProduceHandler(partitions.replicas(), context.metrics(), transactions.admission()));
+        FetchHandler fetch = new FetchHandler(partitions.replicas(), context.metrics(), context.clock(),
                 config.intValue("max.incremental.fetch.session.cache.slots"), config.intValue("fetch.max.bytes"), COPY_BYTES,
                 config.text("replica.selector.class") != null && !config.text("replica.selector.class").isEmpty());
         registry.register(ApiKeys.FETCH, fetch);
-        broker.metrics().gauge("milena_fetch_copied_bytes", "Heap of fetched records that clients have not taken yet", fetch::copiedBytes);
-        registry.register(ApiKeys.LIST_OFFSETS, new ListOffsetsHandler(broker.replicas()));
-        registry.register(BacklogHandler.api(broker.replicas(), broker.environment().clock()));
-        registry.register(ApiKeys.OFFSET_FOR_LEADER_EPOCH, 2, 4, new OffsetForLeaderEpochHandler(broker.replicas()));
-        registry.register(ApiKeys.DESCRIBE_PRODUCERS, new DescribeProducersHandler(broker.replicas()));
+        context.metrics().gauge("milena_fetch_copied_bytes", "Heap of fetched records that clients have not taken yet", fetch::copiedBytes);
+        registry.register(ApiKeys.LIST_OFFSETS, new ListOffsetsHandler(partitions.replicas()));
+        registry.register(BacklogHandler.api(partitions.replicas(), context.clock()));
+        registry.register(ApiKeys.OFFSET_FOR_LEADER_EPOCH, 2, 4, new OffsetForLeaderEpochHandler(partitions.replicas()));
+        registry.register(ApiKeys.DESCRIBE_PRODUCERS, new DescribeProducersHandler(partitions.replicas()));
     }
 }

@@ -1,5 +1,5 @@
 /**
- * The broker, put together: {@link org.milena.broker.Broker} starts each part with what the others give it, and stops them in reverse order. No
- * package below may know this one.
+ * The composition root: {@link org.milena.broker.Broker} builds a broker in stages and stops it in reverse order. Whatever differs between a
+ * standalone broker and a member of a cluster is behind {@code Topology}. No other package may depend on this one.
  */
 package org.milena.broker;

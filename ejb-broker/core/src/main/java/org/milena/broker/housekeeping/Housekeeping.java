@@ -6,9 +6,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -23,6 +21,7 @@ import org.milena.broker.replication.Partition;
 import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.resource.DescriptorBudget;
 import org.milena.broker.resource.DiskSpaceGuard;
+import org.milena.broker.time.Scheduler;
 
 /**
  * What runs in the background. Every log directory has a thread of its own for retention, time-based flushes and checkpoints,
@@ -35,7 +34,7 @@ public final class Housekeeping implements AutoCloseable {
     private static final long FLUSH_CHECK_MS = 1000;
     private static final long SPACE_CHECK_MS = 1000;
 
-    private final Function<String, ThreadFactory> makers;
+    private final Function<String, Scheduler> schedulers;
     private final CurrentBrokerConfig config;
     private final FileLogManager logs;
     private final ReplicaManager replicas;
@@ -43,14 +42,14 @@ public final class Housekeeping implements AutoCloseable {
     private final DiskSpaceGuard diskSpace;
     private final DescriptorBudget descriptors;
     private final Pulse pulse;
-    private ScheduledThreadPoolExecutor watch;
-    private final List<ScheduledThreadPoolExecutor> threads = new ArrayList<>();
+    private final Scheduler watch;
+    private final List<Scheduler> threads = new ArrayList<>();
     private final Set<LogDirectory> reportedOffline = new HashSet<>();
     private Set<String> reportedRestrictions = Set.of();
 
-    public Housekeeping(Function<String, ThreadFactory> makers, CurrentBrokerConfig config, FileLogManager logs, ReplicaManager replicas,
+    public Housekeeping(Function<String, Scheduler> schedulers, CurrentBrokerConfig config, FileLogManager logs, ReplicaManager replicas,
                         TopicAdministration topics, DiskSpaceGuard diskSpace, DescriptorBudget descriptors, Pulse pulse) {
-        this.makers = makers;
+        this.schedulers = schedulers;
         this.config = config;
         this.logs = logs;
         this.replicas = replicas;
@@ -58,25 +57,25 @@ public final class Housekeeping implements AutoCloseable {
         this.diskSpace = diskSpace;
         this.descriptors = descriptors;
         this.pulse = pulse;
+        this.watch = thread("watch");
     }
 
     public void start() {
-        watch = thread("watch");
-        everySecond("watch", this::watch);
+        everySecond(this::watch);
         int number = 0;
         compaction();
         for (LogDirectory directory : logs.directories()) {
-            ScheduledThreadPoolExecutor thread = thread("housekeeping-" + number++);
-            every(thread, "retention", () -> config.get().longValue("log.retention.check.interval.ms"), online(directory, () -> logs.enforceRetention(directory)));
-            every(thread, "space", () -> SPACE_CHECK_MS, online(directory, () -> logs.keepSpace(directory, !diskSpace.clientsMayWrite(directory))));
-            every(thread, "flush", () -> FLUSH_CHECK_MS, online(directory, () -> logs.flushDirty(directory)));
-            every(thread, "checkpoint", () -> config.get().longValue("log.flush.offset.checkpoint.interval.ms"), online(directory, () -> logs.checkpoint(directory)));
+            Scheduler thread = thread("housekeeping-" + number++);
+            every(thread, () -> config.get().longValue("log.retention.check.interval.ms"), online(directory, () -> logs.enforceRetention(directory)));
+            every(thread, () -> SPACE_CHECK_MS, online(directory, () -> logs.keepSpace(directory, !diskSpace.clientsMayWrite(directory))));
+            every(thread, () -> FLUSH_CHECK_MS, online(directory, () -> logs.flushDirty(directory)));
+            every(thread, () -> config.get().longValue("log.flush.offset.checkpoint.interval.ms"), online(directory, () -> logs.checkpoint(directory)));
         }
     }
 
-    /** @param task must not wait for a disk; called after {@link #start} */
-    public void everySecond(String what, Runnable task) {
-        every(watch, what, () -> WATCH_MS, task);
+    /** @param task must not wait for a disk */
+    public void everySecond(Runnable task) {
+        every(watch, () -> WATCH_MS, task);
     }
 
     private void compaction() {
@@ -85,11 +84,11 @@ public final class Housekeeping implements AutoCloseable {
         }
         CompactionPermits permits = new CompactionPermits();
         permits.change(compactionsAtATime());
-        everySecond("compaction permits", () -> permits.change(compactionsAtATime()));
+        everySecond(() -> permits.change(compactionsAtATime()));
         logs.compactWith(this::cleanerSettings, TimeUnit.MILLISECONDS::sleep);
         int number = 0;
         for (LogDirectory directory : logs.directories()) {
-            every(thread("cleaner-" + number++), "compaction", () -> config.get().longValue("log.cleaner.backoff.ms"), online(directory, () -> clean(directory, permits)));
+            every(thread("cleaner-" + number++), () -> config.get().longValue("log.cleaner.backoff.ms"), online(directory, () -> clean(directory, permits)));
         }
     }
 
@@ -129,26 +128,21 @@ public final class Housekeeping implements AutoCloseable {
         };
     }
 
-    private ScheduledThreadPoolExecutor thread(String name) {
-        ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(1, makers.apply(name));
-        executor.setRemoveOnCancelPolicy(true);
-        threads.add(executor);
-        return executor;
+    private Scheduler thread(String name) {
+        Scheduler thread = schedulers.apply(name);
+        threads.add(thread);
+        return thread;
     }
 
-    /** Runs a task again and again; the period is asked for each time, so that it may change. */
-    private static void every(ScheduledThreadPoolExecutor thread, String name, LongSupplier periodMs, Runnable task) {
-        thread.schedule(() -> {
+    /** Repeats a task, even after it has failed: a disk would fill up otherwise. The period is read for each run, so it may change. */
+    private static void every(Scheduler thread, LongSupplier periodMs, Runnable task) {
+        thread.schedule(Math.max(1, periodMs.getAsLong()), () -> {
             try {
                 task.run();
-            } catch (RuntimeException | Error e) { // once missed, a disk would fill
-                LOG.log(Level.ERROR, "Housekeeping: " + name + " failed", e);
             } finally {
-                if (!thread.isShutdown()) {
-                    every(thread, name, periodMs, task);
-                }
+                every(thread, periodMs, task);
             }
-        }, Math.max(1, periodMs.getAsLong()), TimeUnit.MILLISECONDS);
+        });
     }
 
     private void watch() {
@@ -183,8 +177,8 @@ public final class Housekeeping implements AutoCloseable {
 
     @Override
     public void close() throws InterruptedException {
-        threads.forEach(ScheduledThreadPoolExecutor::shutdownNow);
-        for (ScheduledThreadPoolExecutor thread : threads) {
+        threads.forEach(Scheduler::shutdownNow);
+        for (Scheduler thread : threads) {
             if (!thread.awaitTermination(15, TimeUnit.SECONDS)) {
                 LOG.log(Level.WARNING, "A housekeeping thread is still held up by its disk");
             }

@@ -9,6 +9,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.milena.broker.api.Monitoring;
+import org.milena.broker.api.Monitoring.Clients;
+import org.milena.broker.api.Monitoring.Machine;
+import org.milena.broker.api.Monitoring.RequestTimes;
+import org.milena.broker.api.Monitoring.Totals;
+import org.milena.broker.api.Monitoring.Traffic;
+import org.milena.broker.log.Disk;
 import org.milena.broker.log.LogManager;
 import org.milena.broker.metadata.MetadataCache;
 import org.milena.broker.metadata.MetadataImage;
@@ -16,8 +22,8 @@ import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.metadata.SingleCopies;
 import org.milena.broker.metadata.UnderusedBrokers;
-import org.milena.broker.network.BrokerServer;
 import org.milena.broker.network.DirectMemory;
+import org.milena.broker.network.Server;
 import org.milena.broker.replication.Partition;
 import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.resource.DescriptorBudget;
@@ -33,7 +39,7 @@ public final class BrokerMonitoring implements Monitoring {
 
     /** The broker's parts that are asked. */
     public record Parts(MetadataCache metadata, LogManager logs, ReplicaManager replicas, DiskSpaceGuard space, DescriptorBudget descriptors,
-                        LatestRequests requests, BrokerServer server) {
+                        LatestRequests requests, Server server) {
     }
 
     private final Parts parts;

@@ -31,7 +31,7 @@ import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.log.DirectoryExecutor;
 
 /** Accepts connections and keeps them: limits, idle time, orderly end. */
-public final class BrokerServer implements AutoCloseable {
+public final class BrokerServer implements Server {
 
     private static final Logger LOG = System.getLogger(BrokerServer.class.getName());
     private static final int BAD_INPUT_LINES_A_MINUTE = 30;
@@ -74,11 +74,7 @@ public final class BrokerServer implements AutoCloseable {
         this.dispatcher = new RequestDispatcher(registry, connection -> data.size() == 1 ? data.get(0).nextFor(connection) : null);
     }
 
-    /**
-     * Binds every listener.
-     *
-     * @throws IOException naming the address, when one can't be bound; nothing stays bound then
-     */
+    @Override
     public void start() throws IOException {
         try {
             bindAll();
@@ -161,29 +157,32 @@ public final class BrokerServer implements AutoCloseable {
         }
     }
 
-    /** The addresses really bound, in the order of the configuration. */
+    @Override
+    public InVmAccess inVmAccess(int nodeId) {
+        return new InVmAccess(this, nodeId);
+    }
+
+    @Override
     public List<InetSocketAddress> addresses() {
         return bound.stream().map(c -> (InetSocketAddress) c.localAddress()).toList();
     }
 
+    @Override
     public int connectionCount() {
         return limits.count();
     }
 
-    /** How many connections there ever were. */
+    @Override
     public long connectionsSoFar() {
         return connectionNumber.get();
     }
 
-    /** Who is connected now. */
+    @Override
     public List<ConnectedClient> clients() {
         return connections.stream().map(Connection::client).toList();
     }
 
-    /**
-     * Sets {@code max.connections} and {@code max.connections.per.ip} anew. As on Kafka, connections beyond the first are closed, those
-     * that have been idle the longest before others; the second closes none.
-     */
+    @Override
     public void limitConnections(int max, int maxPerIp) {
         int excess = limits.change(max, maxPerIp);
         if (excess == 0) {
@@ -200,17 +199,17 @@ public final class BrokerServer implements AutoCloseable {
         });
     }
 
-    /** Bytes of pooled direct memory held by the allocator. */
+    @Override
     public long directMemory() {
         return allocator.metric().usedDirectMemory();
     }
 
-    /** Bytes of it that are in buffers now; 0 when there is nothing to do. */
+    @Override
     public long directMemoryInUse() {
         return allocator.pinnedDirectMemory();
     }
 
-    /** Bytes of requests that are being received or worked on. */
+    @Override
     public long requestMemoryInUse() {
         return memory.used();
     }

@@ -43,7 +43,6 @@ public final class BranchCoordinator {
     /** Topics that are being deleted, by how many requests: no vote is given on records in them. */
     private final Map<String, Integer> deleting = new ConcurrentHashMap<>();
 
-    /** @param others null where this broker is alone */
     BranchCoordinator(TransactionCoordinator coordinator, TransactionQueries queries, TransactionDurability durability, OtherCoordinators others) {
         this.coordinator = coordinator;
         this.queries = queries;
@@ -149,7 +148,7 @@ public final class BranchCoordinator {
 
     /** Whether the cluster has {@code __transaction_state} only the metadata store can say: this broker may not have heard of a new one yet. */
     private CompletableFuture<?> knownStateTopic() {
-        return others == null || coordinator.statePartitions() > 0 ? CompletableFuture.completedFuture(null) : others.makeStateTopic();
+        return coordinator.statePartitions() > 0 ? CompletableFuture.completedFuture(null) : others.makeStateTopic();
     }
 
     /** @param question of so many partitions of {@code __transaction_state}: all that there are, not only all that the metadata knows */

@@ -8,12 +8,12 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Asks the coordinator of the transactional id, at whichever broker it is. */
-public final class ClusterAdmission implements TransactionAdmission {
+final class ClusterAdmission implements TransactionAdmission {
 
     private final TransactionCoordinator here;
-    private final OtherCoordinators others;
+    private final RemoteCoordinators others;
 
-    public ClusterAdmission(TransactionCoordinator here, OtherCoordinators others) {
+    ClusterAdmission(TransactionCoordinator here, RemoteCoordinators others) {
         this.here = here;
         this.others = others;
     }

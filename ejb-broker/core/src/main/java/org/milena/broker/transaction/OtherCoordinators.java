@@ -1,104 +1,67 @@
 package org.milena.broker.transaction;
 
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
-import org.apache.kafka.common.message.AddPartitionsToTxnRequestData.AddPartitionsToTxnTopic;
-import org.apache.kafka.common.message.AddPartitionsToTxnRequestData.AddPartitionsToTxnTopicCollection;
-import org.apache.kafka.common.message.AddPartitionsToTxnRequestData.AddPartitionsToTxnTransaction;
-import org.apache.kafka.common.message.AddPartitionsToTxnResponseData;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.Struct;
-import org.milena.broker.cluster.Peers;
-import org.milena.broker.metadata.MetadataImage;
-import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.transaction.CoordinatorMessages.Action;
-import org.milena.protocol.PrivateApiKey;
 
-/** The transaction coordinators of the cluster's other brokers: those that lead the partitions of {@code __transaction_state}. Never blocks. */
-public final class OtherCoordinators {
+/** The transaction coordinators of other brokers: the leaders of the other partitions of {@code __transaction_state}. No method blocks. */
+public abstract sealed class OtherCoordinators permits RemoteCoordinators, OtherCoordinators.None {
 
-    /** The first version that tells several transactions, and whether they are to grow, is 4. */
-    private static final short ADD_PARTITIONS_VERSION = 5;
+    /** A standalone broker coordinates every transaction itself. */
+    public static final OtherCoordinators NONE = new None();
 
-    private final int self;
-    private final Supplier<MetadataImage> metadata;
-    private final Peers peers;
-    private final Supplier<CompletableFuture<?>> stateTopic;
+    /** Admits transactional writes to this broker's partitions, wherever their coordinator is. */
+    public abstract TransactionAdmission admission(TransactionCoordinator local);
 
-    /** @param stateTopic makes {@code __transaction_state}, unless the metadata store has it; completed when the metadata shows it */
-    public OtherCoordinators(int self, Supplier<MetadataImage> metadata, Peers peers, Supplier<CompletableFuture<?>> stateTopic) {
-        this.self = self;
-        this.metadata = metadata;
-        this.peers = peers;
-        this.stateTopic = stateTopic;
-    }
+    /** Whether another broker can be elected for a partition that this one coordinates. */
+    abstract boolean canTakeOver();
 
-    CompletableFuture<?> makeStateTopic() {
-        return stateTopic.get();
-    }
+    /** Completes when this broker's metadata shows {@code __transaction_state}, if another broker has created it. */
+    abstract CompletableFuture<?> makeStateTopic();
 
-    /** The other broker that coordinates a partition; -1 where it is this one, or nobody: then to ask here gives the right error. */
-    int broker(int partition) {
-        TopicImage topic = metadata.get().topic(TransactionTopic.NAME);
-        int leader = topic == null || partition >= topic.partitions().size() ? -1 : topic.partitions().get(partition).leader();
-        return leader == self ? -1 : leader;
-    }
+    /** The other broker that coordinates a partition; -1 if this broker does, or none: then the local coordinator returns the right error. */
+    abstract int broker(int partition);
 
-    /** See {@link TransactionAdmission#admit}. */
-    CompletableFuture<Map<TopicPartition, Errors>> admit(int broker, String transactionalId, long producerId, short producerEpoch,
-                                                         Collection<TopicPartition> partitions, boolean add) {
-        AddPartitionsToTxnTopicCollection topics = new AddPartitionsToTxnTopicCollection();
-        for (TopicPartition partition : partitions) {
-            AddPartitionsToTxnTopic topic = topics.find(partition.topic());
-            if (topic == null) {
-                topic = new AddPartitionsToTxnTopic().setName(partition.topic()).setPartitions(new ArrayList<>());
-                topics.add(topic);
-            }
-            topic.partitions().add(partition.partition());
+    /** Queries partitions that a broker coordinates; fails unless it can respond for all of them. */
+    abstract CompletableFuture<List<TransactionRecord>> list(int broker, Action action, Collection<Integer> partitions, Set<Long> producerIds);
+
+    /** Requests an action from the coordinator of a transaction. */
+    abstract CompletableFuture<XaAnswer> act(int broker, Action action, TransactionRecord transaction);
+
+    /** See {@link #NONE}. */
+    static final class None extends OtherCoordinators {
+
+        @Override
+        public TransactionAdmission admission(TransactionCoordinator local) {
+            return local;
         }
-        AddPartitionsToTxnRequestData request = new AddPartitionsToTxnRequestData();
-        request.transactions().add(new AddPartitionsToTxnTransaction().setTransactionalId(transactionalId).setProducerId(producerId)
-                .setProducerEpoch(producerEpoch).setVerifyOnly(!add).setTopics(topics));
-        return peers.send(broker, ApiKeys.ADD_PARTITIONS_TO_TXN, ADD_PARTITIONS_VERSION, request).thenApply(response ->
-                errors((AddPartitionsToTxnResponseData) response, transactionalId));
-    }
 
-    private static Map<TopicPartition, Errors> errors(AddPartitionsToTxnResponseData response, String transactionalId) {
-        if (response.errorCode() != Errors.NONE.code()) {
-            throw Errors.forCode(response.errorCode()).exception();
+        @Override
+        boolean canTakeOver() {
+            return false;
         }
-        Map<TopicPartition, Errors> errors = new HashMap<>();
-        response.resultsByTransaction().find(transactionalId).topicResults().forEach(topic -> topic.resultsByPartition().forEach(partition ->
-                errors.put(new TopicPartition(topic.name(), partition.partitionIndex()), Errors.forCode(partition.partitionErrorCode()))));
-        return errors;
-    }
 
-    /** Asks a broker of partitions that it coordinates; fails unless it could say of each. */
-    CompletableFuture<List<TransactionRecord>> list(int broker, Action action, Collection<Integer> partitions, Set<Long> producerIds) {
-        return ask(broker, CoordinatorMessages.request(action, partitions, producerIds, List.of())).thenApply(CoordinatorMessages::transactions);
-    }
+        @Override
+        CompletableFuture<?> makeStateTopic() {
+            return CompletableFuture.completedFuture(null);
+        }
 
-    /** Has the coordinator of a transaction do something with it. */
-    CompletableFuture<XaAnswer> act(int broker, Action action, TransactionRecord transaction) {
-        return ask(broker, CoordinatorMessages.request(action, List.of(), Set.of(), List.of(transaction))).thenApply(CoordinatorMessages::answer);
-    }
+        @Override
+        int broker(int partition) {
+            return -1;
+        }
 
-    private CompletableFuture<Struct> ask(int broker, Struct request) {
-        return peers.send(broker, PrivateApiKey.COORDINATE_TRANSACTIONS, request).thenApply(response -> {
-            Errors error = CoordinatorMessages.error(response);
-            if (error != Errors.NONE) {
-                throw error.exception();
-            }
-            return response;
-        });
+        @Override
+        CompletableFuture<List<TransactionRecord>> list(int broker, Action action, Collection<Integer> partitions, Set<Long> producerIds) {
+            return CompletableFuture.failedFuture(Errors.COORDINATOR_NOT_AVAILABLE.exception());
+        }
+
+        @Override
+        CompletableFuture<XaAnswer> act(int broker, Action action, TransactionRecord transaction) {
+            return CompletableFuture.failedFuture(Errors.COORDINATOR_NOT_AVAILABLE.exception());
+        }
     }
 }

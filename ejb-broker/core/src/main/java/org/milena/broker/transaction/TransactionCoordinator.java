@@ -50,7 +50,6 @@ public final class TransactionCoordinator implements TransactionAdmission {
     private final Consumer<ProducerIds.Callback> producerIds;
     private final CoordinatorRuntime<TransactionCoordinatorShard> runtime;
     private final TransactionQueries queries;
-    /** Null where this broker is alone. */
     private final OtherCoordinators others;
     private final BranchCoordinator branches;
     private final AtomicLong highestProducerId = new AtomicLong(-1);
@@ -64,10 +63,10 @@ public final class TransactionCoordinator implements TransactionAdmission {
     public TransactionCoordinator(Supplier<TransactionConfig> config, Supplier<MetadataImage> metadata, CoordinatorLog log,
                                   TransactionMarkers markers, TransactionDurability durability, Consumer<ProducerIds.Callback> producerIds,
                                   Executor threads, Timer timer, BrokerClock clock) {
-        this(config, metadata, log, markers, durability, producerIds, threads, timer, clock, null);
+        this(config, metadata, log, markers, durability, producerIds, threads, timer, clock, OtherCoordinators.NONE);
     }
 
-    /** Beside those of other brokers; {@code others} is null where there are none. */
+    /** Beside those of other brokers. */
     public TransactionCoordinator(Supplier<TransactionConfig> config, Supplier<MetadataImage> metadata, CoordinatorLog log,
                                   TransactionMarkers markers, TransactionDurability durability, Consumer<ProducerIds.Callback> producerIds,
                                   Executor threads, Timer timer, BrokerClock clock, OtherCoordinators others) {
@@ -312,7 +311,7 @@ public final class TransactionCoordinator implements TransactionAdmission {
 
     /** The other broker that coordinates an id; -1 where it is this one, or nobody. */
     int elsewhere(String transactionalId) {
-        return others == null ? -1 : others.broker(partitionFor(transactionalId));
+        return others.broker(partitionFor(transactionalId));
     }
 
     /** Answers the coordinator of another broker: {@link CoordinatorMessages}. */

@@ -45,10 +45,7 @@ final class TransactionQueries {
     private final IntFunction<CompletableFuture<Void>> flushState;
     private final OtherCoordinators others;
 
-    /**
-     * @param flushState see {@link TransactionDurability#flushState}
-     * @param others     null where this broker is alone
-     */
+    /** @param flushState see {@link TransactionDurability#flushState} */
     TransactionQueries(CoordinatorRuntime<TransactionCoordinatorShard> runtime, ToIntFunction<String> partitionFor, BrokerClock clock,
                        IntFunction<CompletableFuture<Void>> flushState, OtherCoordinators others) {
         this.runtime = runtime;
@@ -194,7 +191,7 @@ final class TransactionQueries {
 
     private CompletableFuture<List<TransactionRecord>> everywhere(Action question, Set<Long> producerIds, int partitions) {
         Map<Integer, List<Integer>> byBroker = IntStream.range(0, partitions).boxed()
-                .collect(Collectors.groupingBy(partition -> others == null ? -1 : others.broker(partition)));
+                .collect(Collectors.groupingBy(others::broker));
         List<CompletableFuture<List<TransactionRecord>>> parts = byBroker.entrySet().stream().map(each -> each.getKey() < 0
                 ? here(question, producerIds, each.getValue()) : others.list(each.getKey(), question, each.getValue(), producerIds)).toList();
         return CompletableFuture.allOf(parts.toArray(CompletableFuture[]::new))
@@ -205,7 +202,7 @@ final class TransactionQueries {
     CompletableFuture<List<TransactionRecord>> here(Action question, Set<Long> producerIds, List<Integer> partitions) {
         CompletableFuture<List<TransactionRecord>> found = all(partitions, false, shard -> find(shard, question, producerIds))
                 .thenApply(TransactionQueries::flat);
-        return others == null && question != Action.WAITING ? found : found.thenCompose(all -> CompletableFuture.allOf(partitions.stream()
+        return !others.canTakeOver() && question != Action.WAITING ? found : found.thenCompose(all -> CompletableFuture.allOf(partitions.stream()
                 .map(flushState::apply).toArray(CompletableFuture[]::new)).thenApply(done -> all));
     }
 

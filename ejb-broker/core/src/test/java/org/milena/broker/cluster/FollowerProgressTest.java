@@ -96,7 +96,7 @@ class FollowerProgressTest {
                 assertThat(stalled.reason()).contains("its log cannot be opened", "is full"));
 
         follower.disk().fault((operation, file) -> { });
-        follower.keepSpace();
+        follower.space(SimNode.Space.AMPLE);
         cluster.world.advance(5_000);
 
         assertThat(topics.state(TOPIC).isr()).containsExactlyInAnyOrder(1, 2, 3);

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.cluster.SimCluster.PrivateRequest;
-import org.milena.broker.log.AppendOrigin;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.protocol.PrivateApiKey;
 
@@ -41,11 +40,12 @@ class LateRequestsTest {
     void anOvertakenReportOfAFullDiskMovesNoLeader() {
         topics.create("orders", 2, 3);
         withhold(2, PrivateApiKey.REPORT_REPLICAS);
-        cluster.node(2).full(AppendOrigin.CLIENT);
-        cluster.world.run();
+        cluster.node(2).space(SimNode.Space.LOW);
+        cluster.world.advance(2_000);
+        cluster.node(2).space(SimNode.Space.SUFFICIENT);
+        cluster.world.advance(2_000);
         cluster.carries = request -> true;
-        cluster.node(2).full();
-        cluster.world.advance(100);
+        cluster.world.advance(1_000);
         deliver(withheld.get(0));
         assertThat(topics.state("orders").leader()).isEqualTo(2);
     }

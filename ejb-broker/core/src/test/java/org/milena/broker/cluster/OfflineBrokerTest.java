@@ -54,7 +54,7 @@ class OfflineBrokerTest {
     void addingReplicasCountsIt() {
         topics.create("orders", 1);
         CompletionStage<ReplicaPlan> plan = cluster.node(2).operations().topics()
-                .addReplicas(new Caller("jürgen", Caller.Origin.CONSOLE, null), List.of());
+                .addReplicas(new Caller("anna", Caller.Origin.CONSOLE, null), List.of());
         cluster.world.advance(2_000);
         assertThat(plan.toCompletableFuture().join().replicationFactor()).isEqualTo(3);
         assertThat(topics.state("orders").isr()).containsExactlyInAnyOrder(1, 2);

@@ -129,8 +129,7 @@ class ReplicationTest {
         SimNode former = cluster.node(first.leader());
         former.breakDisk();
         assertThatThrownBy(() -> send("a")).isInstanceOf(KafkaStorageException.class);
-        former.noticeBrokenDisk();
-        cluster.world.advance(200);
+        cluster.world.advance(1_200); // housekeeping checks the directories every second
         assertThat(partition().leader()).isNotEqualTo(former.id).isNotNegative();
         assertThat(partition().isr()).as("without waiting for its lag").hasSize(2).doesNotContain(former.id);
         CompletableFuture<Void> sent = send("b");
@@ -148,7 +147,6 @@ class ReplicationTest {
         assertThatThrownBy(() -> follower.log(new TopicPartition("orders", 0)).append(MemoryRecords.withRecords(Compression.NONE,
                 new SimpleRecord(new byte[1])).buffer(), AppendOrigin.CLIENT, partition().leaderEpoch(), null))
                 .isInstanceOf(KafkaStorageException.class);
-        follower.noticeBrokenDisk();
         cluster.world.advance(5_000);
         assertThat(partition().isr()).hasSize(2).doesNotContain(follower.id);
     }
@@ -157,11 +155,11 @@ class ReplicationTest {
     void leadersGoWhereThereIsSpaceAndComeBackWhenThereIsSomeAgain() {
         create();
         SimNode first = cluster.node(partition().leader());
-        first.full(AppendOrigin.CLIENT);
+        first.space(SimNode.Space.LOW);
         cluster.world.advance(40_000);
         assertThat(partition().leader()).isNotEqualTo(first.id).isNotNegative();
         assertThat(partition().isr()).as("replication may go on").hasSize(3);
-        first.full();
+        first.space(SimNode.Space.SUFFICIENT);
         cluster.world.advance(40_000);
         assertThat(partition().leader()).isEqualTo(first.id);
     }
@@ -170,15 +168,15 @@ class ReplicationTest {
     void writersDontWaitForADiskWithoutSpace() {
         create();
         SimNode full = cluster.node(partition().replicas().get(1));
-        full.full(AppendOrigin.CLIENT, AppendOrigin.REPLICATION);
+        full.space(SimNode.Space.CRITICAL);
         cluster.world.advance(5_000);
         assertThat(partition().isr()).as("though it has all there is").hasSize(2).doesNotContain(full.id);
-        full.full();
+        full.space(SimNode.Space.SUFFICIENT);
         cluster.world.advance(5_000);
         assertThat(partition().isr()).hasSize(3);
 
-        cluster.nodes.forEach(node -> node.full(AppendOrigin.CLIENT, AppendOrigin.REPLICATION));
-        cluster.world.advance(1_000);
+        cluster.nodes.forEach(node -> node.space(SimNode.Space.CRITICAL));
+        cluster.world.advance(3_000);
         assertThat(partition().leader()).as("where all are full, records can be read and deleted").isNotNegative();
     }
 

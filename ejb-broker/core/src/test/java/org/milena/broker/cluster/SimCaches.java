@@ -3,16 +3,20 @@ package org.milena.broker.cluster;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Random;
+import java.util.function.Supplier;
 import org.milena.broker.cache.CachedBytes;
 import org.milena.broker.cache.ChunkKey;
 import org.milena.broker.cache.MapStore;
 import org.milena.broker.cache.SegmentCache;
-import org.milena.broker.log.LogCache;
+import org.milena.broker.cache.store.CacheLink;
 import org.milena.broker.log.LogManager;
 import org.milena.broker.log.PartitionLog;
+import org.milena.broker.metadata.MetadataImage;
+import org.milena.broker.platform.Caching;
 
 /**
  * The segment caches of all simulated brokers. They have chance of their own, so a seed tells the same history of the cluster in every mode: the
@@ -26,7 +30,28 @@ final class SimCaches {
     /** Small enough that the oldest chunks are evicted. */
     private static final long LIMIT = 256 << 10;
 
-    private record Cache(SegmentCache cache, MapStore store, Queue<Runnable> work) {
+    private record Cache(SegmentCache cache, MapStore store, Queue<Runnable> work) implements Caching, Caching.Replication {
+
+        @Override
+        public Replication replicate(CacheLink link, Supplier<MetadataImage> metadata, LogManager logs) {
+            cache.replicate((topicId, partition) -> store);
+            return this;
+        }
+
+        @Override
+        public void start() {
+            // chunks of other brokers arrive through wipe
+        }
+
+        @Override
+        public Map<List<Integer>, Integer> members() {
+            return Map.of();
+        }
+
+        @Override
+        public void stop() {
+            // the cache is checked until the process ends
+        }
     }
 
     private final Mode mode;
@@ -41,13 +66,12 @@ final class SimCaches {
     }
 
     /** An empty one, for a start of a broker. */
-    LogCache start(int broker) {
+    Caching start(int broker) {
         MapStore store = new MapStore();
         Queue<Runnable> work = new ArrayDeque<>();
         SegmentCache cache = new SegmentCache(() -> mode == Mode.OFF ? 0 : LIMIT, store, work::add, () -> 0);
-        cache.replicate((topicId, partition) -> store);
         caches.put(broker, new Cache(cache, store, work));
-        return cache;
+        return caches.get(broker);
     }
 
     /** Lets the worker of a living broker's cache go on, or not. */

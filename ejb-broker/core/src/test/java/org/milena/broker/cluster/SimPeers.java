@@ -16,39 +16,38 @@ import org.milena.broker.log.LogRead;
 import org.milena.protocol.PrivateApiKey;
 
 /** The network as one node of the simulation sees it. */
-record SimPeers(SimNode from, SimCluster cluster) implements Peers {
+record SimPeers(int from, SimThreads here, PeerListener listener, SimCluster cluster) implements Peers {
 
     private static final long TIMEOUT_MS = 2_000;
 
     @Override
     public CompletableFuture<ApiMessage> send(int broker, ApiKeys api, short version, ApiMessage request) {
         cluster.observer.accept(request);
-        return send(broker, to -> to.serve(from.id, api, version, request).thenApply(SimPeers::copied));
+        return send(broker, to -> to.serve(from, api, version, request).thenApply(SimPeers::copied));
     }
 
     @Override
     public CompletableFuture<Struct> send(int broker, PrivateApiKey api, Struct request) {
         if (api.isOptional()) {
-            return CompletableFuture.failedFuture(new UnsupportedVersionException("No simulated broker serves it"));
+            return CompletableFuture.failedFuture(new UnsupportedVersionException("The simulated network carries no optional requests"));
         }
-        boolean isCarried = cluster.carries.test(new SimCluster.PrivateRequest(from.id, broker, api, request));
-        return send(broker, to -> isCarried ? to.serve(from.id, api, request) : new CompletableFuture<>());
+        boolean isCarried = cluster.carries.test(new SimCluster.PrivateRequest(from, broker, api, request));
+        return send(broker, to -> isCarried ? to.serve(from, api, request) : new CompletableFuture<>());
     }
 
     private <T> CompletableFuture<T> send(int broker, Function<SimNode, CompletableFuture<T>> request) {
         CompletableFuture<T> answer = new CompletableFuture<>();
-        SimThreads here = from.threads();
         SimNode to = cluster.node(broker);
         here.schedule(TIMEOUT_MS, () -> answer.completeExceptionally(DisconnectException.INSTANCE));
-        cluster.carry(from.id, broker, () -> {
+        cluster.carry(from, broker, () -> {
             if (to == null || !to.running()) {
-                cluster.carry(broker, from.id, () -> here.execute(() -> {
+                cluster.carry(broker, from, () -> here.execute(() -> {
                     answer.completeExceptionally(new DisconnectException("refused"));
-                    from.refused(broker);
+                    listener.refused(broker);
                 }));
                 return;
             }
-            request.apply(to).whenComplete((done, error) -> cluster.carry(broker, from.id, () -> here.execute(() -> {
+            request.apply(to).whenComplete((done, error) -> cluster.carry(broker, from, () -> here.execute(() -> {
                 if (error == null) {
                     answer.complete(done);
                 } else {

@@ -29,7 +29,7 @@ final class SlowStore {
     }
 
     /** The store as one thread sees it. */
-    <T> T calledBy(SimBlockingThread thread, Class<T> type) {
+    <T> T calledBy(SimExecutor thread, Class<T> type) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
             travel(thread, method.getName());
             try {
@@ -42,7 +42,7 @@ final class SlowStore {
         }));
     }
 
-    private void travel(SimBlockingThread thread, String call) {
+    private void travel(SimExecutor thread, String call) {
         // Beats are by far the most frequent statement, and would get all the delays.
         if (delaysLeft > 0 && STATEMENTS.contains(call) && cluster.random.nextInt(call.equals("beat") ? 20 : 3) == 0) {
             delaysLeft--;

@@ -62,7 +62,7 @@ class UncleanElectionTest {
         }
         assertThat(topics.read("early")).containsExactly("grüße");
         assertThat(topics.state("late").leader()).isNegative();
-        assertThat(cluster.nodes.stream().mapToLong(node -> node.controllership.uncleanElections()).sum()).as("for the metrics").isEqualTo(1);
+        assertThat(cluster.nodes.stream().mapToLong(node -> node.broker().uncleanElections()).sum()).as("for the metrics").isEqualTo(1);
 
         admin.set(Type.BROKER, "", ENABLE, "true");
         assertThat(topics.state("late").leader()).isEqualTo(3);

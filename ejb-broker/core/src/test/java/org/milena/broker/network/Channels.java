@@ -9,7 +9,7 @@ public final class Channels {
     private Channels() {
     }
 
-    public static List<Channel> of(BrokerServer server) {
-        return server.channels();
+    public static List<Channel> of(Server server) {
+        return ((BrokerServer) server).channels();
     }
 }

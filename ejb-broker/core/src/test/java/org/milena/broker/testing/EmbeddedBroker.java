@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.ThreadFactory;
 import org.milena.broker.Broker;
@@ -16,6 +17,7 @@ import org.milena.broker.log.Disk;
 import org.milena.broker.log.NioDisk;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.metadata.MetadataStore;
+import org.milena.broker.platform.JvmPlatform;
 import org.milena.broker.time.BrokerClock;
 
 /**
@@ -68,23 +70,30 @@ public final class EmbeddedBroker implements AutoCloseable {
         Map<String, String> all = new HashMap<>(Map.of("milena.data.dir", dataDir.toString(), "listeners", "PLAINTEXT://127.0.0.1:0",
                 "group.initial.rebalance.delay.ms", "0", "offsets.topic.num.partitions", "5", "transaction.state.log.num.partitions", "5"));
         all.putAll(settings);
-        Broker broker = new Broker(new BrokerEnvironment(BrokerConfig.of(all), threads, clock, () -> store, disk, () -> members, null));
+        Broker broker = new Broker(new BrokerEnvironment(BrokerConfig.of(all), new JvmPlatform(threads, clock, disk), () -> store,
+                () -> Optional.ofNullable(members), null));
         try {
-            broker.openLogs();
-            broker.lead();
-            broker.coordinate();
-            broker.coordinateTransactions();
-            broker.keepHouse();
-            broker.admit(InMemoryAccessStore.withAdministrator("anna"), "/milena/");
-            broker.listen();
-        } catch (IOException e) {
-            broker.close();
-            throw new UncheckedIOException(e);
+            startAllStages(broker);
         } catch (RuntimeException | Error e) {
             broker.close();
             throw e;
         }
         return new EmbeddedBroker(broker);
+    }
+
+    /** Does what the singleton beans do in an application server. The only user is the administrator {@code anna}. */
+    public static void startAllStages(Broker broker) {
+        broker.openLogs();
+        broker.lead();
+        broker.coordinate();
+        broker.coordinateTransactions();
+        broker.keepHouse();
+        broker.admit(InMemoryAccessStore.withAdministrator("anna"), "/milena/");
+        try {
+            broker.listen();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     public Broker broker() {

@@ -2,6 +2,7 @@ package org.milena.broker.ejb;
 
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.lang.System.Logger.Level;
+import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.milena.broker.Broker;
@@ -10,6 +11,7 @@ import org.milena.broker.cluster.MemberStore;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.log.NioDisk;
 import org.milena.broker.metadata.MetadataStore;
+import org.milena.broker.platform.JvmPlatform;
 import org.milena.broker.time.BrokerClock;
 
 /**
@@ -55,17 +57,16 @@ final class LogOpening {
     private void open(Runnable first) {
         StartPhase.run(parts, "logs", () -> {
             first.run();
-            broker = parts.put(Broker.class, new Broker(new BrokerEnvironment(parts.get(BrokerConfig.class), threads, BrokerClock.SYSTEM,
-                    () -> parts.get(MetadataStore.class), new NioDisk(), this::members,
+            broker = parts.put(Broker.class, new Broker(new BrokerEnvironment(parts.get(BrokerConfig.class),
+                    new JvmPlatform(threads, BrokerClock.SYSTEM, new NioDisk()), () -> parts.get(MetadataStore.class), this::members,
                     needsDatabase(parts.get(Settings.class)) ? ServerName.of(parts.get(Settings.class), transactions) : null)));
             broker.openLogs();
         }, this::close);
     }
 
-    /** Null where this broker is alone. */
-    private MemberStore members() {
-        MemberStore members = parts.get(MemberStore.class);
-        return members.shared() ? members : null;
+    /** Empty for a standalone broker. */
+    private Optional<MemberStore> members() {
+        return Optional.of(parts.get(MemberStore.class)).filter(MemberStore::shared);
     }
 
     /** Changes nothing where this server can't be a broker of the database's cluster. */

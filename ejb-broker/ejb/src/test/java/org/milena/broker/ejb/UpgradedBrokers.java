@@ -18,7 +18,9 @@ import java.util.zip.ZipInputStream;
 import org.milena.broker.Broker;
 import org.milena.broker.BrokerEnvironment;
 import org.milena.broker.api.Configuration.Setting;
+import org.milena.broker.cluster.MemberStore;
 import org.milena.broker.log.NioDisk;
+import org.milena.broker.platform.JvmPlatform;
 import org.milena.broker.time.BrokerClock;
 import org.milena.persistence.Database;
 
@@ -73,8 +75,8 @@ final class UpgradedBrokers implements AutoCloseable {
         DatabaseMemberStore members = new DatabaseMemberStore(database);
         int id = new NodeIds(metadata, members, database.toString(), settings.dataDirectory(), settings.brokerConfig().logDirs())
                 .choose(settings.nodeId());
-        Broker broker = new Broker(new BrokerEnvironment(settings.brokerConfig(id), Thread::new, clock, () -> metadata, new NioDisk(),
-                () -> members.shared() ? members : null, null));
+        Broker broker = new Broker(new BrokerEnvironment(settings.brokerConfig(id), new JvmPlatform(Thread::new, clock, new NioDisk()),
+                () -> metadata, () -> Optional.<MemberStore>of(members).filter(MemberStore::shared), null));
         brokers.add(broker);
         broker.openLogs();
         broker.lead();

@@ -3,12 +3,10 @@ package org.milena.broker.handler.admin;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import org.apache.kafka.common.message.UnregisterBrokerRequestData;
 import org.apache.kafka.common.message.UnregisterBrokerResponseData;
 import org.apache.kafka.common.protocol.Errors;
-import org.milena.broker.cluster.MemberStore;
 import org.milena.broker.cluster.Membership.Seen;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.RequestHandler;
@@ -19,21 +17,25 @@ import org.milena.broker.handler.RequestHandler;
  */
 public final class UnregisterBrokerHandler implements RequestHandler<UnregisterBrokerRequestData> {
 
+    /** Removes an incarnation of a broker from the cluster. */
+    @FunctionalInterface
+    public interface Registrations {
+
+        /** Blocks; returns false if the broker has replicas, or that incarnation is not registered. */
+        boolean unregister(int broker, long incarnation);
+    }
+
     private final Supplier<List<Seen>> members;
-    private final MemberStore store;
-    private final IntConsumer removed;
+    private final Registrations registrations;
     private final Executor database;
 
     /**
      * @param members  this broker among them
-     * @param store    null where this broker is alone
-     * @param removed  is told the id before the client is answered
      * @param database may wait for the store
      */
-    public UnregisterBrokerHandler(Supplier<List<Seen>> members, MemberStore store, IntConsumer removed, Executor database) {
+    public UnregisterBrokerHandler(Supplier<List<Seen>> members, Registrations registrations, Executor database) {
         this.members = members;
-        this.store = store;
-        this.removed = removed;
+        this.registrations = registrations;
         this.database = database;
     }
 
@@ -51,10 +53,9 @@ public final class UnregisterBrokerHandler implements RequestHandler<UnregisterB
     }
 
     private UnregisterBrokerResponseData unregister(int id, long incarnation) {
-        if (!store.unregister(id, incarnation)) {
+        if (!registrations.unregister(id, incarnation)) {
             return refusal(Errors.INVALID_REQUEST, "Broker " + id + " has replicas, or has just been started or removed. Have it emptied first");
         }
-        removed.accept(id);
         return new UnregisterBrokerResponseData().setErrorMessage(null);
     }
 

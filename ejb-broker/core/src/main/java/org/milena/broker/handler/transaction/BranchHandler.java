@@ -23,20 +23,17 @@ public final class BranchHandler implements RequestHandler<StructMessage> {
 
     private final BranchCoordinator branches;
     private final BranchReplies replies;
-    private final ResourceManagerNames names;
-    private final OtherNames elsewhere;
+    private final NameClaims names;
 
-    /** @param elsewhere null where this broker is alone */
-    BranchHandler(BranchCoordinator branches, ResourceManagerNames names, OtherNames elsewhere, BranchListener metrics) {
+    BranchHandler(BranchCoordinator branches, NameClaims names, BranchListener metrics) {
         this.branches = branches;
         this.names = names;
-        this.elsewhere = elsewhere;
         this.replies = new BranchReplies(PrivateApiKey.XA_BRANCHES, BranchMessages::response, metrics);
     }
 
-    static PrivateApi api(BranchCoordinator branches, ResourceManagerNames names, OtherNames elsewhere, BranchListener metrics) {
+    static PrivateApi api(BranchCoordinator branches, NameClaims names, BranchListener metrics) {
         return new PrivateApi(PrivateApiKey.XA_BRANCHES,
-                new BranchHandler(branches, names, elsewhere, metrics));
+                new BranchHandler(branches, names, metrics));
     }
 
     @Override
@@ -58,20 +55,11 @@ public final class BranchHandler implements RequestHandler<StructMessage> {
         }
         String process = BranchMessages.process(struct);
         if (action != Action.TAKE_NAME && action != Action.RECOVER) {
-            if (elsewhere == null) {
-                names.take(resourceManager, process, context);
-            }
+            names.used(resourceManager, process, context);
             replies.reply(context, request, named, i -> answer(action, named.get(i), BranchMessages.acknowledged(struct, i)), answers ->
                     BranchMessages.response(named, answers));
-        } else if (elsewhere == null) {
-            answer(context, action, resourceManager, names.take(resourceManager, process, context));
         } else {
-            elsewhere.areTaken(resourceManager, process).thenAcceptAsync(taken -> {
-                if (taken) {
-                    names.giveUp(resourceManager, context);
-                }
-                answer(context, action, resourceManager, !taken && names.take(resourceManager, process, context));
-            }, context.executor());
+            names.claim(resourceManager, process, context, taken -> answer(context, action, resourceManager, taken));
         }
     }
 

@@ -18,11 +18,9 @@ public final class TransactionApis {
     /**
      * @param groupPartition the partition of {@code __consumer_offsets} that holds a group
      * @param markers        of the partitions that this broker leads
-     * @param names          who goes by them here
-     * @param otherNames     null where this broker is alone
      */
     public static void register(ApiRegistry registry, TransactionCoordinator coordinator, Supplier<MetadataImage> metadata,
-                                ToIntFunction<String> groupPartition, TransactionMarkers markers, ResourceManagerNames names, OtherNames otherNames,
+                                ToIntFunction<String> groupPartition, TransactionMarkers markers, NameClaims names,
                                 BrokerClock clock, BranchListener metrics) {
         registry.register(ApiKeys.INIT_PRODUCER_ID, 0, 5, new InitProducerIdHandler(coordinator))
                 .register(ApiKeys.ADD_PARTITIONS_TO_TXN, 0, 5, new AddPartitionsToTxnHandler(coordinator, metadata))
@@ -31,7 +29,7 @@ public final class TransactionApis {
                 .register(ApiKeys.WRITE_TXN_MARKERS, 1, 2, new WriteTxnMarkersHandler(coordinator, markers))
                 .register(ApiKeys.DESCRIBE_TRANSACTIONS, 0, 0, new DescribeTransactionsHandler(coordinator))
                 .register(ApiKeys.LIST_TRANSACTIONS, 0, 2, new ListTransactionsHandler(coordinator))
-                .register(BranchHandler.api(coordinator.branches(), names, otherNames, metrics))
+                .register(BranchHandler.api(coordinator.branches(), names, metrics))
                 .register(OperatorHandler.api(coordinator.branches(), clock, metrics));
     }
 }

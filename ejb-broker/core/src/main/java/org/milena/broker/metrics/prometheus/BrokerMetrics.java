@@ -23,10 +23,10 @@ import org.milena.broker.metadata.MetadataCache;
 import org.milena.broker.metrics.FlushListener;
 import org.milena.broker.metrics.IdleRatio;
 import org.milena.broker.metrics.LatestRequests;
-import org.milena.broker.network.BrokerServer;
 import org.milena.broker.network.ConnectedClient;
 import org.milena.broker.network.EventLoops;
 import org.milena.broker.network.RequestListener;
+import org.milena.broker.network.Server;
 import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.replication.TopicCounters;
 import org.milena.broker.replication.TopicMetrics;
@@ -95,7 +95,7 @@ public final class BrokerMetrics implements RequestListener, TopicMetrics, Flush
     }
 
     /** @param listeners their names */
-    public void observe(BrokerServer server, List<String> listeners) {
+    public void observe(Server server, List<String> listeners) {
         registry.register((MultiCollector) () -> {
             Snapshots out = new Snapshots();
             List<ConnectedClient> clients = server.clients();

@@ -1,0 +1,248 @@
+package org.milena.broker;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.milena.broker.access.AccessControl;
+import org.milena.broker.cache.store.CacheLink;
+import org.milena.broker.cluster.Member;
+import org.milena.broker.cluster.MemberStore;
+import org.milena.broker.cluster.Membership;
+import org.milena.broker.cluster.Membership.Seen;
+import org.milena.broker.cluster.Peers;
+import org.milena.broker.config.BrokerConfig;
+import org.milena.broker.controller.Controllership;
+import org.milena.broker.controller.TopicAdministration;
+import org.milena.broker.handler.ApiRegistry;
+import org.milena.broker.handler.cluster.ControllerApis;
+import org.milena.broker.handler.cluster.TransactionPartitionApis;
+import org.milena.broker.handler.member.Members;
+import org.milena.broker.handler.transaction.NameClaims;
+import org.milena.broker.handler.transaction.OtherNames;
+import org.milena.broker.handler.transaction.ResourceManagerNames;
+import org.milena.broker.handler.transaction.ServerNameCheck;
+import org.milena.broker.health.ClusterHealth;
+import org.milena.broker.health.HeartbeatStatus;
+import org.milena.broker.health.MemberHealth;
+import org.milena.broker.housekeeping.Housekeeping;
+import org.milena.broker.metadata.MetadataImage;
+import org.milena.broker.metadata.MetadataImage.Address;
+import org.milena.broker.metadata.MetadataImage.BrokerImage;
+import org.milena.broker.metrics.LeaderOffsets;
+import org.milena.broker.operation.Operations;
+import org.milena.broker.platform.Caching;
+import org.milena.broker.replication.Follower;
+import org.milena.broker.replication.LeaderContext;
+import org.milena.broker.replication.LeaderLease;
+import org.milena.broker.replication.PartitionRequests;
+import org.milena.broker.replication.ReplicaFetchers;
+import org.milena.broker.replication.ReplicaManager;
+import org.milena.broker.replication.ReplicationQuota;
+import org.milena.broker.replication.TransactionPartitions;
+import org.milena.broker.time.Timer;
+import org.milena.broker.transaction.ProducerIds;
+import org.milena.broker.transaction.RemoteCoordinators;
+import org.milena.broker.transaction.TransactionDurability;
+import org.milena.broker.transaction.TransactionMarkers;
+import org.milena.broker.transaction.TransactionTopic;
+
+/**
+ * A member of a cluster. It owns the connections to the other brokers, the heartbeat loop, and this broker's part as the controller or as a follower
+ * of its metadata. The constructor registers the broker as starting, and it leads nothing until it is {@linkplain #activate active} and elected.
+ */
+final class Clustered implements Topology {
+
+    /** How long appended records wait for the ISR: the default {@code request.timeout.ms} of Kafka's clients. */
+    private static final long COMMIT_TIMEOUT_MS = 30_000;
+
+    private final BrokerContext context;
+    private final int nodeId;
+    private final Supplier<MetadataImage> image;
+    private final MemberStore store;
+    private final byte[] secret;
+    private final Peers peers;
+    private final CacheLink cacheLink;
+    private final Caching.Replication cacheReplication;
+    private final ReplicationQuota followerQuota;
+    private final ReplicaManager replicas;
+    private final TopicAdministration topics;
+    private final MemberHealth health;
+    private final Controllership controllership;
+    private final Membership membership;
+    /** The peers and the controller wake the loop, which in turn depends on them. */
+    private final Deferred<HeartbeatLoop> heartbeats = new Deferred<>("heartbeats");
+    private final AtomicBoolean leaving = new AtomicBoolean();
+
+    Clustered(BrokerContext context, LogStage logs, String clusterId, Function<ReplicaManager, TopicAdministration> administration,
+              MemberStore store) {
+        this.context = context;
+        this.store = store;
+        nodeId = context.nodeId();
+        image = context.metadata()::image;
+        secret = store.secret();
+        Timer timer = logs.network().timer();
+        Executor cachePackets = context.pool("cache-packets", 1);
+        peers = logs.network().newPeers(image, secret, broker -> heartbeats.ifStarted().ifPresent(loop -> loop.connectionRefused(broker)));
+        cacheLink = new CacheLink(nodeId, peers, image, cachePackets);
+
+        LeaderLease lease = new LeaderLease(context.clock());
+        HeartbeatStatus status = new HeartbeatStatus(context.clock());
+        followerQuota = ReplicationQuota.ofFollowers(context.config(), image, context.clock());
+        replicas = newReplicaManager(logs, lease, timer);
+        health = new MemberHealth(replicas, status);
+        topics = administration.apply(replicas);
+        cacheReplication = logs.caching().replicate(cacheLink, image, logs.manager());
+
+        controllership = topics.join(clusterId, store.view().members(), logs.lastStop(), replicas, peers, timer, this::wakeHeartbeats);
+        membership = new Membership(store, nodeId, topics.incarnation(), context.clock(), controllership);
+        register(Member.State.STARTING, List.of());
+        heartbeats.set(context.resources().add(new HeartbeatLoop(context, membership, lease, status,
+                before -> controllership.catchUp().thenRun(() -> health.rejoined(before)))));
+        wakeHeartbeats();
+    }
+
+    private ReplicaManager newReplicaManager(LogStage logs, LeaderLease lease, Timer timer) {
+        BrokerConfig config = context.config().get();
+        LeaderContext leader = new LeaderContext(nodeId, context.clock(), change -> controllership.propose(change),
+                () -> config.longValue("replica.lag.time.max.ms"), new PartitionRequests(peers), lease,
+                ReplicationQuota.ofLeaders(context.config(), image, context.clock()));
+        ReplicaFetchers fetchers = new ReplicaFetchers(() -> new Follower(nodeId, topics.incarnation()),
+                ReplicaFetchers.Limits.of(config, followerQuota), peers, timer, context.clock());
+        return new ReplicaManager(logs.manager(), logs.diskSpace(), context.metadata()::newest, leader, fetchers);
+    }
+
+    private void register(Member.State state, List<Address> addresses) {
+        membership.register(new Member(nodeId, topics.incarnation(), 0, state, addresses, context.config().get().text("broker.rack"),
+                Membership.LEVEL));
+    }
+
+    private void wakeHeartbeats() {
+        heartbeats.ifStarted().ifPresent(HeartbeatLoop::wakeUp);
+    }
+
+    @Override
+    public ReplicaManager replicas() {
+        return replicas;
+    }
+
+    @Override
+    public TopicAdministration topics() {
+        return topics;
+    }
+
+    @Override
+    public Peers peers() {
+        return peers;
+    }
+
+    @Override
+    public ClusterHealth health() {
+        return health;
+    }
+
+    @Override
+    public List<Seen> members() {
+        return membership.members();
+    }
+
+    @Override
+    public boolean unregister(int broker, long incarnation) {
+        boolean removed = store.unregister(broker, incarnation);
+        if (removed) {
+            membership.removed(broker);
+        }
+        return removed;
+    }
+
+    @Override
+    public long highestForeignProducerId() {
+        return ProducerIds.latest(context.clock());
+    }
+
+    @Override
+    public long fetchedBytes() {
+        return followerQuota.totalBytes();
+    }
+
+    @Override
+    public long uncleanElections() {
+        return controllership.uncleanElections();
+    }
+
+    @Override
+    public Map<List<Integer>, Integer> cacheMembers() {
+        return cacheReplication.members();
+    }
+
+    @Override
+    public LeaderOffsets leaderOffsets() {
+        return LeaderOffsets.of(nodeId, image, peers);
+    }
+
+    @Override
+    public TransactionRouting routeTransactions(TransactionMarkers markers, TransactionDurability durability) {
+        TransactionPartitions everywhere = new TransactionPartitions(nodeId, image, replicas, markers, durability, peers);
+        return new TransactionRouting(everywhere, everywhere,
+                new RemoteCoordinators(nodeId, image, peers, () -> topics.internalTopic(TransactionTopic.NAME)));
+    }
+
+    @Override
+    public void scheduleReviews(Housekeeping housekeeping) {
+        housekeeping.everySecond(() -> replicas.partitions().forEach(partition -> {
+            partition.reviewFollowers();
+            partition.expireCommits(COMMIT_TIMEOUT_MS);
+        }));
+        housekeeping.everySecond(replicas::reviewReplication);
+        housekeeping.everySecond(health::catchingUp);
+    }
+
+    @Override
+    public void followUsers(AccessControl access) {
+        access.followOthers();
+    }
+
+    @Override
+    public NameClaims nameClaims(ResourceManagerNames names) {
+        return NameClaims.clustered(names, new OtherNames(nodeId, image, peers));
+    }
+
+    @Override
+    public void registerInterBrokerApis(ApiRegistry apis, Operations operations, TransactionStage transactions) {
+        Members members = new Members(nodeId, () -> image.get().clusterId(), secret, context.clock());
+        operations.register(apis, members);
+        apis.register(members.api());
+        apis.register(cacheLink.api(members));
+        ControllerApis.register(apis, members, controllership::answer);
+        TransactionPartitionApis.register(apis, members, replicas, transactions.durability(), transactions.coordinator(), transactions.names(),
+                context.environment().server());
+    }
+
+    @Override
+    public void activate(BrokerImage self, ProducerIds producerIds) {
+        register(Member.State.ACTIVE, self.addresses());
+        wakeHeartbeats();
+        cacheReplication.start();
+        producerIds.next((id, error) -> { }); // Allocates a block of ids, so that new producers can start during an outage of the database.
+        String server = context.environment().server();
+        if (server != null) {
+            context.observe(new ServerNameCheck(nodeId, server, new OtherNames(nodeId, image, peers)));
+        }
+    }
+
+    @Override
+    public void leave(Timer timer) {
+        if (leaving.compareAndSet(false, true)) {
+            cacheReplication.stop();
+            new ControlledShutdown(context, timer, () -> register(Member.State.STOPPED, List.of()), this::resign, controllership::tellOthers,
+                    heartbeats.get()).start();
+        }
+    }
+
+    private void resign() {
+        store.resign(nodeId, topics.incarnation());
+        topics.leave();
+    }
+}

@@ -1,0 +1,60 @@
+package org.milena.broker;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.concurrent.Executor;
+import org.milena.broker.config.BrokerConfig;
+import org.milena.broker.config.Endpoint;
+import org.milena.broker.handler.ApiRegistry;
+import org.milena.broker.log.DirectoryExecutor;
+import org.milena.broker.log.LogDirectory;
+import org.milena.broker.metadata.MetadataImage.BrokerImage;
+import org.milena.broker.metrics.BrokerMonitoring;
+import org.milena.broker.metrics.prometheus.BrokerMetrics;
+import org.milena.broker.network.Server;
+import org.milena.broker.operation.LocalNumbers;
+import org.milena.broker.operation.Operations;
+import org.milena.broker.operation.TopicRates;
+
+/**
+ * The last stage: the listeners are open, and the broker serves clients.
+ *
+ * @param self the advertised addresses, with the ports that were bound
+ */
+record ListenerStage(ApiRegistry apis, Operations operations, Server server, BrokerImage self, BrokerMonitoring monitoring) {
+
+    /** With two threads, a large page of records does not delay other operations. */
+    private static final int OPERATION_THREADS = 2;
+
+    static ListenerStage start(BrokerContext context, LogStage logs, PartitionStage partitions, GroupStage groups, TransactionStage transactions,
+                               HousekeepingStage housekeeping, AccessStage access) throws IOException {
+        BrokerConfig config = context.config().get();
+        BrokerMetrics metrics = context.metrics();
+        Topology topology = partitions.topology();
+        ApiRegistry apis = new Apis(context, partitions, groups.coordinator(), transactions).registry(access.control());
+
+        Executor responses = context.pool("operations", OPERATION_THREADS);
+        TopicRates rates = new TopicRates(partitions.replicas()::traffic, context.clock());
+        housekeeping.tasks().everySecond(rates::tick);
+        LocalNumbers numbers = new LocalNumbers(partitions.replicas(), groups.coordinator(), rates, topology::members, logs::cacheUse);
+        Operations operations = context.resources().add(new Operations(apis, context.metadata()::image, access.control()::limits, context.config(),
+                logs.network()::controlExecutor, responses, logs.network().timer(), context.clock(), numbers, topology.peers()));
+        topology.registerInterBrokerApis(apis, operations, transactions);
+
+        List<DirectoryExecutor> directories = logs.manager().directories().stream().map(LogDirectory::executor).toList();
+        Server server = logs.network().newServer(config, directories, apis, metrics, logs.descriptors());
+        server.start();
+        context.observe((before, after) -> server.limitConnections(context.config().get().intValue("max.connections"),
+                context.config().get().intValue("max.connections.per.ip")));
+        BrokerImage self = context.advertised(server.addresses().stream().map(InetSocketAddress::getPort).toList());
+        topology.activate(self, partitions.producerIds());
+
+        metrics.gauge("milena_network_direct_memory_bytes", "Direct memory of the listener's buffers", server::directMemory);
+        metrics.observe(server, config.listeners().stream().map(Endpoint::name).toList());
+        BrokerMonitoring monitoring = new BrokerMonitoring(new BrokerMonitoring.Parts(context.metadata(), logs.manager(), partitions.replicas(),
+                logs.diskSpace(), logs.descriptors(), metrics.latestRequests(), server), context.clock());
+        housekeeping.tasks().everySecond(monitoring::tick);
+        return new ListenerStage(apis, operations, server, self, monitoring);
+    }
+}

@@ -1,0 +1,45 @@
+package org.milena.broker;
+
+import org.milena.broker.config.CoordinatorConfig;
+import org.milena.broker.coordinator.CoordinatorElections;
+import org.milena.broker.group.OffsetsTopic;
+import org.milena.broker.handler.transaction.ResourceManagerNames;
+import org.milena.broker.log.AppendOrigin;
+import org.milena.broker.metrics.BranchesInDoubt;
+import org.milena.broker.replication.CoordinatorPartitions;
+import org.milena.broker.replication.PartitionDurability;
+import org.milena.broker.replication.PartitionMarkers;
+import org.milena.broker.replication.ReplicaManager;
+import org.milena.broker.transaction.TransactionAdmission;
+import org.milena.broker.transaction.TransactionCoordinator;
+import org.milena.broker.transaction.TransactionTopic;
+
+/**
+ * The fourth stage: the transaction coordinator. It follows the group coordinator, which receives its markers.
+ *
+ * @param markers    writes to the partitions that this broker leads
+ * @param durability flushes the partitions that this broker leads
+ * @param names      the resource manager names in use at this broker
+ */
+record TransactionStage(TransactionCoordinator coordinator, TransactionAdmission admission, PartitionMarkers markers, PartitionDurability durability,
+                        ResourceManagerNames names) {
+
+    static TransactionStage start(BrokerContext context, LogStage logs, PartitionStage partitions, GroupStage groups, TransactionHooks hooks) {
+        ReplicaManager replicas = partitions.replicas();
+        PartitionMarkers markers = new PartitionMarkers(replicas, OffsetsTopic.NAME, groups.coordinator()::endTransaction);
+        PartitionDurability durability = new PartitionDurability(replicas, OffsetsTopic.NAME, groups.coordinator()::sealTransaction);
+        Topology.TransactionRouting routing = partitions.topology().routeTransactions(markers, durability);
+        TransactionCoordinator coordinator = new TransactionCoordinator(CoordinatorConfig.ofTransactions(context.config()), context.metadata()::image,
+                new CoordinatorPartitions(replicas, TransactionTopic.NAME, AppendOrigin.TRANSACTION_STATE), routing.markers(), routing.durability(),
+                partitions.producerIds()::next, groups.threads(), logs.network().timer(), context.clock(), routing.coordinators());
+        hooks.connect(coordinator);
+        context.resources().add(coordinator::shutdown);
+        context.observe(new CoordinatorElections(context.nodeId(), TransactionTopic.NAME, coordinator::onElection, coordinator::onResignation));
+        BranchesInDoubt inDoubt = new BranchesInDoubt(coordinator.branches(), context.clock());
+        context.metrics().gauge("milena_transaction_branches_in_doubt", "XA branches that are prepared and wait for their transaction manager",
+                inDoubt::count);
+        context.metrics().gauge("milena_transaction_oldest_branch_in_doubt_seconds", "For how long the oldest of them has been prepared",
+                inDoubt::oldestSeconds);
+        return new TransactionStage(coordinator, routing.coordinators().admission(coordinator), markers, durability, new ResourceManagerNames());
+    }
+}

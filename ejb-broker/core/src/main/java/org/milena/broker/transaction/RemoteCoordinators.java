@@ -1,0 +1,115 @@
+package org.milena.broker.transaction;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
+import org.apache.kafka.common.message.AddPartitionsToTxnRequestData.AddPartitionsToTxnTopic;
+import org.apache.kafka.common.message.AddPartitionsToTxnRequestData.AddPartitionsToTxnTopicCollection;
+import org.apache.kafka.common.message.AddPartitionsToTxnRequestData.AddPartitionsToTxnTransaction;
+import org.apache.kafka.common.message.AddPartitionsToTxnResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.protocol.types.Struct;
+import org.milena.broker.cluster.Peers;
+import org.milena.broker.metadata.MetadataImage;
+import org.milena.broker.metadata.MetadataImage.TopicImage;
+import org.milena.broker.transaction.CoordinatorMessages.Action;
+import org.milena.protocol.PrivateApiKey;
+
+/** Reaches the transaction coordinators of a cluster's other brokers through {@link Peers}. */
+public final class RemoteCoordinators extends OtherCoordinators {
+
+    /** The first version that tells several transactions, and whether they are to grow, is 4. */
+    private static final short ADD_PARTITIONS_VERSION = 5;
+
+    private final int self;
+    private final Supplier<MetadataImage> metadata;
+    private final Peers peers;
+    private final Supplier<CompletableFuture<?>> stateTopic;
+
+    /** @param stateTopic makes {@code __transaction_state}, unless the metadata store has it; completed when the metadata shows it */
+    public RemoteCoordinators(int self, Supplier<MetadataImage> metadata, Peers peers, Supplier<CompletableFuture<?>> stateTopic) {
+        this.self = self;
+        this.metadata = metadata;
+        this.peers = peers;
+        this.stateTopic = stateTopic;
+    }
+
+    @Override
+    public TransactionAdmission admission(TransactionCoordinator local) {
+        return new ClusterAdmission(local, this);
+    }
+
+    @Override
+    boolean canTakeOver() {
+        return true;
+    }
+
+    @Override
+    CompletableFuture<?> makeStateTopic() {
+        return stateTopic.get();
+    }
+
+    @Override
+    int broker(int partition) {
+        TopicImage topic = metadata.get().topic(TransactionTopic.NAME);
+        int leader = topic == null || partition >= topic.partitions().size() ? -1 : topic.partitions().get(partition).leader();
+        return leader == self ? -1 : leader;
+    }
+
+    /** See {@link TransactionAdmission#admit}. */
+    CompletableFuture<Map<TopicPartition, Errors>> admit(int broker, String transactionalId, long producerId, short producerEpoch,
+                                                         Collection<TopicPartition> partitions, boolean add) {
+        AddPartitionsToTxnTopicCollection topics = new AddPartitionsToTxnTopicCollection();
+        for (TopicPartition partition : partitions) {
+            AddPartitionsToTxnTopic topic = topics.find(partition.topic());
+            if (topic == null) {
+                topic = new AddPartitionsToTxnTopic().setName(partition.topic()).setPartitions(new ArrayList<>());
+                topics.add(topic);
+            }
+            topic.partitions().add(partition.partition());
+        }
+        AddPartitionsToTxnRequestData request = new AddPartitionsToTxnRequestData();
+        request.transactions().add(new AddPartitionsToTxnTransaction().setTransactionalId(transactionalId).setProducerId(producerId)
+                .setProducerEpoch(producerEpoch).setVerifyOnly(!add).setTopics(topics));
+        return peers.send(broker, ApiKeys.ADD_PARTITIONS_TO_TXN, ADD_PARTITIONS_VERSION, request).thenApply(response ->
+                errors((AddPartitionsToTxnResponseData) response, transactionalId));
+    }
+
+    private static Map<TopicPartition, Errors> errors(AddPartitionsToTxnResponseData response, String transactionalId) {
+        if (response.errorCode() != Errors.NONE.code()) {
+            throw Errors.forCode(response.errorCode()).exception();
+        }
+        Map<TopicPartition, Errors> errors = new HashMap<>();
+        response.resultsByTransaction().find(transactionalId).topicResults().forEach(topic -> topic.resultsByPartition().forEach(partition ->
+                errors.put(new TopicPartition(topic.name(), partition.partitionIndex()), Errors.forCode(partition.partitionErrorCode()))));
+        return errors;
+    }
+
+    @Override
+    CompletableFuture<List<TransactionRecord>> list(int broker, Action action, Collection<Integer> partitions, Set<Long> producerIds) {
+        return ask(broker, CoordinatorMessages.request(action, partitions, producerIds, List.of())).thenApply(CoordinatorMessages::transactions);
+    }
+
+    @Override
+    CompletableFuture<XaAnswer> act(int broker, Action action, TransactionRecord transaction) {
+        return ask(broker, CoordinatorMessages.request(action, List.of(), Set.of(), List.of(transaction))).thenApply(CoordinatorMessages::answer);
+    }
+
+    private CompletableFuture<Struct> ask(int broker, Struct request) {
+        return peers.send(broker, PrivateApiKey.COORDINATE_TRANSACTIONS, request).thenApply(response -> {
+            Errors error = CoordinatorMessages.error(response);
+            if (error != Errors.NONE) {
+                throw error.exception();
+            }
+            return response;
+        });
+    }
+}

@@ -1,0 +1,100 @@
+package org.milena.broker.cluster;
+
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.AbstractExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.milena.broker.group.SimWorld;
+import org.milena.broker.time.Scheduler;
+
+/**
+ * One thread of a simulated broker. While a task waits for the metadata store, the thread's other tasks queue up and all other threads continue. A
+ * task that throws fails the test.
+ */
+class SimExecutor extends AbstractExecutorService implements Scheduler {
+
+    private enum State { IDLE, RUNNING, BLOCKED }
+
+    private final SimWorld world;
+    private final SimThreads process;
+    private final Queue<Runnable> tasks = new ArrayDeque<>();
+    private State state = State.IDLE;
+    private boolean shutdown;
+
+    SimExecutor(SimWorld world, SimThreads process) {
+        this.world = world;
+        this.process = process;
+    }
+
+    @Override
+    public void execute(Runnable task) {
+        if (!shutdown) {
+            tasks.add(task);
+            process.execute(this::runNext);
+        }
+    }
+
+    @Override
+    public Task schedule(long delayMs, Runnable action) {
+        Runnable task = action::run; // identifies this scheduling in the queue
+        Task timer = process.schedule(delayMs, () -> execute(task));
+        return () -> {
+            timer.cancel();
+            tasks.remove(task);
+        };
+    }
+
+    private void runNext() {
+        if (state != State.IDLE || tasks.isEmpty()) {
+            return;
+        }
+        state = State.RUNNING;
+        try {
+            tasks.poll().run();
+        } finally {
+            state = State.IDLE;
+        }
+        if (!tasks.isEmpty()) {
+            process.execute(this::runNext);
+        }
+    }
+
+    /** Lets time pass in the middle of a task, if this thread is the caller. */
+    void block(long ms) {
+        if (state == State.RUNNING) {
+            state = State.BLOCKED;
+            world.advance(ms);
+            state = State.RUNNING;
+        }
+    }
+
+    @Override
+    public void shutdown() {
+        shutdown = true;
+    }
+
+    @Override
+    public List<Runnable> shutdownNow() {
+        shutdown();
+        List<Runnable> discarded = List.copyOf(tasks);
+        tasks.clear();
+        return discarded;
+    }
+
+    @Override
+    public boolean isShutdown() {
+        return shutdown;
+    }
+
+    @Override
+    public boolean isTerminated() {
+        return shutdown && state == State.IDLE && tasks.isEmpty();
+    }
+
+    @Override
+    public boolean awaitTermination(long timeout, TimeUnit unit) {
+        world.run();
+        return isTerminated();
+    }
+}

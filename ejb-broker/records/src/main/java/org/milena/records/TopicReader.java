@@ -1,0 +1,41 @@
+package org.milena.records;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import org.milena.broker.api.operation.Caller;
+import org.milena.broker.api.operation.RecordOperations;
+import org.milena.broker.api.operation.RecordOperations.Offsets;
+import org.milena.broker.api.operation.RecordOperations.RecordPage;
+import org.milena.broker.api.operation.RecordOperations.RecordQuery;
+import org.milena.broker.api.operation.TopicOperations;
+
+/**
+ * Reads one topic with a caller's rights. No method blocks; a stage fails with an {@link org.milena.broker.api.operation.OperationException}.
+ *
+ * @param committed as {@code read_committed}: skip aborted transactions, and stop at the last stable offset
+ */
+public record TopicReader(TopicOperations topics, RecordOperations records, Caller caller, String topic, boolean committed) {
+
+    public CompletionStage<List<Integer>> partitions() {
+        return topics.describe(caller, topic).thenApply(found -> found.partitions().stream().map(TopicOperations.Partition::index).toList());
+    }
+
+    /** @param time null for the log start offset */
+    public CompletionStage<Position> start(int partition, Instant time) {
+        return (time == null ? offsets(partition).thenApply(Offsets::first) : offsetAt(partition, time))
+                .thenApply(offset -> new Position(partition, offset, false));
+    }
+
+    CompletionStage<Offsets> offsets(int partition) {
+        return records.offsets(caller, topic, partition);
+    }
+
+    CompletionStage<Long> offsetAt(int partition, Instant time) {
+        return records.offsetAt(caller, topic, partition, time);
+    }
+
+    CompletionStage<RecordPage> read(int partition, long offset, int limit) {
+        return records.read(caller, new RecordQuery(topic, partition, offset, limit, committed));
+    }
+}

@@ -1,0 +1,79 @@
+package org.milena.records;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Reading pages forwards, and the newest records. */
+class RecordReadingTest {
+
+    private static final Executor HERE = Runnable::run;
+
+    private final StoredPartitions stored = new StoredPartitions();
+
+    private RecordWalk walk(int most, Position... from) {
+        return new RecordWalk(stored.reader(), HERE, List.of(from), most).read().toCompletableFuture().join();
+    }
+
+    private static Position at(int partition, long offset) {
+        return new Position(partition, offset, false);
+    }
+
+    private static List<String> names(List<Message> found) {
+        return found.stream().map(record -> record.partition() + ":" + record.stored().offset()).toList();
+    }
+
+    @Test
+    void readsPartitionsOneAfterTheOtherAndTellsWhereToGoOn() {
+        IntStream.range(0, 5).forEach(i -> stored.add(0, i, i, 1).add(1, i * 2L, i, 1));
+        RecordWalk first = walk(7, at(0, 1), at(1, 0));
+        assertThat(names(first.found())).containsExactly("0:1", "0:2", "0:3", "0:4", "1:0", "1:2", "1:4");
+        assertThat(first.isAtEnd()).isFalse();
+        assertThat(first.positions()).containsExactly(new Position(0, 5, true), at(1, 5));
+        RecordWalk rest = walk(7, at(0, 5), at(1, 5));
+        assertThat(names(rest.found())).containsExactly("1:6", "1:8");
+        assertThat(rest.isAtEnd()).isTrue();
+    }
+
+    @Test
+    void anAnswerHasABoundInBytes() {
+        IntStream.range(0, 30).forEach(i -> stored.add(0, i, i, 1 << 20));
+        RecordWalk walk = walk(1000, at(0, 0));
+        assertThat(walk.found()).hasSizeBetween(8, 10);
+        assertThat(walk.isAtEnd()).isFalse();
+    }
+
+    private List<String> newest(int most, Integer... partitions) {
+        return names(new NewestRecords(stored.reader(), HERE, most).of(List.of(partitions)).toCompletableFuture().join());
+    }
+
+    @Test
+    void findsTheNewestOfAllPartitionsByTime() {
+        stored.add(0, 0, 10, 1).add(0, 1, 40, 1).add(1, 0, 20, 1).add(1, 1, 30, 1).end(2, 0);
+        assertThat(newest(3, 0, 1, 2)).containsExactly("1:0", "1:1", "0:1");
+        assertThat(newest(10, 0, 1, 2)).containsExactly("0:0", "1:0", "1:1", "0:1");
+    }
+
+    @Test
+    void findsTheNewestBehindGaps() {
+        stored.add(0, 3, 1, 1).add(0, 5, 2, 1).add(0, 1000, 3, 1).end(0, 5000);
+        assertThat(newest(2, 0)).containsExactly("0:5", "0:1000");
+        assertThat(newest(3, 0)).containsExactly("0:3", "0:5", "0:1000");
+    }
+
+    @Test
+    void crossesALongGapInFewReadsAndStopsAtItsBound() {
+        stored.add(0, 0, 1, 1).end(0, 20_000).add(1, 0, 1, 1).end(1, 1_000_000);
+        assertThat(newest(1, 0, 1)).containsExactly("0:0");
+        assertThat(stored.reads).isLessThanOrEqualTo(30);
+    }
+
+    @Test
+    void keepsTheLastOfLargeRecords() {
+        IntStream.range(0, 20).forEach(i -> stored.add(0, i, i, 3 << 20));
+        assertThat(newest(10, 0)).containsExactly("0:18", "0:19");
+    }
+}

@@ -8,6 +8,7 @@ import org.milena.broker.controller.TopicAdministration;
 import org.milena.broker.handler.AccessRule;
 import org.milena.broker.handler.Api;
 import org.milena.broker.handler.ApiSpec;
+import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.RequestHandler;
 import org.milena.broker.handler.ResponseFilter;
 import org.milena.broker.handler.Routing;

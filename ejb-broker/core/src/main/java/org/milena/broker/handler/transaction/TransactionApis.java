@@ -17,11 +17,9 @@ public final class TransactionApis {
     /**
      * @param groupPartition the partition of {@code __consumer_offsets} that holds a group
      * @param markers        of the partitions that this broker leads
-     * @param names          who goes by them here
-     * @param otherNames     null where this broker is alone
      */
     public static void register(ApiRegistry registry, TransactionCoordinator coordinator, Supplier<MetadataImage> metadata,
-                                ToIntFunction<String> groupPartition, TransactionMarkers markers, ResourceManagerNames names, OtherNames otherNames,
+                                ToIntFunction<String> groupPartition, TransactionMarkers markers, NameClaims names,
                                 BrokerClock clock, BranchListener metrics) {
         registry.register(new InitProducerIdHandler(coordinator).api())
                 .register(new AddPartitionsToTxnHandler(coordinator, metadata).api())
@@ -30,7 +28,7 @@ public final class TransactionApis {
                 .register(new WriteTxnMarkersHandler(coordinator, markers).api())
                 .register(new DescribeTransactionsHandler(coordinator).api())
                 .register(new ListTransactionsHandler(coordinator).api())
-                .register(new BranchHandler(coordinator.branches(), names, otherNames, metrics).api())
+                .register(new BranchHandler(coordinator.branches(), names, metrics).api())
                 .register(new OperatorHandler(coordinator.branches(), clock, metrics).api());
     }
 }

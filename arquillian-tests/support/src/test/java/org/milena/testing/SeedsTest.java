@@ -9,7 +9,6 @@ import java.util.Properties;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.milena.broker.testing.Seeds;
 
 /** Which seeds a default run, a long run and a repeated run get. */
 class SeedsTest {

@@ -3,7 +3,6 @@ package org.milena.records;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeSet;
-import org.apache.kafka.common.protocol.Message;
 
 /** The first records of a search in its order, so many as are wanted, and no more than memory is set aside for. */
 final class Findings {

@@ -7,7 +7,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
-import org.apache.kafka.common.protocol.Message;
 import org.milena.broker.api.operation.RecordOperations.RecordQuery;
 
 /** Finds the newest records of a topic without blocking: by offset within a partition, and by timestamp across partitions. */

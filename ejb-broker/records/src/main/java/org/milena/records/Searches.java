@@ -13,7 +13,6 @@ import java.util.function.LongSupplier;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.RecordOperations;
 import org.milena.broker.api.operation.TopicOperations;
-import org.milena.broker.network.Pace;
 import org.milena.records.content.ContentReader;
 import org.milena.records.filter.ExpressionException;
 

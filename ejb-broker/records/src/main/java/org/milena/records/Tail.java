@@ -6,7 +6,6 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.kafka.common.protocol.Message;
 import org.milena.broker.api.operation.OperationException;
 import org.milena.broker.api.operation.RecordOperations.Offsets;
 import org.milena.broker.api.operation.RecordOperations.RecordPage;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.stream.IntStream;
-import org.apache.kafka.common.protocol.Message;
 import org.junit.jupiter.api.Test;
 
 /** Reading pages forwards, and the newest records. */

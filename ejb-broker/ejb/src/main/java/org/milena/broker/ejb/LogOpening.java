@@ -9,7 +9,6 @@ import org.milena.broker.Broker;
 import org.milena.broker.BrokerEnvironment;
 import org.milena.broker.cluster.MemberStore;
 import org.milena.broker.config.BrokerConfig;
-import org.milena.broker.group.consumer.Settings;
 import org.milena.broker.log.NioDisk;
 import org.milena.broker.metadata.MetadataStore;
 import org.milena.broker.platform.JvmPlatform;

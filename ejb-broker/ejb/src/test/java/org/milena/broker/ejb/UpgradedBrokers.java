@@ -19,7 +19,6 @@ import org.milena.broker.Broker;
 import org.milena.broker.BrokerEnvironment;
 import org.milena.broker.api.Configuration.Setting;
 import org.milena.broker.cluster.MemberStore;
-import org.milena.broker.group.consumer.Settings;
 import org.milena.broker.log.NioDisk;
 import org.milena.broker.platform.JvmPlatform;
 import org.milena.broker.time.BrokerClock;

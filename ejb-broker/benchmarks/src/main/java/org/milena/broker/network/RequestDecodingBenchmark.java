@@ -17,6 +17,8 @@ import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.milena.broker.handler.ApiRegistry;
+import org.milena.broker.handler.fetch.FetchApi;
+import org.milena.broker.handler.produce.ProduceApi;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
@@ -44,7 +46,8 @@ public class RequestDecodingBenchmark {
     public int partitions;
 
     private final RequestDispatcher dispatcher = new RequestDispatcher(new ApiRegistry()
-            .register(ApiKeys.PRODUCE, (context, request) -> { }).register(ApiKeys.FETCH, (context, request) -> { }), connection -> null);
+            .register(ProduceApi.of((context, request) -> { }))
+            .register(FetchApi.of((context, request) -> { })), connection -> null);
     private final RequestMemory.Account account = new RequestMemory(1 << 20).open();
     private ByteBuf produce;
     private ByteBuf fetch;

@@ -16,7 +16,6 @@ import org.milena.broker.authorizer.Authorization;
 import org.milena.broker.authorizer.Authorizer;
 import org.milena.broker.authorizer.Principal;
 import org.milena.broker.config.BrokerConfig;
-import org.milena.broker.handler.Access;
 import org.milena.broker.handler.audit.AuditLog;
 import org.milena.broker.handler.audit.FormerState;
 import org.milena.broker.time.BrokerClock;
@@ -42,7 +41,6 @@ public final class AccessControl implements AutoCloseable {
     private final StoredAudit trail;
     private final AuditLog audit;
     private final UserDirectory users;
-    private final Permissions permissions;
     private final Authorizer authorizer;
     private final Map<String, Instant> keptUse = new HashMap<>();
     private int looks;
@@ -68,7 +66,6 @@ public final class AccessControl implements AutoCloseable {
         trail = new StoredAudit(store, authorizer, thread);
         audit = new AuditLog(former, trail::add);
         users = new UserDirectory(store, clock, audit, company, new Passwords(), administrator::changed);
-        permissions = new Permissions(users::find);
     }
 
     /** The first start ever makes an administrator. */
@@ -122,10 +119,6 @@ public final class AccessControl implements AutoCloseable {
 
     public AuditTrail trail() {
         return trail;
-    }
-
-    public Access permissions() {
-        return permissions;
     }
 
     public Authorizer authorizer() {

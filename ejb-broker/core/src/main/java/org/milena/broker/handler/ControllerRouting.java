@@ -34,7 +34,7 @@ final class ControllerRouting<T extends ApiMessage> implements Routing<T> {
 
     private void forward(RequestContext context, T request, RequestHandler<T> handler) {
         int timeout = timeoutMs.applyAsInt(request);
-        CompletableFuture<ApiMessage> answer = controller.send(context.apiKey(), context.apiVersion(), request, timeout);
+        CompletableFuture<ApiMessage> answer = controller.forward(context.authorization(), context.apiKey(), context.apiVersion(), request, timeout);
         AtomicBoolean answered = new AtomicBoolean();
         Timer.Task patience = timeout <= 0 ? () -> { } : context.schedule(timeout, () -> {
             if (answered.compareAndSet(false, true)) {

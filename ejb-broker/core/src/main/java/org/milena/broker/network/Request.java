@@ -13,7 +13,6 @@ import org.milena.broker.authorizer.Authorization;
 import org.milena.broker.handler.ApiSpec;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.time.Timer;
-import org.milena.protocol.StructMessage;
 
 /** A request on its way: its place in the connection's order of answers, and the buffers it still needs. */
 final class Request implements RequestContext {
@@ -26,6 +25,7 @@ final class Request implements RequestContext {
     private final ApiMessage data;
     /** Null for a private API. */
     private final AbstractRequest body;
+    private final Authorization forwarded;
     private Frame frame;
 
     /** Set on the event loop: the answer is there (null parts: none is wanted). */
@@ -35,20 +35,14 @@ final class Request implements RequestContext {
     private long doneNanos;
     private long wishedNanos;
 
-    Request(Connection connection, RequestHeader header, ApiSpec api, AbstractRequest body, Frame frame) {
-        this(connection, header, api, body.data(), body, frame);
-    }
-
-    Request(Connection connection, RequestHeader header, ApiSpec api, StructMessage data, Frame frame) {
-        this(connection, header, api, data, null, frame);
-    }
-
-    private Request(Connection connection, RequestHeader header, ApiSpec api, ApiMessage data, AbstractRequest body, Frame frame) {
+    /** @param forwarded the authorization of the first sender, if another broker has forwarded the request; else null */
+    Request(Connection connection, RequestHeader header, ApiSpec api, ApiMessage data, AbstractRequest body, Authorization forwarded, Frame frame) {
         this.connection = connection;
         this.header = header;
         this.api = api;
         this.data = data;
         this.body = body;
+        this.forwarded = forwarded;
         this.requestBytes = frame.bytes().readableBytes();
         this.frame = frame;
     }
@@ -160,17 +154,17 @@ final class Request implements RequestContext {
 
     @Override
     public InetAddress clientAddress() {
-        return connection.address();
+        return authorization().principal().host();
     }
 
     @Override
     public KafkaPrincipal principal() {
-        return connection.principal();
+        return authorization().principal().identity();
     }
 
     @Override
     public Authorization authorization() {
-        return connection.authorization();
+        return forwarded == null ? connection.authorization() : forwarded;
     }
 
     @Override

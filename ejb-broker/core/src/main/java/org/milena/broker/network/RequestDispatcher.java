@@ -10,9 +10,11 @@ import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.protocol.types.Struct;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.ApiVersionsRequest;
 import org.apache.kafka.common.requests.RequestHeader;
+import org.milena.broker.authorizer.Authorization;
 import org.milena.broker.authorizer.Authorizer;
 import org.milena.broker.handler.Api;
 import org.milena.broker.handler.ApiRegistry;
@@ -59,11 +61,14 @@ final class RequestDispatcher {
 
     /** @throws RuntimeException the bytes are no request we know; the connection is to be closed, the frame still belongs to the caller */
     Request parse(Connection connection, Frame frame) {
-        ByteBuf bytes = frame.bytes();
-        ByteBuffer buffer = bytes.nioBuffer();
+        return parse(connection, frame, frame.bytes().nioBuffer(), null);
+    }
+
+    /** @param forwarded the authorization of the first sender if {@code buffer} is the content of an envelope; else null */
+    private Request parse(Connection connection, Frame frame, ByteBuffer buffer, Authorization forwarded) {
         Api<?, ?> api = buffer.remaining() < 2 ? null : registry.get(buffer.getShort(buffer.position()));
         if (api != null && api.spec() instanceof ApiSpec.Private spec) {
-            return parse(connection, frame, spec, buffer);
+            return parsePrivate(connection, frame, spec, buffer, forwarded);
         }
         RequestHeader header = RequestHeader.parse(buffer);
         if (api == null) {
@@ -72,20 +77,26 @@ final class RequestDispatcher {
         ApiSpec spec = api.spec();
         if (!spec.supports(header.apiVersion())) {
             if (header.apiKey() == ApiKeys.API_VERSIONS) {
-                return new Request(connection, header, spec,
-                        new ApiVersionsRequest(new ApiVersionsRequestData(), (short) 0, header.apiVersion()), frame);
+                ApiVersionsRequest body = new ApiVersionsRequest(new ApiVersionsRequestData(), (short) 0, header.apiVersion());
+                return new Request(connection, header, spec, body.data(), body, forwarded, frame);
             }
             throw new UnsupportedVersionException("Version " + header.apiVersion() + " of " + header.apiKey()
                     + " is not supported (" + spec.minVersion() + " to " + spec.maxVersion() + " are)");
         }
         AbstractRequest body = AbstractRequest.parseRequest(header.apiKey(), header.apiVersion(), new ByteBufferAccessor(buffer)).request;
-        return new Request(connection, header, spec, body, frame);
+        return new Request(connection, header, spec, body.data(), body, forwarded, frame);
     }
 
-    private static Request parse(Connection connection, Frame frame, ApiSpec.Private spec, ByteBuffer buffer) {
+    /** An envelope is opened here, so that its request is served and answered like any other. */
+    private Request parsePrivate(Connection connection, Frame frame, ApiSpec.Private spec, ByteBuffer buffer, Authorization forwarded) {
         RequestHeaderData header = new RequestHeaderData(new ByteBufferAccessor(buffer), PrivateApiKey.REQUEST_HEADER_VERSION);
-        return new Request(connection, new RequestHeader(header, PrivateApiKey.REQUEST_HEADER_VERSION), spec,
-                new StructMessage(spec.key(), spec.key().requestSchema(header.requestApiVersion()).read(buffer)), frame);
+        Struct struct = spec.key().requestSchema(header.requestApiVersion()).read(buffer);
+        if (spec.key() == PrivateApiKey.ENVELOPE && forwarded == null) {
+            Envelope envelope = Envelope.open(connection.member(), struct);
+            return parse(connection, frame, envelope.request(), new Authorization(authorizer(), envelope.principal()));
+        }
+        return new Request(connection, new RequestHeader(header, PrivateApiKey.REQUEST_HEADER_VERSION), spec, new StructMessage(spec.key(), struct),
+                null, forwarded, frame);
     }
 
     void dispatch(Request request) {

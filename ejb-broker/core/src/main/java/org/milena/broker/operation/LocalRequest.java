@@ -1,8 +1,6 @@
 package org.milena.broker.operation;
 
-import io.netty.util.NetUtil;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -48,8 +46,7 @@ final class LocalRequest implements RequestContext {
     /** @param key null for a request of our own */
     LocalRequest(Caller caller, Authorizer authorizer, ApiKeys key, short version, int number, Executor loop, Executor answers, Timer timer) {
         this.caller = caller;
-        this.authorization = new Authorization(authorizer,
-                new Principal(principal(), clientAddress(), Principal.Origin.valueOf(caller.origin().name())));
+        this.authorization = new Authorization(authorizer, Principal.of(caller));
         this.key = key;
         this.version = version;
         this.number = number;
@@ -180,20 +177,14 @@ final class LocalRequest implements RequestContext {
         return listenerName();
     }
 
-    /** What is no address in digits is no address: no name server is asked. */
     @Override
     public InetAddress clientAddress() {
-        byte[] digits = caller.address() == null ? null : NetUtil.createByteArrayFromIpAddressString(caller.address());
-        try {
-            return InetAddress.getByAddress(digits == null ? new byte[4] : digits);
-        } catch (UnknownHostException e) {
-            throw new IllegalStateException("An address has 4 or 16 bytes", e);
-        }
+        return authorization.principal().host();
     }
 
     @Override
     public KafkaPrincipal principal() {
-        return new KafkaPrincipal(KafkaPrincipal.USER_TYPE, caller.name());
+        return authorization.principal().identity();
     }
 
     @Override

@@ -9,8 +9,7 @@ import org.milena.broker.handler.RequestContext;
 import org.milena.protocol.StructMessage;
 
 /**
- * Another broker of the cluster. Whether the caller may ask, and what is recorded of it, is decided here, as for requests to this broker: the other
- * one trusts its peer.
+ * Another broker of the cluster. A request is authorized and audited here, like one to this broker, and then forwarded with its principal.
  *
  * @param here this broker
  */
@@ -22,9 +21,10 @@ record OtherNode(int id, LocalNode here, Peers peers) implements Node {
     }
 
     private void send(RequestContext context, ApiMessage request) {
+        Peers brokers = peers.onBehalfOf(context.authorization().forwardedPrincipal());
         CompletableFuture<? extends ApiMessage> answer = request instanceof StructMessage ours
-                ? peers.send(id, ours.api(), ours.struct()).thenApply(struct -> new StructMessage(ours.api(), struct))
-                : peers.send(id, context.apiKey(), context.apiVersion(), request);
+                ? brokers.send(id, ours.api(), ours.struct()).thenApply(struct -> new StructMessage(ours.api(), struct))
+                : brokers.send(id, context.apiKey(), context.apiVersion(), request);
         answer.whenComplete((done, error) -> {
             if (error == null) {
                 context.reply(done);

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -14,12 +14,20 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.api.access.Role;
 import org.milena.broker.api.access.User;
 import org.milena.broker.api.operation.Caller;
+import org.milena.broker.authorizer.Authorization;
 import org.milena.broker.authorizer.Principal;
-import org.milena.broker.handler.RequestContext;
+import org.milena.broker.handler.ApiSpec;
+import org.milena.broker.handler.RequestProcessor;
+import org.milena.broker.handler.TestRequest;
+import org.milena.broker.metadata.InMemoryMetadataStore;
+import org.milena.broker.testing.EmbeddedBroker;
 
 /**
  * What each role may request, and with which error and message it is refused. The decisions in role-matrix.txt are released behaviour: the REST API
@@ -41,7 +49,20 @@ class RoleMatrixTest {
             new User("topics*", Role.OPERATOR, OWN, ALL, false),
             new User("groups*", Role.OPERATOR, ALL, OWN, false));
 
+    private static EmbeddedBroker broker;
+
     private final MatrixRequests requests = new MatrixRequests();
+
+    /** A broker of a cluster serves all APIs. */
+    @BeforeAll
+    static void start(@TempDir Path dir) {
+        broker = EmbeddedBroker.startMember(dir, new InMemoryMetadataStore(), Map.of());
+    }
+
+    @AfterAll
+    static void stop() {
+        broker.close();
+    }
 
     @Test
     void everyRoleKeepsExactlyItsRights() throws IOException {
@@ -72,15 +93,13 @@ class RoleMatrixTest {
 
     /** Returns the refusal, or null if the request would be served. */
     private ApiException decide(Caller caller, ApiMessage request) {
-        RequestContext context = (RequestContext) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {RequestContext.class},
-                (proxy, method, arguments) -> switch (method.getName()) {
-                    case "byOperator" -> true;
-                    case "listenerName" -> caller.origin().name().toLowerCase(Locale.ROOT);
-                    case "principal" -> Principal.of(caller).identity();
-                    default -> throw new UnsupportedOperationException(method.getName());
-                });
+        ApiSpec api = broker.broker().apis().of(request).spec();
+        Authorization authorization = new Authorization(new RoleAuthorizer(RoleMatrixTest::user), Principal.of(caller));
+        // Sent as if another broker had forwarded it, so that only the role decides on requests between brokers, too.
+        TestRequest context = new TestRequest(api, api.versionOf(request), authorization, 2);
+        new RequestProcessor(broker.broker().apis()).process(context, request, (served, authorized) -> served.noReply());
         try {
-            new Permissions(RoleMatrixTest::user).check(context, request);
+            context.await();
             return null;
         } catch (ApiException e) {
             return e;

@@ -4,11 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.CreateTopicsResult;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.message.DeleteTopicsRequestData;
 import org.apache.kafka.common.message.DeleteTopicsRequestData.DeleteTopicState;
@@ -19,49 +26,60 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.RequestUtils;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.NameLimits;
+import org.milena.broker.authorizer.Authorizer;
+import org.milena.broker.authorizer.Decision;
+import org.milena.broker.authorizer.Operation;
+import org.milena.broker.authorizer.Resource;
 import org.milena.broker.config.BrokerConfig;
-import org.milena.broker.handler.Access;
 import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.handler.audit.AuditLog;
-import org.milena.broker.metadata.MetadataImage;
+import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.operation.LocalNumbers;
 import org.milena.broker.operation.Operations;
+import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.testing.Logged;
 import org.milena.broker.time.BrokerClock;
+import org.milena.testing.Ports;
 
-/** Who may not is refused before the handler, be it a client or a user of the console; and both are recorded. */
+/** A broker's APIs behind a listener with a test authorizer: clients and console users are refused before the handler, and both are audited. */
 class AccessTest {
 
     private static final short VERSION = ApiKeys.DELETE_TOPICS.latestVersion();
 
-    private final Access onlyAnna = (caller, request) -> {
-        if (!caller.principal().getName().equals("anna") || caller.clientAddress().isAnyLocalAddress()) {
-            throw new TopicAuthorizationException("Only Anna may");
-        }
+    /** Only Anna may delete topics, and only from a known address. The topic "secret" is denied to all. */
+    private final Authorizer authorizer = (principal, operation, resource) -> {
+        boolean anna = principal.name().equals("anna") && !principal.host().isAnyLocalAddress();
+        boolean denied = operation == Operation.DELETE ? !anna
+                : resource.equals(Resource.topic("secret")) || operation == Operation.CREATE && resource.equals(Resource.CLUSTER);
+        return denied ? Decision.denied(resource, "Only Anna may") : Decision.ALLOWED;
     };
     private final Logged audit = new Logged(AuditLog.CATEGORY);
     private final ExecutorService answers = Executors.newSingleThreadExecutor();
+    private EmbeddedBroker broker;
     private EventLoops loops;
     private BrokerServer server;
     private Operations operations;
 
     @BeforeEach
-    void start() throws Exception {
-        ApiRegistry registry = new ApiRegistry().guard(onlyAnna, new AuditLog()).<DeleteTopicsRequestData>register(ApiKeys.DELETE_TOPICS,
-                (context, request) -> context.reply(new DeleteTopicsResponseData()));
+    void start(@TempDir Path dir) throws Exception {
+        int port = Ports.reserve();
+        broker = EmbeddedBroker.start(dir, new InMemoryMetadataStore(), Map.of("advertised.listeners", "PLAINTEXT://127.0.0.1:" + port));
+        ApiRegistry registry = new ApiRegistry(authorizer, new AuditLog());
+        broker.broker().apis().all().forEach(registry::register);
         loops = new EventLoops(Thread::new, 1);
-        NetworkConfig config = new NetworkConfig(List.of(new NetworkConfig.Endpoint("PLAINTEXT", "127.0.0.1", 0)), 1 << 20, 8 << 20,
-                2, Integer.MAX_VALUE, 600_000, -1, -1, 50, 10);
+        NetworkConfig config = new NetworkConfig(List.of(new NetworkConfig.Endpoint("PLAINTEXT", "127.0.0.1", port)), 1 << 20, 8 << 20,
+                Integer.MAX_VALUE, Integer.MAX_VALUE, 600_000, -1, -1, 50, 10);
         server = new BrokerServer(config, loops, List.of(loops.newDirectoryLoops(1, 0)), registry, RequestListener.NONE, () -> true);
         server.start();
-        MetadataImage image = new MetadataImage(1, "", 1, List.of(), Map.of(), Map.of(), Map.of(), Map.of());
-        operations = new Operations(registry, () -> image, caller -> NameLimits.NONE, () -> BrokerConfig.of(Map.of()), loops::controlExecutor,
-                answers, loops.timer(), BrokerClock.SYSTEM, new LocalNumbers(null, null, null, null, null), null);
+        operations = new Operations(registry, broker.broker().metadata()::image, caller -> NameLimits.NONE, () -> BrokerConfig.of(Map.of()),
+                loops::controlExecutor, answers, loops.timer(), BrokerClock.SYSTEM, new LocalNumbers(null, null, null, null, null), null);
     }
 
     @AfterEach
@@ -70,7 +88,26 @@ class AccessTest {
         operations.close();
         answers.shutdown();
         server.close();
+        broker.close();
         loops.close();
+    }
+
+    @Test
+    void aKafkaClientIsRefusedOneTopicAndServedTheOther() throws Exception {
+        Map<String, Object> config = Map.of("bootstrap.servers", "127.0.0.1:" + server.addresses().get(0).getPort());
+        try (Admin admin = Admin.create(config);
+             Producer<String, String> producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
+            CreateTopicsResult created = admin.createTopics(List.of(new NewTopic("secret", 1, (short) 1), new NewTopic("open", 1, (short) 1)));
+            created.values().get("open").get();
+            assertThatThrownBy(created.values().get("secret")::get).hasCauseInstanceOf(TopicAuthorizationException.class);
+            assertThat(broker.broker().metadata().image().topicsByName()).containsOnlyKeys("open");
+            assertThat(audit.messages()).singleElement().asString().contains("done \"open\"", "TOPIC_AUTHORIZATION_FAILED \"secret\"");
+
+            broker.broker().topics().autoCreate(List.of("secret")).get();
+            assertThat(admin.listTopics().names().get()).containsExactly("open");
+            assertThat(producer.send(new ProducerRecord<>("open", "value")).get().offset()).isZero();
+            assertThatThrownBy(producer.send(new ProducerRecord<>("secret", "value"))::get).hasCauseInstanceOf(TopicAuthorizationException.class);
+        }
     }
 
     @Test
@@ -88,6 +125,7 @@ class AccessTest {
 
     @Test
     void aUserOfTheConsoleIsToldWhy() throws Exception {
+        broker.broker().topics().autoCreate(List.of("orders")).get();
         delete("anna", "2001:db8::1");
         assertThatThrownBy(() -> delete("eve", "192.0.2.1")).hasRootCauseMessage("Topic orders can't be deleted: Only Anna may");
         assertThatThrownBy(() -> delete("anna", "localhost")).as("a name is no address")

@@ -39,11 +39,15 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.milena.broker.authorizer.Operation;
+import org.milena.broker.handler.AccessRule;
 import org.milena.broker.handler.ApiRegistry;
-import org.milena.broker.handler.PrivateApi;
+import org.milena.broker.handler.ApiSpec;
 import org.milena.broker.handler.RequestContext;
+import org.milena.broker.handler.produce.ProduceApi;
 import org.milena.broker.log.DirectoryExecutor;
 import org.milena.broker.testing.Logged;
+import org.milena.broker.testing.TestApis;
 import org.milena.protocol.PrivateApiKey;
 
 class BrokerServerTest {
@@ -55,22 +59,22 @@ class BrokerServerTest {
     private final List<String> rejected = new CopyOnWriteArrayList<>();
     private final List<Long> served = new CopyOnWriteArrayList<>();
     private final ApiRegistry registry = new ApiRegistry()
-            .register(ApiKeys.API_VERSIONS, (context, request) -> context.reply(new ApiVersionsResponseData()))
-            .register(ApiKeys.HEARTBEAT, (context, request) -> held.add(context))
-            .register(ApiKeys.LIST_GROUPS, (context, request) -> {
+            .register(TestApis.api(ApiKeys.API_VERSIONS, (context, request) -> context.reply(new ApiVersionsResponseData())))
+            .register(TestApis.api(ApiKeys.HEARTBEAT, (context, request) -> held.add(context)))
+            .register(TestApis.api(ApiKeys.LIST_GROUPS, (context, request) -> {
                 ListGroupsResponseData response = new ListGroupsResponseData();
                 for (int i = 0; i < 2_000; i++) {
                     response.groups().add(new ListGroupsResponseData.ListedGroup().setGroupId("group-" + i).setProtocolType("x".repeat(200)));
                 }
                 lists.incrementAndGet();
                 context.reply(response);
-            })
-            .register(ApiKeys.LIST_OFFSETS, (context, request) -> {
+            }))
+            .register(TestApis.api(ApiKeys.LIST_OFFSETS, (context, request) -> {
                 throw new IllegalStateException("broken on purpose");
-            })
-            .register(ApiKeys.PRODUCE, (context, request) -> context.executor().execute(() ->
-                    context.reply(new ProduceResponseData().setThrottleTimeMs(Thread.currentThread().getName().startsWith("milena-data") ? 1 : 0))))
-            .register(new PrivateApi(PrivateApiKey.TOPIC_STATISTICS, (context, request) -> {
+            }))
+            .register(ProduceApi.of((context, request) -> context.executor().execute(() ->
+                    context.reply(new ProduceResponseData().setThrottleTimeMs(Thread.currentThread().getName().startsWith("milena-data") ? 1 : 0)))))
+            .register(TestApis.api(ApiSpec.of(PrivateApiKey.TOPIC_STATISTICS), AccessRule.onCluster(Operation.CONNECT), (context, request) -> {
                 throw new CoordinatorNotAvailableException("away on purpose");
             }));
     private EventLoops loops;

@@ -36,7 +36,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.handler.RequestContext;
+import org.milena.broker.handler.produce.ProduceApi;
 import org.milena.broker.log.DirectoryExecutor;
+import org.milena.broker.testing.TestApis;
 
 /** The door without a socket: what holds for a socket holds here. */
 @Timeout(30)
@@ -54,12 +56,12 @@ class InVmAccessTest {
     @BeforeEach
     void start() throws IOException {
         ApiRegistry registry = new ApiRegistry()
-                .register(ApiKeys.API_VERSIONS, (context, request) -> context.reply(new ApiVersionsResponseData().setThrottleTimeMs(7)))
-                .register(ApiKeys.HEARTBEAT, (context, request) -> held.add(context))
-                .register(ApiKeys.PRODUCE, (context, request) -> {
+                .register(TestApis.api(ApiKeys.API_VERSIONS, (context, request) -> context.reply(new ApiVersionsResponseData().setThrottleTimeMs(7))))
+                .register(TestApis.api(ApiKeys.HEARTBEAT, (context, request) -> held.add(context)))
+                .register(ProduceApi.of((context, request) -> {
                     boolean moved = Thread.currentThread().getName().startsWith("milena-work");
                     context.executor().execute(() -> context.reply(new ProduceResponseData().setThrottleTimeMs(moved ? 1 : 0)));
-                });
+                }));
         loops = new EventLoops(Thread::new, 1);
         DirectoryExecutor directory = loops.newDirectoryLoops(2, 0);
         NetworkConfig config = new NetworkConfig(List.of(new NetworkConfig.Endpoint("PLAINTEXT", "127.0.0.1", 0)), 1 << 20, 8 << 20,

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.handler.ApiRegistry;
+import org.milena.broker.testing.TestApis;
 
 /** A client that takes its time for a large answer is cut off when it stops reading, and not before. */
 class SlowClientTest {
@@ -31,13 +32,13 @@ class SlowClientTest {
 
     @BeforeEach
     void start() throws Exception {
-        ApiRegistry registry = new ApiRegistry().register(ApiKeys.LIST_GROUPS, (context, request) -> {
+        ApiRegistry registry = new ApiRegistry().register(TestApis.api(ApiKeys.LIST_GROUPS, (context, request) -> {
             ListGroupsResponseData response = new ListGroupsResponseData();
             for (int i = 0; i < 2_000; i++) {
                 response.groups().add(new ListGroupsResponseData.ListedGroup().setGroupId("group-" + i).setProtocolType("x".repeat(5_000)));
             }
             context.reply(response);
-        });
+        }));
         loops = new EventLoops(Thread::new, 1);
         NetworkConfig config = new NetworkConfig(List.of(new NetworkConfig.Endpoint("PLAINTEXT", "127.0.0.1", 0)), 1 << 20, 2 << 20,
                 Integer.MAX_VALUE, Integer.MAX_VALUE, TimeUnit.SECONDS.toMillis(MAX_IDLE_SECONDS), 8192, -1, 50, 20);

@@ -20,6 +20,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.handler.ApiRegistry;
+import org.milena.broker.handler.fetch.FetchApi;
+import org.milena.broker.testing.TestApis;
 
 /** Whoever reads its answers gets them all, whatever else goes on. */
 class StuckClientTest {
@@ -28,18 +30,18 @@ class StuckClientTest {
     private static final int STALLED = 24;
 
     private final ApiRegistry registry = new ApiRegistry()
-            .register(ApiKeys.LIST_GROUPS, (context, request) -> {
+            .register(TestApis.api(ApiKeys.LIST_GROUPS, (context, request) -> {
                 ListGroupsResponseData response = new ListGroupsResponseData();
                 for (int i = 0; i < 2_000; i++) {
                     response.groups().add(new ListGroupsResponseData.ListedGroup().setGroupId("group-" + i).setProtocolType("x".repeat(200)));
                 }
                 context.reply(response);
-            })
-            .register(ApiKeys.DESCRIBE_GROUPS, (context, request) -> context.reply(new DescribeGroupsResponseData()))
-            .register(ApiKeys.HEARTBEAT, (context, request) -> {
+            }))
+            .register(TestApis.api(ApiKeys.DESCRIBE_GROUPS, (context, request) -> context.reply(new DescribeGroupsResponseData())))
+            .register(TestApis.api(ApiKeys.HEARTBEAT, (context, request) -> {
                 throw new NoClassDefFoundError("broken on purpose");
-            })
-            .register(ApiKeys.FETCH, (context, request) -> { });
+            }))
+            .register(FetchApi.of((context, request) -> { }));
     private EventLoops loops;
     private BrokerServer server;
 

@@ -8,7 +8,6 @@ import org.apache.kafka.common.message.ListGroupsResponseData;
 import org.apache.kafka.common.message.ListTransactionsResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.ListQuery;
@@ -24,8 +23,8 @@ class LoadingCoordinatorsTest extends OperationsFixture {
 
     private Addresses addresses() {
         int id = broker.broker().config().get().nodeId();
-        Node real = new OverTheWireTest.RemoteNode(broker.broker().inVmAccess().apply(id, () -> { }));
-        return new Addresses(broker.broker().metadata()::image, caller -> NameLimits.NONE, id, new Node() {
+        Node real = new OverTheWireTest.RemoteNode(broker.broker().apis(), broker.broker().inVmAccess().apply(id, () -> { }));
+        return new Addresses(broker.broker().apis(), broker.broker().metadata()::image, caller -> NameLimits.NONE, id, new Node() {
             @Override
             public <R extends ApiMessage> CompletableFuture<R> ask(Caller caller, ApiMessage request, Class<R> response) {
                 short loading = Errors.COORDINATOR_LOAD_IN_PROGRESS.code();
@@ -37,14 +36,14 @@ class LoadingCoordinatorsTest extends OperationsFixture {
         }, null);
     }
 
-    private static Coordinators coordinators(CoordinatorType type, Addresses addresses) {
-        return new Coordinators(type, addresses, pause -> CompletableFuture.completedFuture(null));
+    private static Coordinators coordinators(Addresses addresses) {
+        return new Coordinators(addresses, pause -> CompletableFuture.completedFuture(null));
     }
 
     @Test
     void transactionsAreListedOnceTheirCoordinatorIsLoaded() throws Exception {
         Addresses addresses = addresses();
-        TransactionRequests transactions = new TransactionRequests(addresses, coordinators(CoordinatorType.TRANSACTION, addresses));
+        TransactionRequests transactions = new TransactionRequests(addresses, coordinators(addresses));
         refusals.set(3);
         assertThat(get(transactions.list(ANNA, ALL)).total()).isZero();
         refusals.set(3);
@@ -54,7 +53,7 @@ class LoadingCoordinatorsTest extends OperationsFixture {
     @Test
     void groupsAreListedOnceTheirCoordinatorIsLoadedButNotWaitedForForEver() throws Exception {
         Addresses addresses = addresses();
-        GroupRequests groups = new GroupRequests(addresses, coordinators(CoordinatorType.GROUP, addresses), null);
+        GroupRequests groups = new GroupRequests(addresses, coordinators(addresses), null);
         refusals.set(3);
         assertThat(get(groups.list(ANNA, ALL)).total()).isZero();
         refusals.set(Integer.MAX_VALUE);

@@ -16,7 +16,6 @@ import org.apache.kafka.common.message.ResponseHeaderData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
-import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 import org.apache.kafka.common.requests.RequestUtils;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.api.operation.BrokerOperations;
@@ -33,6 +32,7 @@ import org.milena.broker.api.operation.RecordOperations.Offsets;
 import org.milena.broker.api.operation.RecordOperations.RecordQuery;
 import org.milena.broker.api.operation.TopicOperations;
 import org.milena.broker.api.operation.TransactionOperations;
+import org.milena.broker.handler.ApiRegistry;
 import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.StructMessage;
 
@@ -42,10 +42,12 @@ class OverTheWireTest extends OperationsFixture {
     /** Speaks to the broker as clients do. */
     static final class RemoteNode implements Node {
 
-            private final Function<ByteBuffer, CompletionStage<ByteBuffer>> connection;
+        private final ApiRegistry apis;
+        private final Function<ByteBuffer, CompletionStage<ByteBuffer>> connection;
         private final AtomicInteger numbers = new AtomicInteger();
 
-        RemoteNode(Function<ByteBuffer, CompletionStage<ByteBuffer>> connection) {
+        RemoteNode(ApiRegistry apis, Function<ByteBuffer, CompletionStage<ByteBuffer>> connection) {
+            this.apis = apis;
             this.connection = connection;
         }
 
@@ -55,7 +57,7 @@ class OverTheWireTest extends OperationsFixture {
                 return askPrivately(ours).thenApply(response::cast).toCompletableFuture();
             }
             ApiKeys key = ApiKeys.forId(request.apiKey());
-            short version = Versions.of(key, key.latestVersion(false));
+            short version = apis.get(key).spec().versionOf(request);
             ByteBuffer frame = RequestUtils.serialize(new RequestHeaderData().setRequestApiKey(key.id).setRequestApiVersion(version)
                     .setCorrelationId(numbers.incrementAndGet()).setClientId("node"), key.requestHeaderVersion(version), request, version);
             return connection.apply(frame).thenApply(answer -> {
@@ -82,14 +84,14 @@ class OverTheWireTest extends OperationsFixture {
     @Test
     void operationsNeedNoSharedMemory() throws Exception {
         int id = broker.broker().config().get().nodeId();
-        Addresses addresses = new Addresses(broker.broker().metadata()::image, caller -> NameLimits.NONE, id,
-                new RemoteNode(broker.broker().inVmAccess().apply(id, () -> { })), null);
-        Function<CoordinatorType, Coordinators> coordinators = type -> new Coordinators(type, addresses,
+        Addresses addresses = new Addresses(broker.broker().apis(), broker.broker().metadata()::image, caller -> NameLimits.NONE, id,
+                new RemoteNode(broker.broker().apis(), broker.broker().inVmAccess().apply(id, () -> { })), null);
+        Coordinators coordinators = new Coordinators(addresses,
                 pause -> CompletableFuture.runAsync(() -> { }, CompletableFuture.delayedExecutor(pause, java.util.concurrent.TimeUnit.MILLISECONDS)));
         TopicOperations topics = new TopicRequests(addresses, null, null);
         RecordOperations records = new RecordRequests(addresses, broker.broker().environment().clock());
-        GroupOperations groups = new GroupRequests(addresses, coordinators.apply(CoordinatorType.GROUP), null);
-        TransactionOperations transactions = new TransactionRequests(addresses, coordinators.apply(CoordinatorType.TRANSACTION));
+        GroupOperations groups = new GroupRequests(addresses, coordinators, null);
+        TransactionOperations transactions = new TransactionRequests(addresses, coordinators);
         BrokerOperations brokers = new BrokerRequests(addresses, null, null);
 
         get(topics.create(ANNA, new TopicOperations.NewTopic("orders", 1, -1, Map.of("retention.ms", "60000"))));

@@ -10,7 +10,6 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.milena.broker.api.access.AuditTrail.Entry;
 import org.milena.broker.api.operation.Caller;
-import org.milena.broker.handler.Audit;
 
 /**
  * Writes a line of the log for each request that changed something, or was refused to: what, by whom, from where, and how it ended. For example

@@ -4,6 +4,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.milena.broker.authorizer.Authorization;
+import org.milena.broker.authorizer.Operation;
+import org.milena.broker.authorizer.Resource;
 import org.milena.broker.group.RequestInfo;
 import org.milena.broker.handler.RequestContext;
 
@@ -17,7 +20,9 @@ final class Replies {
     }
 
     static RequestInfo info(RequestContext context) {
-        return new RequestInfo(context.apiVersion(), context.clientId(), "/" + context.clientAddress().getHostAddress());
+        Authorization caller = context.authorization();
+        return new RequestInfo(context.apiVersion(), context.clientId(), "/" + context.clientAddress().getHostAddress(),
+                topic -> caller.allows(Operation.DESCRIBE, Resource.topic(topic)));
     }
 
     /** Replies with what the future brings; the thread is the one that completes it. */

@@ -61,7 +61,8 @@ public final class TxnOffsetCommitHandler implements RequestHandler<TxnOffsetCom
         check.require(Operation.READ, Resource.group(request.groupId()));
         check.retainTopics(Operation.ALTER_OFFSETS, request.topics(),
                 topic -> check.version() >= TOPIC_IDS_SINCE ? TopicIds.nameOf(metadata.get(), topic.topicId()) : topic.name(),
-                (response, topic, denial) -> response.topics().add(new TxnOffsetCommitResponseTopic().setName(topic.name()).setTopicId(topic.topicId())
+                (response, topic, denial) -> response.topics().add(new TxnOffsetCommitResponseTopic()
+                        .setName(topic.name()).setTopicId(topic.topicId())
                         .setPartitions(topic.partitions().stream().map(partition -> new TxnOffsetCommitResponsePartition()
                                 .setPartitionIndex(partition.partitionIndex()).setErrorCode(denial.error().code())).toList())));
     }

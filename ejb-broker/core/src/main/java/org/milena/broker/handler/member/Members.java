@@ -46,7 +46,7 @@ public final class Members {
     public Api<StructMessage, StructMessage> api() {
         return new Api<>(ApiSpec.of(PrivateApiKey.PROVE_MEMBERSHIP),
                 Routing.addressed(),
-                AccessRule.onCluster(Operation.CONNECT),
+                AccessRule.onCluster(Operation.ACT_AS_CLIENT),
                 ResponseFilter.none(),
                 Audit.none(),
                 Throttling.EXEMPT,

@@ -42,7 +42,7 @@ public final class DescribeProducersHandler implements RequestHandler<DescribePr
     }
 
     private static TopicPartition firstPartition(DescribeProducersRequestData request) {
-        var topic = request.topics().get(0);
+        var topic = request.topics().iterator().next();
         return new TopicPartition(topic.name(), topic.partitionIndexes().get(0));
     }
 

@@ -5,6 +5,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.milena.broker.controller.AdminFixture;
 import org.milena.broker.handler.ApiRegistry;
+import org.milena.broker.handler.RequestProcessor;
 
 /** All handlers of this package over {@link AdminFixture}. */
 final class HandlerFixture {
@@ -29,11 +30,7 @@ final class HandlerFixture {
 
     CapturingContext send(ApiKeys key, int version, ApiMessage request) {
         CapturingContext context = new CapturingContext(key, version, request);
-        try {
-            registry.get(key).handler().handle(context, context.request());
-        } catch (RuntimeException e) {
-            context.fail(e);
-        }
+        new RequestProcessor(registry).process(context, context.request());
         return context;
     }
 }

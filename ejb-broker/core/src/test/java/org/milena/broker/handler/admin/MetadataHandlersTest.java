@@ -29,6 +29,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.milena.broker.handler.Api;
 
 class MetadataHandlersTest {
 
@@ -210,9 +211,9 @@ class MetadataHandlersTest {
                     new ApiVersionsRequestData().setClientSoftwareName("t").setClientSoftwareVersion("1"), ApiVersionsResponseData.class);
             assertThat(response.errorCode()).isZero();
             assertThat(response.apiKeys()).hasSameSizeAs(api.registry.all());
-            api.registry.all().forEach(a -> {
-                assertThat(response.apiKeys().find(a.key().id).minVersion()).isEqualTo(a.minVersion());
-                assertThat(response.apiKeys().find(a.key().id).maxVersion()).isEqualTo(a.maxVersion());
+            api.registry.all().stream().map(Api::spec).forEach(a -> {
+                assertThat(response.apiKeys().find(a.id()).minVersion()).isEqualTo(a.minVersion());
+                assertThat(response.apiKeys().find(a.id()).maxVersion()).isEqualTo(a.maxVersion());
             });
             if (version >= 4) {
                 assertThat(response.supportedFeatures().find("group.version").minVersion()).isZero();

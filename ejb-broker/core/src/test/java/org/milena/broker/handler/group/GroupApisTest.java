@@ -62,7 +62,7 @@ class GroupApisTest {
             addTopic(OffsetsTopic.NAME, List.of(new PartitionImage(0, 1, 0, List.of(1), List.of(1))));
             return CompletableFuture.completedFuture(null);
         });
-        registry.register(ApiKeys.FIND_COORDINATOR, 0, 6, new FindCoordinatorHandler(Map.of(FindCoordinatorHandler.GROUP, groups), () -> f.image));
+        registry.register(new FindCoordinatorHandler(Map.of(FindCoordinatorHandler.GROUP, groups), () -> f.image).api());
         GroupApis.register(registry, f.coordinator, () -> f.image, null);
     }
 
@@ -88,7 +88,7 @@ class GroupApisTest {
     @SuppressWarnings("unchecked")
     private <T extends ApiMessage> T call(ApiKeys key, int version, ApiMessage request) {
         RecordingContext context = new RecordingContext(key, version);
-        registry.get(key).handler().handle(context, request);
+        registry.of(request).handler().handle(context, request);
         f.world.run();
         if (context.reply == null && context.error == null) {
             f.world.advance(6_000);

@@ -41,9 +41,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.cluster.PeerListener;
+import org.milena.broker.handler.AccessRule;
+import org.milena.broker.handler.Api;
 import org.milena.broker.handler.ApiRegistry;
-import org.milena.broker.handler.PrivateApi;
+import org.milena.broker.handler.ApiSpec;
 import org.milena.broker.handler.RequestContext;
+import org.milena.broker.handler.Routing;
+import org.milena.broker.handler.fetch.FetchApi;
 import org.milena.broker.handler.member.MemberMessages;
 import org.milena.broker.handler.member.Members;
 import org.milena.broker.log.LogRead;
@@ -55,6 +59,7 @@ import org.milena.broker.network.NetworkConfig;
 import org.milena.broker.network.RequestListener;
 import org.milena.broker.network.WireClient;
 import org.milena.broker.testing.Logged;
+import org.milena.broker.testing.TestApis;
 import org.milena.broker.time.BrokerClock;
 import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.StructMessage;
@@ -86,13 +91,13 @@ class PeerClientTest {
         Members members = new Members(OTHER, () -> cluster, SECRET, BrokerClock.SYSTEM);
         ApiRegistry registry = new ApiRegistry();
         registry.register(members.api())
-                .register(new PrivateApi(PrivateApiKey.PING, members.only((context, request) ->
-                        context.reply(new StructMessage(PrivateApiKey.PING, doubled(request.struct()))))))
-                .register(ApiKeys.API_VERSIONS, (context, request) -> context.reply(versions(registry)))
-                .register(ApiKeys.HEARTBEAT, (context, request) -> held.add(context))
-                .register(ApiKeys.DELETE_TOPICS, members.only((context, request) ->
+                .register(Api.interBroker(PrivateApiKey.PING, Routing.addressed(), (context, request) ->
+                        context.reply(new StructMessage(PrivateApiKey.PING, doubled(request.struct())))))
+                .register(TestApis.api(ApiKeys.API_VERSIONS, (context, request) -> context.reply(versions(registry))))
+                .register(TestApis.api(ApiKeys.HEARTBEAT, (context, request) -> held.add(context)))
+                .register(TestApis.api(ApiSpec.of(ApiKeys.DELETE_TOPICS), AccessRule.brokersOnly(), (context, request) ->
                         context.reply(new DeleteTopicsResponseData().setThrottleTimeMs(context.member()))))
-                .register(ApiKeys.FETCH, (context, request) -> context.reply(records(((FetchRequestData) request).maxBytes())));
+                .register(FetchApi.of((context, request) -> context.reply(records(request.maxBytes()))));
         NetworkConfig config = new NetworkConfig(List.of(new NetworkConfig.Endpoint("PLAINTEXT", "127.0.0.1", wanted)), MAX_REQUEST, 8 << 20,
                 Integer.MAX_VALUE, Integer.MAX_VALUE, 600_000, -1, -1, 50, 32);
         server = new BrokerServer(config, loops, List.of(loops.newDirectoryLoops(1, 0)), registry, new RequestListener() { }, () -> true);
@@ -102,7 +107,7 @@ class PeerClientTest {
 
     private static ApiVersionsResponseData versions(ApiRegistry registry) {
         ApiVersionsResponseData answer = new ApiVersionsResponseData();
-        registry.privateApis().forEach(api -> answer.apiKeys().add(new ApiVersion().setApiKey(api.key().id())));
+        registry.all().forEach(api -> answer.apiKeys().add(new ApiVersion().setApiKey(api.spec().id())));
         return answer;
     }
 

@@ -203,7 +203,7 @@ class ApiRegistryTest {
     @Test
     void offsetFetchRefusesOneOfSeveralGroups() {
         OffsetFetchResponseData response = (OffsetFetchResponseData) call(NO_SECRET, new OffsetFetchRequestData().setGroups(
-                Stream.of("secret", "open").map(group -> new OffsetFetchRequestGroup().setGroupId(group).setTopics(null)).toList()));
+                Stream.of("secret", "open").map(group -> new OffsetFetchRequestGroup().setGroupId(group).setTopics(null)).toList()), 9);
         assertThat(response.groups()).extracting(group -> Errors.forCode(group.errorCode())).containsExactly(NONE, GROUP_AUTHORIZATION_FAILED);
         assertThat(response.groups().get(0).topics()).extracting(topic -> topic.name()).containsExactly("open");
     }

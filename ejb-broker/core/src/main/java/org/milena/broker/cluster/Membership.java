@@ -174,7 +174,6 @@ public final class Membership {
                 || part.takesOver())) {
             controllerEpoch = store.takeControl(self, incarnation, view.controllerEpoch());
             if (controllerEpoch > 0) {
-                LOG.log(Level.INFO, "This broker is the cluster''s controller now, in epoch {0}", String.valueOf(controllerEpoch));
                 view = new ClusterView(self, controllerEpoch, view.changes(), view.level(), view.members());
             }
         }

@@ -19,7 +19,7 @@ import org.milena.broker.health.ClusterHealth;
 import org.milena.broker.health.HeartbeatStatus;
 import org.milena.broker.health.MemberHealth;
 import org.milena.broker.log.AppendOrigin;
-import org.milena.broker.metadata.MetadataImage;
+import org.milena.broker.operation.BrokerReport;
 
 /** A member of a cluster is ready when it serves clients and has caught up after its start, whatever happens to other brokers. */
 class ReadinessTest {
@@ -32,13 +32,9 @@ class ReadinessTest {
     /** The readiness of a broker's current incarnation. */
     private final class Probe {
         private final BrokerStatus status = new BrokerStatus();
-        private final HeartbeatStatus heartbeats;
-        private final MemberHealth health;
 
         private Probe(int broker) {
-            heartbeats = new HeartbeatStatus(cluster.node(broker).threads());
-            health = new MemberHealth(cluster.node(broker).replicas, heartbeats);
-            health.register(status);
+            cluster.node(broker).broker().report().register(status);
         }
 
         private Check check() {
@@ -104,7 +100,6 @@ class ReadinessTest {
         Probe other = new Probe(2);
         paused.assertStays(true);
         other.assertStays(true);
-        MetadataImage before = cluster.node(3).image();
         cluster.node(3).hang();
         cluster.world.advance(SETTLED_MS);
         topics.write("orders", "Köln 5 €");
@@ -112,13 +107,16 @@ class ReadinessTest {
         cluster.node(3).goOn();
         cluster.world.advance(1_000);
 
-        paused.health.rejoined(before);
-        other.health.rejoined(before); // as every broker does after an outage of the database
         paused.assertStays(false);
         other.assertStays(true);
 
         cluster.heal();
         paused.assertBecomesReady();
+
+        cluster.nodes.forEach(node -> node.cutFromStore(true));
+        cluster.world.advance(SETTLED_MS);
+        cluster.nodes.forEach(node -> node.cutFromStore(false));
+        other.assertStays(true); // its lease has expired too, but it never left the ISR
     }
 
     @Test
@@ -189,7 +187,8 @@ class ReadinessTest {
         cluster.heal();
         isolated.assertBecomesReady();
 
-        isolated.heartbeats.superseded();
+        cluster.node(1).supersede();
+        cluster.world.advance(Membership.INTERVAL_MS);
         assertThat(isolated.reason()).contains("Another process has registered as broker 1");
     }
 
@@ -197,18 +196,24 @@ class ReadinessTest {
     void aMissingLogCountsOnlyWhereNoOtherBrokerCanServeThePartition() {
         topics.create("orders", 1, 2);
         topics.create("single", 1);
-        assertThat(new Probe(1).health.isOnlyReplica(topics.state("single"))).isTrue();
-        assertThat(new Probe(1).health.isOnlyReplica(topics.state("orders"))).isFalse();
-        assertThat(new Probe(2).health.isOnlyReplica(topics.state("single"))).isFalse();
+        assertThat(health(1).isOnlyReplica(topics.state("single"))).isTrue();
+        assertThat(health(1).isOnlyReplica(topics.state("orders"))).isFalse();
+        assertThat(health(2).isOnlyReplica(topics.state("single"))).isFalse();
+    }
+
+    private MemberHealth health(int broker) {
+        return new MemberHealth(cluster.node(broker).replicas, new HeartbeatStatus(cluster.world));
     }
 
     @Test
     void aHeartbeatThatHangsCountsAsFailed() {
-        Probe probe = new Probe(1);
-        assertThat(probe.health.heartbeatFailure()).isEmpty();
+        BrokerReport report = cluster.node(1).broker().report();
+        assertThat(report.heartbeatFailure()).isEmpty();
+        cluster.node(1).hang();
         cluster.world.advance(SETTLED_MS);
-        assertThat(probe.health.heartbeatFailure()).contains("No response to a heartbeat for 6 s");
-        probe.heartbeats.succeeded();
-        assertThat(probe.health.heartbeatFailure()).isEmpty();
+        assertThat(report.heartbeatFailure()).contains("No response to a heartbeat for 6 s");
+        cluster.node(1).goOn();
+        cluster.world.run();
+        assertThat(report.heartbeatFailure()).isEmpty();
     }
 }

@@ -166,6 +166,23 @@ final class SimNode {
         broker.leave(threads);
     }
 
+    /** Another process registers with this broker's id, while this one keeps running. */
+    void supersede() {
+        cluster.store.register(new Member(id, cluster.store.newIncarnation(id, 0), 0, Member.State.STARTING, List.of(), null, Membership.LEVEL));
+    }
+
+    /** This broker's registration in the metadata store. */
+    Member registration() {
+        return cluster.store.view().members().stream().filter(member -> member.id() == id).findAny().orElseThrow();
+    }
+
+    /** Lets time pass, and counts the heartbeats that reach the metadata store meanwhile. */
+    long heartbeatsDuring(long ms) {
+        long before = registration().beats();
+        cluster.world.advance(ms);
+        return registration().beats() - before;
+    }
+
     /** The machine loses what was not on disk. */
     void powerCut(Random random) {
         threads.end();

@@ -1,0 +1,63 @@
+package org.milena.broker.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Random;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.milena.broker.controller.channel.ControllerMessages;
+import org.milena.broker.replication.Partition;
+import org.milena.broker.testing.Logged;
+import org.milena.protocol.PrivateApiKey;
+
+/** The heartbeat loop of a running broker, in simulated time. */
+class HeartbeatLoopTest {
+
+    private static final String LOGGER = "org.milena.broker.HeartbeatLoop";
+
+    private final SimCluster cluster = new SimCluster(new Random(1), 3);
+    private final SimNode node = cluster.node(2);
+
+    @BeforeEach
+    void settle() {
+        cluster.world.advance(2_000);
+    }
+
+    @Test
+    void wakeUpsShareOneHeartbeatAndDoNotShortenTheInterval() {
+        assertThat(node.heartbeatsDuring(10 * Membership.INTERVAL_MS)).isEqualTo(10);
+        for (int i = 0; i < 3; i++) {
+            node.serve(1, PrivateApiKey.METADATA_CHANGED, ControllerMessages.news(1));
+        }
+        assertThat(node.heartbeatsDuring(0)).isEqualTo(1);
+        assertThat(node.heartbeatsDuring(10 * Membership.INTERVAL_MS)).isEqualTo(10);
+    }
+
+    @Test
+    void anOutageOfTheDatabaseIsLoggedOnceAndSoIsItsEnd() {
+        try (Logged log = new Logged(LOGGER)) {
+            node.cutFromStore(true);
+            cluster.world.advance(5_000);
+            assertThat(node.broker().report().heartbeatFailure()).contains("the database can't be reached");
+            node.cutFromStore(false);
+            cluster.world.advance(5_000);
+            assertThat(node.broker().report().heartbeatFailure()).isEmpty();
+            assertThat(log.messages()).satisfiesExactly(first -> assertThat(first).startsWith("The metadata database can't be reached"),
+                    second -> assertThat(second).isEqualTo("The metadata database is back"));
+        }
+    }
+
+    @Test
+    void aSupersededBrokerStopsItsHeartbeatsAndLosesItsLease() {
+        SimTopics topics = new SimTopics(cluster);
+        topics.create("orders", 2, 1, 3);
+        Partition led = topics.leader("orders");
+        try (Logged log = new Logged(LOGGER)) {
+            node.supersede();
+            cluster.world.advance(10_000);
+            assertThat(log.messages()).singleElement().asString().startsWith("Another start of broker 2 has taken its place");
+        }
+        assertThat(led.isLeading()).isFalse();
+        assertThat(cluster.node(1).image().topic("orders").partitions().get(0).leader()).isIn(1, 3);
+    }
+}

@@ -2,7 +2,6 @@ package org.milena.broker;
 
 import java.util.Map;
 import java.util.function.ToIntFunction;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.milena.broker.access.AccessControl;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.group.GroupCoordinator;
@@ -10,6 +9,7 @@ import org.milena.broker.group.OffsetsTopic;
 import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.handler.admin.AdminHandlers;
 import org.milena.broker.handler.admin.UnregisterBrokerHandler;
+import org.milena.broker.handler.fetch.FetchApi;
 import org.milena.broker.handler.fetch.FetchHandler;
 import org.milena.broker.handler.group.FindCoordinatorHandler;
 import org.milena.broker.handler.group.FindCoordinatorHandler.Kind;
@@ -17,6 +17,7 @@ import org.milena.broker.handler.group.GroupApis;
 import org.milena.broker.handler.offsets.BacklogHandler;
 import org.milena.broker.handler.offsets.ListOffsetsHandler;
 import org.milena.broker.handler.offsets.OffsetForLeaderEpochHandler;
+import org.milena.broker.handler.produce.ProduceApi;
 import org.milena.broker.handler.produce.ProduceHandler;
 import org.milena.broker.handler.producer.DescribeProducersHandler;
 import org.milena.broker.handler.transaction.TransactionApis;
@@ -42,15 +43,14 @@ final class Apis {
 
     ApiRegistry registry(AccessControl access) {
         Topology topology = partitions.topology();
-        ApiRegistry registry = new ApiRegistry().guard(access.permissions(), access.audit());
+        ApiRegistry registry = new ApiRegistry(access.authorizer(), access.audit());
         records(registry);
         AdminHandlers.register(registry, context.metadata(), context.config(), partitions.topics());
-        registry.register(ApiKeys.UNREGISTER_BROKER, 0, 0,
-                new UnregisterBrokerHandler(topology::members, topology::unregister, partitions.metadataThread()));
-        registry.register(ApiKeys.FIND_COORDINATOR, 0, 6, new FindCoordinatorHandler(Map.of(
+        registry.register(new UnregisterBrokerHandler(topology::members, topology::unregister, partitions.metadataThread()).api());
+        registry.register(new FindCoordinatorHandler(Map.of(
                 FindCoordinatorHandler.GROUP, kind(OffsetsTopic.NAME, groups::partitionFor),
                 FindCoordinatorHandler.TRANSACTION, kind(TransactionTopic.NAME, transactions.coordinator()::partitionFor)),
-                context.metadata()::image));
+                context.metadata()::image).api());
         GroupApis.register(registry, groups, context.metadata()::image, transactions.admission());
         TransactionApis.register(registry, transactions.coordinator(), context.metadata()::image, groups::partitionFor,
                 transactions.markers(), topology.nameClaims(transactions.names()), context.clock(),
@@ -64,15 +64,15 @@ final class Apis {
 
     private void records(ApiRegistry registry) {
         BrokerConfig config = context.config().get();
-        registry.register(ApiKeys.PRODUCE, new ProduceHandler(partitions.replicas(), context.metrics(), transactions.admission()));
+        registry.register(ProduceApi.of(new ProduceHandler(partitions.replicas(), context.metrics(), transactions.admission())));
         FetchHandler fetch = new FetchHandler(partitions.replicas(), context.metrics(), context.clock(),
                 config.intValue("max.incremental.fetch.session.cache.slots"), config.intValue("fetch.max.bytes"), COPY_BYTES,
                 config.text("replica.selector.class") != null && !config.text("replica.selector.class").isEmpty());
-        registry.register(ApiKeys.FETCH, fetch);
+        registry.register(FetchApi.of(fetch));
         context.metrics().gauge("milena_fetch_copied_bytes", "Heap of fetched records that clients have not taken yet", fetch::copiedBytes);
-        registry.register(ApiKeys.LIST_OFFSETS, new ListOffsetsHandler(partitions.replicas()));
+        registry.register(new ListOffsetsHandler(partitions.replicas()).api());
         registry.register(BacklogHandler.api(partitions.replicas(), context.clock()));
-        registry.register(ApiKeys.OFFSET_FOR_LEADER_EPOCH, 2, 4, new OffsetForLeaderEpochHandler(partitions.replicas()));
-        registry.register(ApiKeys.DESCRIBE_PRODUCERS, new DescribeProducersHandler(partitions.replicas()));
+        registry.register(new OffsetForLeaderEpochHandler(partitions.replicas()).api());
+        registry.register(new DescribeProducersHandler(partitions.replicas()).api());
     }
 }

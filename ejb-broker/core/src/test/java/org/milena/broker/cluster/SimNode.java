@@ -322,7 +322,7 @@ final class SimNode {
     /** As a client does, in the latest version. */
     CompletableFuture<ApiMessage> ask(ApiMessage request) {
         ApiKeys key = ApiKeys.forId(request.apiKey());
-        return serve(-1, key, broker.apis().get(key).maxVersion(), request);
+        return serve(-1, key, broker.apis().get(key).spec().maxVersion(), request);
     }
 
     /** What the console and the REST API use. */
@@ -341,7 +341,7 @@ final class SimNode {
     CompletableFuture<Struct> serve(int from, PrivateApiKey api, Struct request) {
         SimRequest context = new SimRequest(threads, from, null, api.versionOf(request));
         threads.execute(() -> {
-            new RequestProcessor(broker.apis()).process(context, broker.apis().privateApi(api.id()), new StructMessage(api, request));
+            new RequestProcessor(broker.apis()).process(context, new StructMessage(api, request));
             serveFlushes();
         });
         return context.answer.thenApply(answer -> ((StructMessage) answer).struct());

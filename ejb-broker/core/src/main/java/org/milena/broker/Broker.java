@@ -106,10 +106,13 @@ public final class Broker implements AutoCloseable {
     /** Runs the controlled shutdown, then stops the listeners first and the logs last. No thread of the broker is left afterwards. Idempotent. */
     @Override
     public void close() {
-        CallingThreadTimer timer = new CallingThreadTimer();
-        leave(timer);
-        timer.runAll();
-        context.resources().close();
+        try {
+            CallingThreadTimer timer = new CallingThreadTimer();
+            leave(timer);
+            timer.runAll();
+        } finally {
+            context.resources().close();
+        }
     }
 
     public BrokerEnvironment environment() {

@@ -71,8 +71,12 @@ final class HeartbeatLoop implements AutoCloseable {
 
     private void run() {
         next.cancel();
-        if (state != State.FENCED) {
+        if (state == State.FENCED) {
+            return;
+        }
+        try {
             state = heartbeat();
+        } finally {
             next = scheduler.schedule(Membership.INTERVAL_MS, this::run);
         }
     }

@@ -18,6 +18,7 @@ import org.milena.broker.controller.Controllership;
 import org.milena.broker.controller.TopicAdministration;
 import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.handler.cluster.ControllerApis;
+import org.milena.broker.handler.cluster.EnvelopeApi;
 import org.milena.broker.handler.cluster.TransactionPartitionApis;
 import org.milena.broker.handler.member.Members;
 import org.milena.broker.handler.transaction.NameClaims;
@@ -212,11 +213,12 @@ final class Clustered implements Topology {
     @Override
     public void registerInterBrokerApis(ApiRegistry apis, Operations operations, TransactionStage transactions) {
         Members members = new Members(nodeId, () -> image.get().clusterId(), secret, context.clock());
-        operations.register(apis, members);
+        operations.register(apis);
         apis.register(members.api());
-        apis.register(cacheLink.api(members));
-        ControllerApis.register(apis, members, controllership::answer);
-        TransactionPartitionApis.register(apis, members, replicas, transactions.durability(), transactions.coordinator(), transactions.names(),
+        apis.register(EnvelopeApi.api());
+        apis.register(cacheLink.api());
+        ControllerApis.register(apis, controllership::answer);
+        TransactionPartitionApis.register(apis, replicas, transactions.durability(), transactions.coordinator(), transactions.names(),
                 context.environment().server());
     }
 

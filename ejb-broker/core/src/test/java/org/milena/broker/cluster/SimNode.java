@@ -166,6 +166,23 @@ final class SimNode {
         broker.leave(threads);
     }
 
+    /** Another process registers with this broker's id, while this one keeps running. */
+    void supersede() {
+        cluster.store.register(new Member(id, cluster.store.newIncarnation(id, 0), 0, Member.State.STARTING, List.of(), null, Membership.LEVEL));
+    }
+
+    /** This broker's registration in the metadata store. */
+    Member registration() {
+        return cluster.store.view().members().stream().filter(member -> member.id() == id).findAny().orElseThrow();
+    }
+
+    /** Lets time pass, and counts the heartbeats that reach the metadata store meanwhile. */
+    long heartbeatsDuring(long ms) {
+        long before = registration().beats();
+        cluster.world.advance(ms);
+        return registration().beats() - before;
+    }
+
     /** The machine loses what was not on disk. */
     void powerCut(Random random) {
         threads.end();
@@ -305,7 +322,7 @@ final class SimNode {
     /** As a client does, in the latest version. */
     CompletableFuture<ApiMessage> ask(ApiMessage request) {
         ApiKeys key = ApiKeys.forId(request.apiKey());
-        return serve(-1, key, broker.apis().get(key).maxVersion(), request);
+        return serve(-1, key, broker.apis().get(key).spec().maxVersion(), request);
     }
 
     /** What the console and the REST API use. */
@@ -324,7 +341,7 @@ final class SimNode {
     CompletableFuture<Struct> serve(int from, PrivateApiKey api, Struct request) {
         SimRequest context = new SimRequest(threads, from, null, api.versionOf(request));
         threads.execute(() -> {
-            new RequestProcessor(broker.apis()).process(context, broker.apis().privateApi(api.id()), new StructMessage(api, request));
+            new RequestProcessor(broker.apis()).process(context, new StructMessage(api, request));
             serveFlushes();
         });
         return context.answer.thenApply(answer -> ((StructMessage) answer).struct());

@@ -65,7 +65,7 @@ public enum PrivateApiKey {
     /** Returns the size and the hit counts of a broker's segment cache. */
     CACHE_STATISTICS(30_019, "CacheStatistics", BROKER, new Version(StatisticsSchemas.REQUEST, CacheSchemas.STATISTICS_RESPONSE)),
     /** Forwards a request with the principal of its first sender. */
-    ENVELOPE(30_020, "Envelope", BROKER, new Version(EnvelopeSchemas.REQUEST, EnvelopeSchemas.RESPONSE)),
+    ENVELOPE(30_020, "BrokerEnvelope", BROKER, new Version(EnvelopeSchemas.REQUEST, EnvelopeSchemas.RESPONSE)),
     /** Has a follower flush its replica up to an offset. */
     FLUSH_REPLICA(30_100, "FlushReplica", BROKER, new Version(PartitionSchemas.FLUSH_REQUEST, PartitionSchemas.RESPONSE)),
     /** Returns the process that uses a resource manager's name at a broker. */

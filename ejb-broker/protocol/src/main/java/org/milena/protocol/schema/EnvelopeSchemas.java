@@ -5,7 +5,7 @@ import org.apache.kafka.common.protocol.types.Field;
 import org.apache.kafka.common.protocol.types.Schema;
 import org.apache.kafka.common.protocol.types.Type;
 
-/** Envelope, in which a broker forwards a request together with the principal of its first sender. */
+/** BrokerEnvelope, in which a broker forwards a request together with the principal of its first sender. */
 public final class EnvelopeSchemas {
 
     public static final Field PRINCIPAL_TYPE = new Field("principal_type", Type.STRING);

@@ -15,6 +15,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.milena.broker.api.access.Role;
+import org.milena.broker.api.access.User;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.GroupOperations.GroupOverview;
 import org.milena.broker.api.operation.GroupOperations.Members;
@@ -22,16 +24,19 @@ import org.milena.broker.api.operation.GroupOperations.NewOffset;
 import org.milena.broker.api.operation.GroupQuery;
 import org.milena.broker.api.operation.ListQuery;
 import org.milena.broker.api.operation.NameLimits;
+import org.milena.broker.api.operation.RecordOperations;
 import org.milena.broker.api.operation.RecordOperations.NewRecord;
 import org.milena.broker.api.operation.TopicOperations.Follower;
 import org.milena.broker.api.operation.TopicOperations.NewTopic;
 import org.milena.broker.api.operation.TopicOperations.Reader;
 import org.milena.broker.api.operation.TopicOperations.TopicOverview;
 import org.milena.broker.api.operation.TopicQuery;
+import org.milena.broker.handler.audit.AuditLog;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.operation.Operations;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.broker.testing.Logged;
 
 /** Whichever of three brokers an operator's console belongs to, it shows and changes the whole cluster. */
 class ConsoleOfClusterTest {
@@ -95,6 +100,26 @@ class ConsoleOfClusterTest {
                     NameLimits.NONE)).entries();
             assertThat(groups).extracting(GroupOverview::name).containsExactly("billing", "shipping", "tax");
             assertThat(groups).allMatch(group -> group.lag() == 2);
+        }
+    }
+
+    /** Each of these brokers has a user store of its own, so the others never learn of the user. */
+    @Test
+    void requestsAreForwardedForAUserWhomOnlyTheFirstBrokerKnowsAndAreAuditedOnce() throws Exception {
+        int first = brokers.get(0).broker().metadata().image().controllerId() % 3 + 1;
+        Caller bob = new Caller("bob", Caller.Origin.REST, "192.0.2.8");
+        brokers.get(first - 1).broker().access().users().save(ANNA, new User("bob", Role.OPERATOR, List.of("orders"), List.of(), false));
+        try (Logged audit = new Logged(AuditLog.CATEGORY)) {
+            get(operations(first).topics().create(bob, new NewTopic("orders", 3, 1, Map.of())));
+            until(() -> brokers.stream().mapToInt(broker -> broker.broker().replicas().partitions().size()).sum() == 3
+                    && brokers.get(first - 1).broker().metadata().image().topic("orders") != null);
+            RecordOperations records = operations(first).records();
+            for (int partition = 0; partition < 3; partition++) {
+                get(records.send(bob, "orders", new NewRecord(partition, null, null, new byte[] {7}, List.of())));
+                assertThat(get(records.read(bob, new RecordOperations.RecordQuery("orders", partition, 0, 10, false))).records()).hasSize(1);
+                get(records.deleteBefore(bob, "orders", partition, 1));
+            }
+            assertThat(audit.messages()).hasSize(4).allMatch(line -> line.contains(" by User:bob from 192.0.2.8 through rest: done "));
         }
     }
 

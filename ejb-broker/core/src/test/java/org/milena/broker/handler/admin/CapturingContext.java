@@ -9,7 +9,9 @@ import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.milena.broker.authorizer.Authorization;
 import org.milena.broker.handler.RequestContext;
+import org.milena.broker.testing.TestAuthorizers;
 import org.milena.broker.time.Timer;
 
 /**
@@ -77,6 +79,11 @@ final class CapturingContext implements RequestContext {
     @Override
     public KafkaPrincipal principal() {
         return KafkaPrincipal.ANONYMOUS;
+    }
+
+    @Override
+    public Authorization authorization() {
+        return TestAuthorizers.UNRESTRICTED;
     }
 
     @Override

@@ -6,7 +6,9 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.milena.broker.authorizer.Authorization;
 import org.milena.broker.handler.RequestContext;
+import org.milena.broker.testing.TestAuthorizers;
 import org.milena.broker.time.Timer;
 
 /** A request without a network: keeps the answer, once it has been seen to fit the version. */
@@ -44,6 +46,10 @@ final class RecordingContext implements RequestContext {
 
     @Override public KafkaPrincipal principal() {
         return KafkaPrincipal.ANONYMOUS;
+    }
+
+    @Override public Authorization authorization() {
+        return TestAuthorizers.UNRESTRICTED;
     }
 
     @Override public String listenerName() {

@@ -42,7 +42,7 @@ final class Addresses implements Node {
     /**
      * @param limits which names a caller may see
      * @param hereId this broker's {@code node.id}
-     * @param others by their ids; null where this broker is alone
+     * @param others by their ids
      */
     Addresses(ApiRegistry apis, Supplier<MetadataImage> metadata, Function<Caller, NameLimits> limits, int hereId, Node here,
               IntFunction<Node> others) {
@@ -102,11 +102,10 @@ final class Addresses implements Node {
             return here;
         }
         Set<Integer> known = image().brokers().stream().map(BrokerImage::id).collect(Collectors.toCollection(TreeSet::new));
-        if (others != null && known.contains(id)) {
+        if (known.contains(id)) {
             return others.apply(id);
         }
-        throw Errors.BROKER_NOT_AVAILABLE.exception(known.contains(id) ? "Broker " + id + " can't be asked from broker " + hereId
-                : "There is no broker " + id + "; the cluster has " + known);
+        throw Errors.BROKER_NOT_AVAILABLE.exception("There is no broker " + id + "; the cluster has " + known);
     }
 
     /** Of the whole cluster. */

@@ -32,7 +32,6 @@ final class ClusterNumbers {
     private final Executor threads;
     private final LongFunction<CompletableFuture<Void>> pauses;
 
-    /** @param peers null where this broker is alone: then there is nothing to tell */
     ClusterNumbers(Supplier<MetadataImage> metadata, int self, Peers peers, Executor threads, LongFunction<CompletableFuture<Void>> pauses) {
         this.metadata = metadata;
         this.self = self;
@@ -68,11 +67,11 @@ final class ClusterNumbers {
     }
 
     private CompletableFuture<List<Struct>> ask(PrivateApiKey key) {
-        if (peers == null) {
-            return CompletableFuture.completedFuture(List.of());
-        }
         List<CompletableFuture<Struct>> asked = metadata.get().brokers().stream().filter(broker -> broker.id() != self).map(broker ->
                 peers.send(broker.id(), key, new Struct(StatisticsSchemas.REQUEST)).exceptionally(unreachable -> null)).toList();
+        if (asked.isEmpty()) {
+            return CompletableFuture.completedFuture(List.of());
+        }
         return CompletableFuture.anyOf(CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new)), pauses.apply(PATIENCE_MS))
                 .thenApplyAsync(done -> asked.stream().map(each -> each.getNow(null)).filter(Objects::nonNull).toList(), threads);
     }

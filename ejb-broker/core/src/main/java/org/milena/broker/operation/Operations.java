@@ -44,14 +44,14 @@ public final class Operations implements AutoCloseable {
      * @param loops    gives an event loop that no disk ever blocks
      * @param answers  runs what callers do with answers, which may take its time
      * @param numbers  of this broker, for long lists
-     * @param peers    the other brokers; null where this one is alone
+     * @param peers    the other brokers
      */
     public Operations(ApiRegistry registry, Supplier<MetadataImage> metadata, Function<Caller, NameLimits> limits,
                       Supplier<BrokerConfig> config,
                       Supplier<Executor> loops, Executor answers, Timer timer, BrokerClock clock, LocalNumbers numbers, Peers peers) {
         this.nodeId = config.get().nodeId();
         this.here = new LocalNode(registry, loops, answers, timer);
-        Addresses addresses = new Addresses(registry, metadata, limits, nodeId, here, peers == null ? null : id -> new OtherNode(id, here, peers));
+        Addresses addresses = new Addresses(registry, metadata, limits, nodeId, here, id -> new OtherNode(id, here, peers));
         this.numbers = numbers;
         this.answers = answers;
         ClusterNumbers others = new ClusterNumbers(metadata, nodeId, peers, answers, here::pause);

@@ -37,6 +37,7 @@ import org.milena.broker.authorizer.Authorizer;
 import org.milena.broker.authorizer.Decision;
 import org.milena.broker.authorizer.Operation;
 import org.milena.broker.authorizer.Resource;
+import org.milena.broker.cluster.NoPeers;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.handler.audit.AuditLog;
@@ -79,7 +80,7 @@ class AccessTest {
         server = new BrokerServer(config, loops, List.of(loops.newDirectoryLoops(1, 0)), registry, RequestListener.NONE, () -> true);
         server.start();
         operations = new Operations(registry, broker.broker().metadata()::image, caller -> NameLimits.NONE, () -> BrokerConfig.of(Map.of()),
-                loops::controlExecutor, answers, loops.timer(), BrokerClock.SYSTEM, new LocalNumbers(null, null, null, null, null), null);
+                loops::controlExecutor, answers, loops.timer(), BrokerClock.SYSTEM, new LocalNumbers(null, null, null, null, null), new NoPeers());
     }
 
     @AfterEach

@@ -49,7 +49,7 @@ final class DescribeConfigsHandler implements RequestHandler<DescribeConfigsRequ
 
     Api<DescribeConfigsRequestData, DescribeConfigsResponseData> api() {
         return new Api<>(ApiSpec.of(ApiKeys.DESCRIBE_CONFIGS, 1, 4),
-                Routing.anyBroker(),
+                Routing.anyBroker(), // a broker's own configs must be requested from that broker
                 AccessRule.of(DescribeConfigsHandler::authorize),
                 ResponseFilter.none(),
                 Audit.none(),

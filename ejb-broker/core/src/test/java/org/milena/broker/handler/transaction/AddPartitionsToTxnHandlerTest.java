@@ -15,6 +15,7 @@ import org.apache.kafka.common.message.AddPartitionsToTxnResponseData.AddPartiti
 import org.junit.jupiter.api.Test;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.metadata.MetadataImage;
+import org.milena.broker.testing.TestAuthorizers;
 
 class AddPartitionsToTxnHandlerTest {
 
@@ -29,6 +30,9 @@ class AddPartitionsToTxnHandlerTest {
                     }
                     if (method.getName().equals("member")) {
                         return -1;
+                    }
+                    if (method.getName().equals("authorization")) {
+                        return TestAuthorizers.UNRESTRICTED;
                     }
                     assertThat(method.getName()).isEqualTo("reply");
                     answers.add((AddPartitionsToTxnResponseData) args[0]);

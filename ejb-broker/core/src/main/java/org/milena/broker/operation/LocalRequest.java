@@ -1,8 +1,6 @@
 package org.milena.broker.operation;
 
-import io.netty.util.NetUtil;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -16,6 +14,9 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.milena.broker.api.operation.Caller;
+import org.milena.broker.authorizer.Authorization;
+import org.milena.broker.authorizer.Authorizer;
+import org.milena.broker.authorizer.Principal;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.time.Timer;
 
@@ -26,6 +27,7 @@ import org.milena.broker.time.Timer;
 final class LocalRequest implements RequestContext {
 
     private final Caller caller;
+    private final Authorization authorization;
     private final ApiKeys key;
     private final short version;
     private final int number;
@@ -42,8 +44,9 @@ final class LocalRequest implements RequestContext {
     private boolean abandoned;
 
     /** @param key null for a request of our own */
-    LocalRequest(Caller caller, ApiKeys key, short version, int number, Executor loop, Executor answers, Timer timer) {
+    LocalRequest(Caller caller, Authorizer authorizer, ApiKeys key, short version, int number, Executor loop, Executor answers, Timer timer) {
         this.caller = caller;
+        this.authorization = new Authorization(authorizer, Principal.of(caller));
         this.key = key;
         this.version = version;
         this.number = number;
@@ -174,20 +177,19 @@ final class LocalRequest implements RequestContext {
         return listenerName();
     }
 
-    /** What is no address in digits is no address: no name server is asked. */
     @Override
     public InetAddress clientAddress() {
-        byte[] digits = caller.address() == null ? null : NetUtil.createByteArrayFromIpAddressString(caller.address());
-        try {
-            return InetAddress.getByAddress(digits == null ? new byte[4] : digits);
-        } catch (UnknownHostException e) {
-            throw new IllegalStateException("An address has 4 or 16 bytes", e);
-        }
+        return authorization.principal().host();
     }
 
     @Override
     public KafkaPrincipal principal() {
-        return new KafkaPrincipal(KafkaPrincipal.USER_TYPE, caller.name());
+        return authorization.principal().identity();
+    }
+
+    @Override
+    public Authorization authorization() {
+        return authorization;
     }
 
     @Override

@@ -1,0 +1,66 @@
+package org.milena.broker.handler;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.ToIntFunction;
+import org.apache.kafka.common.errors.NotControllerException;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
+import org.milena.broker.controller.channel.ControllerRequests;
+import org.milena.broker.time.Timer;
+
+/** Serves a request if this broker is the controller, and otherwise forwards it there (KIP-590). */
+final class ControllerRouting<T extends ApiMessage> implements Routing<T> {
+
+    private final ControllerRequests controller;
+    private final ToIntFunction<T> timeoutMs;
+
+    ControllerRouting(ControllerRequests controller, ToIntFunction<T> timeoutMs) {
+        this.controller = controller;
+        this.timeoutMs = timeoutMs;
+    }
+
+    @Override
+    public void dispatch(RequestContext context, T request, RequestHandler<T> handler) {
+        if (controller.areHere()) {
+            handler.handle(context, request);
+        } else if (context.member() >= 0) { // the sending broker retries, so a request never travels in a circle
+            throw new NotControllerException("This broker is not the controller");
+        } else {
+            forward(context, request, handler);
+        }
+    }
+
+    private void forward(RequestContext context, T request, RequestHandler<T> handler) {
+        int timeout = timeoutMs.applyAsInt(request);
+        CompletableFuture<ApiMessage> answer = controller.forward(context.authorization(), context.apiKey(), context.apiVersion(), request, timeout);
+        AtomicBoolean answered = new AtomicBoolean();
+        Timer.Task patience = timeout <= 0 ? () -> { } : context.schedule(timeout, () -> {
+            if (answered.compareAndSet(false, true)) {
+                context.fail(new TimeoutException("The controller has not answered within the request's timeout of " + timeout + " ms"));
+            }
+        });
+        answer.whenComplete((response, error) -> {
+            if (!answered.compareAndSet(false, true)) {
+                return;
+            }
+            patience.cancel();
+            if (error == null) {
+                context.reply(response);
+            } else if (Errors.maybeUnwrapException(error) instanceof NotControllerException && controller.areHere()) {
+                context.executor().execute(() -> serve(context, request, handler));
+            } else {
+                context.fail(Errors.maybeUnwrapException(error));
+            }
+        });
+    }
+
+    private void serve(RequestContext context, T request, RequestHandler<T> handler) {
+        try {
+            handler.handle(context, request);
+        } catch (RuntimeException | Error e) { // the client waits for a response
+            context.fail(e);
+        }
+    }
+}

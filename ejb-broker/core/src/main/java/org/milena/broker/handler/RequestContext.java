@@ -6,8 +6,6 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.milena.broker.authorizer.Authorization;
-import org.milena.broker.authorizer.Authorizer;
-import org.milena.broker.authorizer.Principal;
 import org.milena.broker.time.Timer;
 
 /**
@@ -19,7 +17,7 @@ import org.milena.broker.time.Timer;
  */
 public interface RequestContext {
 
-    /** Null for a request of our own ({@link org.milena.broker.handler.PrivateApi}), where {@link #fail} closes the connection. */
+    /** Null for a private API, where {@link #fail} closes the connection. */
     ApiKeys apiKey();
 
     short apiVersion();
@@ -34,9 +32,7 @@ public interface RequestContext {
     KafkaPrincipal principal();
 
     /** The broker's authorizer, bound to the sender of this request. A connection returns the same object for each of its requests. */
-    default Authorization authorization() {
-        return new Authorization(Authorizer.ALLOW_ALL, new Principal(principal(), clientAddress(), Principal.Origin.CLIENT));
-    }
+    Authorization authorization();
 
     /**
      * The listener the client connected to, e.g. {@code PLAINTEXT}; for requests from inside the server, what they came through, e.g. {@code

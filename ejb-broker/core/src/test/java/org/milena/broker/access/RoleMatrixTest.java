@@ -77,6 +77,12 @@ class RoleMatrixTest {
     }
 
     @Test
+    void everyApiHasARow() throws IOException {
+        assertThat(matrix().stream().map(line -> row(line).split(":")[0]))
+                .containsAll(broker.broker().apis().all().stream().map(api -> api.spec().name()).toList());
+    }
+
+    @Test
     void anUnknownUserIsRefusedEveryRequest() throws IOException {
         for (String line : matrix()) {
             assertThat(decide(new Caller("eve", Caller.Origin.CONSOLE, null), requests.get(row(line)))).as(row(line))

@@ -6,7 +6,9 @@ import java.util.concurrent.Executor;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.milena.broker.authorizer.Authorization;
 import org.milena.broker.handler.RequestContext;
+import org.milena.broker.testing.TestAuthorizers;
 import org.milena.broker.time.Timer;
 
 /** A request of another broker, in the simulation. */
@@ -58,6 +60,11 @@ final class SimRequest implements RequestContext {
     @Override
     public int member() {
         return member;
+    }
+
+    @Override
+    public Authorization authorization() {
+        return TestAuthorizers.UNRESTRICTED;
     }
 
     @Override

@@ -158,7 +158,7 @@ class CacheSavingsTest {
 
     /** By frames without a socket, as the connector does. */
     private void readInTheVm() throws Exception {
-        Node node = new OverTheWireTest.RemoteNode(leader().inVmAccess().apply(1, () -> { }));
+        Node node = new OverTheWireTest.RemoteNode(leader().apis(), leader().inVmAccess().apply(1, () -> { }));
         for (long next = 0; next < RECORDS;) {
             FetchRequestData request = new FetchRequestData().setMaxBytes(1 << 20).setTopics(List.of(new FetchRequestData.FetchTopic()
                     .setTopic(PARTITION.topic()).setTopicId(leader().metadata().image().topic(PARTITION.topic()).id())

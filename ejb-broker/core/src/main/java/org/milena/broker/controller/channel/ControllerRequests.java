@@ -6,26 +6,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.kafka.common.errors.NotControllerException;
 import org.apache.kafka.common.errors.RetriableException;
-import org.apache.kafka.common.message.AlterConfigsResponseData;
-import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData;
-import org.apache.kafka.common.message.CreatePartitionsResponseData;
-import org.apache.kafka.common.message.CreateTopicsResponseData;
-import org.apache.kafka.common.message.DeleteTopicsResponseData;
-import org.apache.kafka.common.message.ElectLeadersResponseData;
-import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData;
-import org.apache.kafka.common.message.ListPartitionReassignmentsResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.requests.AbstractResponse;
-import org.apache.kafka.common.requests.AlterConfigsResponse;
-import org.apache.kafka.common.requests.AlterPartitionReassignmentsResponse;
-import org.apache.kafka.common.requests.CreatePartitionsResponse;
-import org.apache.kafka.common.requests.CreateTopicsResponse;
-import org.apache.kafka.common.requests.DeleteTopicsResponse;
-import org.apache.kafka.common.requests.ElectLeadersResponse;
-import org.apache.kafka.common.requests.IncrementalAlterConfigsResponse;
-import org.apache.kafka.common.requests.ListPartitionReassignmentsResponse;
 import org.milena.broker.authorizer.Authorization;
 import org.milena.broker.cluster.Peers;
 import org.milena.broker.metadata.MetadataImage;
@@ -140,7 +125,7 @@ public final class ControllerRequests {
 
         private void answered(ApiMessage response, Throwable error) {
             Throwable cause = error == null ? null : Errors.maybeUnwrapException(error);
-            if (cause instanceof RetriableException || error == null && isRefused(api, response)) {
+            if (cause instanceof RetriableException || error == null && isRefused(api, version, response)) {
                 again(cause);
             } else if (error == null) {
                 answer.complete(response);
@@ -159,18 +144,8 @@ public final class ControllerRequests {
     }
 
     /** Nothing was done, because the broker that was asked is not the controller. */
-    private static boolean isRefused(ApiKeys api, ApiMessage answer) {
-        AbstractResponse response = switch (api) {
-            case CREATE_TOPICS -> new CreateTopicsResponse((CreateTopicsResponseData) answer);
-            case DELETE_TOPICS -> new DeleteTopicsResponse((DeleteTopicsResponseData) answer);
-            case CREATE_PARTITIONS -> new CreatePartitionsResponse((CreatePartitionsResponseData) answer);
-            case ALTER_CONFIGS -> new AlterConfigsResponse((AlterConfigsResponseData) answer);
-            case INCREMENTAL_ALTER_CONFIGS -> new IncrementalAlterConfigsResponse((IncrementalAlterConfigsResponseData) answer);
-            case ELECT_LEADERS -> new ElectLeadersResponse((ElectLeadersResponseData) answer);
-            case ALTER_PARTITION_REASSIGNMENTS -> new AlterPartitionReassignmentsResponse((AlterPartitionReassignmentsResponseData) answer);
-            case LIST_PARTITION_REASSIGNMENTS -> new ListPartitionReassignmentsResponse((ListPartitionReassignmentsResponseData) answer);
-            default -> throw new IllegalArgumentException(api + " is not the controller's");
-        };
+    private static boolean isRefused(ApiKeys api, short version, ApiMessage answer) {
+        AbstractResponse response = AbstractResponse.parseResponse(api, MessageUtil.toByteBufferAccessor(answer, version), version);
         return response.errorCounts().keySet().equals(Set.of(Errors.NOT_CONTROLLER));
     }
 }

@@ -1,7 +1,6 @@
 /**
- * Users of the console and the REST interface: who they are, what they may ask of the broker, and what they changed. {@link
- * org.milena.broker.access.AccessControl} puts it together; {@link org.milena.broker.access.Permissions} decides on each request, by {@link
- * org.milena.broker.access.Rules}. Uses the requests and the audit of {@code handler}, and a database through {@link
+ * Users of the console and the REST API: their logins, their roles and the audit of their changes. {@link org.milena.broker.access.AccessControl}
+ * wires the parts, and {@link org.milena.broker.access.RoleAuthorizer} authorizes by role and prefix. The database is behind {@link
  * org.milena.broker.access.AccessStore}.
  */
 package org.milena.broker.access;

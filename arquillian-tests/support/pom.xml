@@ -6,6 +6,7 @@
   <artifactId>milena-test-support</artifactId>
   <name>Milena :: tests :: support</name>
   <description>The server launcher, port allocator and wait helper of all tests. It depends on no other module, so every module can use it.</description>
+  <properties><milena.first-tier-only>true</milena.first-tier-only></properties>
   <dependencies>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId></dependency>
     <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId></dependency>

@@ -6,6 +6,7 @@
   <artifactId>milena-client</artifactId>
   <name>Milena: client, plain Java</name>
   <description>Speaks to brokers in Kafka's protocol, without a server. Nothing of the broker may be a dependency, in tests neither, so that the broker can depend on it.</description>
+  <properties><milena.first-tier-only>true</milena.first-tier-only></properties>
   <dependencies>
     <!-- its records to send and their headers, which need nothing themselves -->
     <dependency><groupId>org.milena</groupId><artifactId>milena-connector-api</artifactId></dependency>

@@ -6,6 +6,8 @@
   <artifactId>milena-broker-core</artifactId>
   <name>Milena: broker, plain Java</name>
   <description>Everything the broker does, without a server: no Jakarta type is on this module's class path.</description>
+  <!-- Many tests wait more than they compute, and the EAR cannot be built until they end. -->
+  <properties><forkCount>3</forkCount></properties>
   <dependencies>
     <dependency><groupId>org.milena</groupId><artifactId>milena-broker-api</artifactId></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-protocol</artifactId></dependency>
@@ -36,10 +38,9 @@
   </dependencies>
   <build>
     <plugins>
-      <plugin><!-- many tests wait more than they compute -->
+      <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <forkCount>2</forkCount>
           <systemPropertyVariables><java.util.logging.config.file>${project.basedir}/src/test/resources/logging.properties</java.util.logging.config.file></systemPropertyVariables>
         </configuration>
       </plugin>
@@ -49,4 +50,14 @@
       </plugin>
     </plugins>
   </build>
+  <profiles>
+    <profile><!-- fault tests start further JVMs, and ClassLoaderTest needs the optimizing compiler -->
+      <id>second-tier</id>
+      <properties><forkCount>2</forkCount><milena.test.jit.level>4</milena.test.jit.level></properties>
+    </profile>
+    <profile>
+      <id>long</id>
+      <properties><forkCount>2</forkCount></properties>
+    </profile>
+  </profiles>
 </project>

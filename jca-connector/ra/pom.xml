@@ -6,6 +6,7 @@
   <artifactId>milena-connector-ra</artifactId>
   <name>Milena: JCA connector, implementation</name>
   <description>The resource adapter around milena-client.</description>
+  <properties><milena.first-tier-only>true</milena.first-tier-only></properties>
   <dependencies>
     <dependency><groupId>org.milena</groupId><artifactId>milena-connector-api</artifactId></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-client</artifactId></dependency>
@@ -21,6 +22,10 @@
   </dependencies>
   <build>
     <plugins>
+      <plugin><!-- these tests wait more than they compute -->
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration><forkCount>2</forkCount></configuration>
+      </plugin>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration><archive><manifest><addDefaultImplementationEntries>true</addDefaultImplementationEntries></manifest></archive></configuration>

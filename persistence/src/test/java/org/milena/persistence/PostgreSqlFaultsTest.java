@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.milena.persistence.testing.PostgreSql;
+import org.milena.testing.Wait;
 
 /** A real PostgreSQL that fails over, becomes read-only or goes silent. The timeout only ends a test whose call has no deadline. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -293,9 +294,7 @@ class PostgreSqlFaultsTest {
     private static void setReadOnly(String value) throws SQLException {
         execute("alter system set default_transaction_read_only = " + value);
         execute("select pg_reload_conf()");
-        while (!query("show transaction_read_only").equals(value)) {
-            Thread.onSpinWait();
-        }
+        Wait.until("transaction_read_only is " + value, () -> query("show transaction_read_only").equals(value));
     }
 
     private static void execute(String sql) throws SQLException {

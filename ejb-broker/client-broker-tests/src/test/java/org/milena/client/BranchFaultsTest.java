@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
@@ -31,6 +31,7 @@ import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.testing.Logged;
 import org.milena.connector.OutboundRecord;
 import org.milena.protocol.PrivateApiKey;
+import org.milena.testing.Wait;
 
 /** Brokers that go and come within a branch, and transaction managers that end one while it is used. */
 @Timeout(60)
@@ -94,15 +95,14 @@ class BranchFaultsTest {
     }
 
     private void untilTheCoordinatorIsThere(Cluster cluster) {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-        while (true) {
+        Wait.until("the transaction coordinator", () -> {
             try {
                 manager.recover(cluster);
-                return;
-            } catch (XAException e) {
-                assertThat(System.nanoTime()).as(e.getMessage()).isLessThan(deadline);
+                return true;
+            } catch (XAException unavailable) {
+                return false;
             }
-        }
+        });
     }
 
     /** The transaction manager is told that nobody knows, and asks no more; the log tells later, and the transactional id is used again. */
@@ -121,20 +121,20 @@ class BranchFaultsTest {
                 assertRefused(XAException.XA_HEURHAZ, () -> manager.commit(hasty, unsure, true));
                 manager.forget(cluster, unsure);
                 unheard.now = false;
-                boolean again = false;
-                int next = 0;
-                for (long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30); !again; next++) { // ids rest for a while
-                    assertThat(System.nanoTime()).as("the id comes back").isLessThan(deadline);
+                AtomicInteger next = new AtomicInteger();
+                Wait.until("the transactional id is used again", () -> {
                     Xid xid = ResourceManagerTest.xid();
                     Branch later = manager.begin(cluster, xid, 60_000);
                     later.send(List.of(OutboundRecord.to("t").partition(0).value("next")));
-                    again = later.name().transactionalId().equals(id);
+                    boolean again = later.name().transactionalId().equals(id);
                     manager.commit(cluster, xid, true);
-                }
+                    next.incrementAndGet();
+                    return again;
+                });
                 assertThat(log.messages()).containsExactly("Branch " + unsure + " of rm, of whose outcome nobody knew, "
                         + (committed ? "was committed" : "was not committed, and is rolled back"));
-                List<String> values = ProducerTest.read(broker, "t", next + (committed ? 1 : 0), "isolation.level", "read_committed").stream()
-                        .map(ConsumerRecord::value).toList();
+                List<String> values = ProducerTest.read(broker, "t", next.get() + (committed ? 1 : 0), "isolation.level", "read_committed")
+                        .stream().map(ConsumerRecord::value).toList();
                 assertThat(values.contains("unsure")).isEqualTo(committed);
             }
         }
@@ -157,17 +157,21 @@ class BranchFaultsTest {
                 if (askedAgain) {
                     manager.rollback(cluster, xid);
                 }
-                int next = 0;
-                for (long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30); log.messages().isEmpty(); next++) {
-                    assertThat(System.nanoTime()).as("it is told of").isLessThan(deadline);
+                AtomicInteger next = new AtomicInteger();
+                Wait.until("the outcome is logged", () -> {
+                    if (!log.messages().isEmpty()) {
+                        return true;
+                    }
                     Xid another = ResourceManagerTest.xid();
                     manager.begin(cluster, another, 60_000).send(List.of(OutboundRecord.to("t").partition(0).value("next")));
                     manager.commit(cluster, another, true);
-                }
+                    next.incrementAndGet();
+                    return false;
+                });
                 assertThat(log.messages()).containsExactly("Branch " + xid
                         + " of rm, of whose outcome nobody knew, was not committed, and is rolled back");
                 assertThat(manager.recover(cluster)).isEmpty();
-                assertThat(ProducerTest.read(broker, "t", next, "isolation.level", "read_committed")).extracting(ConsumerRecord::value)
+                assertThat(ProducerTest.read(broker, "t", next.get(), "isolation.level", "read_committed")).extracting(ConsumerRecord::value)
                         .containsOnly("next");
             }
         }
@@ -196,9 +200,10 @@ class BranchFaultsTest {
                     assertRefused(XAException.XAER_RMFAIL, () -> manager.commit(hasty, xid, false));
                 }
                 unheard.onlyOf = ids.get(silent);
-                for (long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30); log.messages().isEmpty(); manager.settle(cluster)) {
-                    assertThat(System.nanoTime()).as("the other is committed").isLessThan(deadline);
-                }
+                Wait.until("the other branch is committed", () -> {
+                    manager.settle(cluster);
+                    return !log.messages().isEmpty();
+                });
                 assertThat(log.messages()).containsExactly("Branch " + xids.get(1 - silent) + " of rm, of whose outcome nobody knew, was committed");
             }
         }

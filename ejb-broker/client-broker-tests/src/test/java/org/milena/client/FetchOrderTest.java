@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.testing.Wait;
 
 /** An Apache Kafka fills its answer in the order in which it is asked, and only the first batch in it may be larger than the limits. */
 @Timeout(120)
@@ -67,9 +68,9 @@ class FetchOrderTest {
                     producer.send(new ProducerRecord<>(partition.substring(0, at), Integer.valueOf(partition.substring(at + 1)), "k", "v")).get();
                     member.take(partition, 1);
                     String last = (partition.startsWith("a") ? a : b) + partition.substring(at);
-                    Member.await(() -> listening.last.size() == 3 && listening.last.get(2).equals(last));
+                    Wait.until("a fetch with " + last + " last", () -> listening.last.size() == 3 && listening.last.get(2).equals(last));
                 }
-                Member.await(() -> listening.last.equals(List.of(a + "-1", a + "-0", b + "-0")));
+                Wait.until("the rotated fetch order", () -> listening.last.equals(List.of(a + "-1", a + "-0", b + "-0")));
             }
         }
     }

@@ -30,6 +30,7 @@ import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.connector.OutboundRecord;
 import org.milena.connector.RecordHeader;
+import org.milena.testing.Wait;
 
 /** A member of consumer groups against a real broker. */
 @Timeout(120)
@@ -138,12 +139,13 @@ class GroupConsumerTest {
         Member killed = new Member(broker, Way.SOCKET, of(first, instance, topic));
         try (Member sibling = new Member(broker, Way.SOCKET, of(first, instance.isEmpty() ? "" : "sibling", topic));
                 Member neighbour = new Member(broker, Way.IN_VM, of(new ServerProcess("s2", "1"), instance.isEmpty() ? "" : "neighbour", topic))) {
-            Member.await(() -> killed.feeds.size() + sibling.feeds.size() + neighbour.feeds.size() == 4 && !neighbour.feeds.isEmpty());
+            Wait.until("all partitions are assigned",
+                    () -> killed.feeds.size() + sibling.feeds.size() + neighbour.feeds.size() == 4 && !neighbour.feeds.isEmpty());
             killed.vanish();
             sibling.vanish();
             try (Member successor = new Member(broker, Way.SOCKET, of(new ServerProcess("s", "2"), instance, topic));
                     Member brother = new Member(broker, Way.SOCKET, of(new ServerProcess("s", "2"), instance.isEmpty() ? "" : "sibling", topic))) {
-                Member.await(() -> !successor.feeds.isEmpty() && !brother.feeds.isEmpty()
+                Wait.until("both successors have partitions", () -> !successor.feeds.isEmpty() && !brother.feeds.isEmpty()
                         && successor.feeds.size() + brother.feeds.size() + neighbour.feeds.size() == 4);
                 assertThat(neighbour.lost).as("nobody signs off another server's").isEmpty();
             }
@@ -157,7 +159,7 @@ class GroupConsumerTest {
         try (Member first = new Member(broker, Way.SOCKET, of(new ServerProcess("twin", "1"), "", "twins"))) {
             first.awaitPartitions(2);
             try (Member second = new Member(broker, Way.SOCKET, of(new ServerProcess("twin", "2"), "", "twins"))) {
-                Member.await(() -> first.feeds.size() == 1 && second.feeds.size() == 1);
+                Wait.until("each member has one partition", () -> first.feeds.size() == 1 && second.feeds.size() == 1);
                 assertThat(first.lost).isEmpty();
             }
         }
@@ -207,7 +209,7 @@ class GroupConsumerTest {
         ConsumerConfig small = new ConsumerConfig("g-full", null, null, null, List.of("full"), null, OffsetReset.parse("earliest"), 300_000, 1, 500, 2_000, 2_000);
         Member member = new Member(broker, Way.SOCKET, small);
         PartitionFeed feed = member.feed("full-0");
-        Member.await(() -> feed.wanted() < 0);
+        Wait.until("the feed is full", () -> feed.wanted() < 0);
         member.close();
         assertThat(feed.take(100)).hasSizeBetween(2, 8);
     }
@@ -238,7 +240,7 @@ class GroupConsumerTest {
             first.keepRevoked = true;
             first.awaitPartitions(2);
             try (Member second = member(Way.SOCKET, "g-kept", "kept")) {
-                Member.await(() -> first.feeds.values().stream().anyMatch(PartitionFeed::isRevoked));
+                Wait.until("a partition is revoked", () -> first.feeds.values().stream().anyMatch(PartitionFeed::isRevoked));
                 PartitionFeed revoked = first.feeds.values().stream().filter(PartitionFeed::isRevoked).findFirst().orElseThrow();
                 assertThat(second.feeds).isEmpty();
                 revoked.commit(new GroupOffset(3, -1, ""), 5_000);
@@ -261,9 +263,9 @@ class GroupConsumerTest {
                         .isInstanceOfSatisfying(ClientException.class, e -> assertThat(e.error()).isEqualTo(Errors.UNKNOWN_MEMBER_ID))
                         .hasMessageStartingWith("Committing offset 5 of group g-silent for silent-0: ");
                 sleeper.silent = false;
-                Member.await(() -> sleeper.lost.contains(before));
+                Wait.until("the partition is lost", () -> sleeper.lost.contains(before));
             }
-            Member.await(() -> sleeper.feeds.containsKey("silent-0"));
+            Wait.until("the partition is assigned again", () -> sleeper.feeds.containsKey("silent-0"));
             assertThat(sleeper.feed("silent-0").start().offset()).isEqualTo(2);
             assertThat(before.isLost()).isTrue();
             assertThatThrownBy(() -> before.commit(GroupOffset.at(5), 5_000)).hasMessage("silent-0 was taken away from this member of group g-silent");
@@ -277,7 +279,7 @@ class GroupConsumerTest {
         try (Member other = new Member(broker, Way.SOCKET, with("g-static", "two", List.of("static"), null, "earliest"))) {
             List<String> before;
             try (Member member = new Member(broker, Way.SOCKET, one)) {
-                Member.await(() -> member.feeds.size() == 1 && other.feeds.size() == 1);
+                Wait.until("each member has one partition", () -> member.feeds.size() == 1 && other.feeds.size() == 1);
                 before = List.copyOf(member.feeds.keySet());
             }
             try (Member again = new Member(broker, Way.SOCKET, one)) {
@@ -319,7 +321,7 @@ class GroupConsumerTest {
         topic("none", 1);
         send("none", 0, 0, 5);
         try (Member member = new Member(broker, Way.SOCKET, with("g-none", null, List.of("none"), null, "none"))) {
-            Member.await(member.consumer::isMember);
+            Wait.until("the consumer has joined", member.consumer::isMember);
             assertThat(member.feeds).isEmpty();
         }
         try (Admin admin = Admin.create(broker.properties())) {

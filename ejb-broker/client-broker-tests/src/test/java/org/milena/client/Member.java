@@ -1,15 +1,13 @@
 package org.milena.client;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BooleanSupplier;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.testing.Wait;
 
 /** A member of a group on a thread of its own; what it is assigned is kept, what is revoked given back at once unless told otherwise. */
 final class Member implements GroupConsumer.Listener, AutoCloseable {
@@ -42,7 +40,7 @@ final class Member implements GroupConsumer.Listener, AutoCloseable {
     private void run() {
         while (!stopped) {
             if (silent) {
-                Thread.onSpinWait();
+                Wait.until("the end of the silence", () -> !silent || stopped);
             } else {
                 consumer.poll(100);
             }
@@ -71,21 +69,13 @@ final class Member implements GroupConsumer.Listener, AutoCloseable {
         lost.add(feed);
     }
 
-    static void await(BooleanSupplier condition) {
-        long deadline = System.nanoTime() + 30_000_000_000L;
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).as("in time").isLessThan(deadline);
-            Thread.onSpinWait();
-        }
-    }
-
     Collection<String> awaitPartitions(int count) {
-        await(() -> feeds.size() == count);
+        Wait.until(count + " partitions are assigned", () -> feeds.size() == count);
         return new TreeMap<>(feeds).keySet();
     }
 
     PartitionFeed feed(String partition) {
-        await(() -> feeds.containsKey(partition));
+        Wait.until(partition + " is assigned", () -> feeds.containsKey(partition));
         return feeds.get(partition);
     }
 
@@ -93,11 +83,10 @@ final class Member implements GroupConsumer.Listener, AutoCloseable {
     List<ConsumedRecord> take(String partition, int count) throws Exception {
         PartitionFeed feed = feed(partition);
         List<ConsumedRecord> taken = new ArrayList<>();
-        long deadline = System.nanoTime() + 30_000_000_000L;
-        while (taken.size() < count) {
+        Wait.forValue(count + " records", () -> {
             taken.addAll(feed.take(count - taken.size()));
-            assertThat(System.nanoTime()).as("%s of %s records", taken.size(), count).isLessThan(deadline);
-        }
+            return taken.size();
+        }, size -> size >= count);
         return taken;
     }
 

@@ -28,6 +28,7 @@ import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.connector.OutboundRecord;
 import org.milena.connector.RecordMetadata;
+import org.milena.testing.Wait;
 
 /** Sending to a real broker; what arrives is read by Kafka's own consumer. */
 class ProducerTest {
@@ -66,11 +67,11 @@ class ProducerTest {
             List<TopicPartition> partitions = consumer.partitionsFor(topic).stream().map(p -> new TopicPartition(topic, p.partition())).toList();
             consumer.assign(partitions);
             consumer.seekToBeginning(partitions);
-            long deadline = System.nanoTime() + 30_000_000_000L;
-            while (all.size() < count || consumer.endOffsets(partitions).entrySet().stream().anyMatch(end -> consumer.position(end.getKey()) < end.getValue())) {
+            Wait.forValue(count + " records and the log end", () -> {
                 consumer.poll(Duration.ofMillis(100)).forEach(all::add);
-                assertThat(System.nanoTime()).as("read %s of %s", all.size(), count).isLessThan(deadline);
-            }
+                return all.size();
+            }, size -> size >= count
+                    && consumer.endOffsets(partitions).entrySet().stream().allMatch(end -> consumer.position(end.getKey()) >= end.getValue()));
         }
         assertThat(all).hasSize(count);
         return all;

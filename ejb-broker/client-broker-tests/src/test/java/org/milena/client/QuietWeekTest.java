@@ -18,6 +18,7 @@ import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.time.BrokerClock;
 import org.milena.connector.OutboundRecord;
+import org.milena.testing.Wait;
 
 /** Nothing is sent for longer than a broker remembers who sent. */
 @Timeout(60)
@@ -47,11 +48,10 @@ class QuietWeekTest {
         try (EmbeddedBroker broker = EmbeddedBroker.start(dir, new InMemoryMetadataStore(), settings, Thread::new, brokersClock);
                 Cluster cluster = new Cluster(Way.IN_VM.to(broker), ClientConfig.DEFAULT); Admin admin = Admin.create(broker.properties())) {
             List<String> before = threeAtATime(manager, cluster);
-            long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-            while (!admin.listTransactions().all().get().isEmpty()) { // the last markers may be written after the first week
-                assertThat(System.nanoTime()).as("the broker forgets the transactional ids").isLessThan(deadline);
+            Wait.until("the transactional ids expire", () -> { // the last markers may be written after the first week
                 daysPassed.addAndGet(8);
-            }
+                return admin.listTransactions().all().get().isEmpty();
+            });
             assertThat(threeAtATime(manager, cluster)).as("transactional ids").isEqualTo(before);
         }
     }

@@ -9,7 +9,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
@@ -33,6 +32,7 @@ import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.connector.OutboundRecord;
 import org.milena.protocol.PrivateApiKey;
+import org.milena.testing.Wait;
 
 /** Branches against a real broker, as a transaction manager drives them, seen by Kafka's consumer. */
 @Timeout(60)
@@ -309,13 +309,12 @@ class ResourceManagerTest {
     }
 
     private static long offset(String group, String topic) throws Exception {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
         Map<TopicPartition, Long> found = new HashMap<>();
         try (Admin admin = Admin.create(broker.properties())) {
-            while (found.isEmpty()) { // the markers follow the answer
-                assertThat(System.nanoTime()).isLessThan(deadline);
+            Wait.until("a committed offset", () -> { // the markers follow the response
                 admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata().get().forEach((tp, o) -> found.put(tp, o.offset()));
-            }
+                return !found.isEmpty();
+            });
         }
         return found.get(new TopicPartition(topic, 0));
     }
@@ -344,10 +343,7 @@ class ResourceManagerTest {
             assertThatThrownBy(() -> branch.sendOffsets(new GroupMember(group, "nobody", 3, null), Map.of(first(cluster, topic), GroupOffset.at(99))))
                     .hasMessageStartingWith("The offset of group " + group + " for " + topic + "-0 was refused with ");
             assertRefused(XAException.XA_RBROLLBACK, () -> manager.prepare(cluster, stranger));
-            long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-            while (offset(group, topic) != 8) {
-                assertThat(System.nanoTime()).isLessThan(deadline);
-            }
+            Wait.until("committed offset 8", () -> offset(group, topic) == 8);
         }
     }
 

@@ -37,6 +37,7 @@ import org.milena.broker.api.operation.OffsetTarget;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.connector.OutboundRecord;
+import org.milena.testing.Wait;
 
 /** A consumer fails at a record again and again, so its group is active. An operator moves it on in one step, and nobody restarts it. */
 @Timeout(120)
@@ -165,7 +166,7 @@ class StuckGroupTest {
             stuck.commit(GroupOffset.at(2), 5_000);
             moveBehindThePoison("beans");
             assertThatThrownBy(() -> stuck.commit(GroupOffset.at(2), 5_000)).isInstanceOf(ClientException.class);
-            Member.await(() -> member.feeds.containsKey("beans-0") && member.feeds.get("beans-0") != stuck);
+            Wait.until("the partition has a new feed", () -> member.feeds.containsKey("beans-0") && member.feeds.get("beans-0") != stuck);
             assertThat(member.feed("beans-0").start().offset()).isEqualTo(3);
             assertThat(member.take("beans-0", 2)).extracting(ConsumedRecord::offset).containsExactly(3L, 4L);
             member.feed("beans-0").commit(GroupOffset.at(5), 5_000);

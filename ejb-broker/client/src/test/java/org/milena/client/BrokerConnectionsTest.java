@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.ResponseHeaderData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.MessageUtil;
 import org.junit.jupiter.api.Test;
+import org.milena.testing.Wait;
 
 /** How many connections to a broker there are, and which is taken. */
 class BrokerConnectionsTest {
@@ -117,10 +117,7 @@ class BrokerConnectionsTest {
         BrokerConnection dead = get();
         var answer = dead.send(ApiKeys.API_VERSIONS, (short) 3, new ApiVersionsRequestData());
         assertThatThrownBy(() -> answer.await(Deadline.after(10))).isInstanceOf(ClientException.class);
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-        while (connections.anyOpen() != null) {
-            assertThat(System.nanoTime()).as("taken for open").isLessThan(deadline);
-        }
+        Wait.until("the connection is closed", () -> connections.anyOpen() == null);
         assertThat(get()).isNotSameAs(dead);
     }
 

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.testing.Wait;
 
 /** The newest Java client against the whole broker. */
 class EmbeddedBrokerTest {
@@ -65,10 +66,10 @@ class EmbeddedBrokerTest {
 
     private static List<ConsumerRecord<String, String>> poll(KafkaConsumer<String, String> consumer, int count) {
         List<ConsumerRecord<String, String>> records = new ArrayList<>();
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-        while (records.size() < count && System.nanoTime() < deadline) {
+        Wait.forValue(count + " records", () -> {
             consumer.poll(POLL).forEach(records::add);
-        }
+            return records.size();
+        }, size -> size >= count);
         return records;
     }
 

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.testing.Wait;
 
 /** Invariant 3 with real clients: read_committed never sees an open or an aborted transaction, and all of every committed one. */
 class ReadCommittedTest {
@@ -72,15 +73,16 @@ class ReadCommittedTest {
             producer.beginTransaction();
             producer.send(new ProducerRecord<>("t", 0, null, "v")).get(30, TimeUnit.SECONDS);
             consumer.assign(List.of(new TopicPartition("t", 0)));
-            long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-            while (!metrics(broker).contains("purgatorysize{delayedOperation=\"Fetch\"} 1") && System.nanoTime() < deadline) {
+            Wait.until("the fetch waits", () -> {
                 assertThat(consumer.poll(Duration.ofMillis(50)).count()).isZero();
-            }
+                return metrics(broker).contains("purgatorysize{delayedOperation=\"Fetch\"} 1");
+            });
             producer.commitTransaction();
             List<String> seen = new ArrayList<>();
-            while (seen.isEmpty() && System.nanoTime() < deadline) {
+            Wait.until("the committed record", () -> {
                 consumer.poll(Duration.ofMillis(100)).forEach(record -> seen.add(record.value()));
-            }
+                return !seen.isEmpty();
+            });
             assertThat(seen).containsExactly("v");
             consumer.close(CloseOptions.timeout(Duration.ZERO)); // the next fetch waits at the broker
         }
@@ -174,13 +176,9 @@ class ReadCommittedTest {
 
     private static long end(Admin admin, TopicPartition tp, IsolationLevel isolation) throws Exception {
         // A marker may follow the answer to EndTxn.
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-        long end;
-        long all;
-        do {
-            end = admin.listOffsets(Map.of(tp, OffsetSpec.latest()), new ListOffsetsOptions(isolation)).partitionResult(tp).get().offset();
-            all = admin.listOffsets(Map.of(tp, OffsetSpec.latest())).partitionResult(tp).get().offset();
-        } while (end < all && System.nanoTime() < deadline);
-        return end;
+        return Wait.forValue("the last marker of " + tp,
+                () -> admin.listOffsets(Map.of(tp, OffsetSpec.latest()), new ListOffsetsOptions(isolation)).partitionResult(tp).get().offset(),
+                end -> end >= admin.listOffsets(Map.of(tp, OffsetSpec.latest())).partitionResult(tp).toCompletionStage().toCompletableFuture()
+                        .join().offset());
     }
 }

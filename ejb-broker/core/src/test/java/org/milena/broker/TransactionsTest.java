@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.AbortTransactionSpec;
 import org.apache.kafka.clients.admin.Admin;
@@ -33,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.testing.Wait;
 
 /** The newest Java client's transactions against the whole broker: transaction version 2. */
 class TransactionsTest {
@@ -81,20 +81,11 @@ class TransactionsTest {
             consumer.seekToBeginning(partitions);
             Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
             List<String> values = new ArrayList<>();
-            long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-            while (partitions.stream().anyMatch(p -> consumer.position(p) < ends.get(p))) {
-                assertThat(System.nanoTime()).isLessThan(deadline);
+            Wait.until("the end offsets " + ends, () -> {
                 consumer.poll(Duration.ofMillis(100)).forEach(record -> values.add(record.value()));
-            }
+                return partitions.stream().allMatch(p -> consumer.position(p) >= ends.get(p));
+            });
             return values;
-        }
-    }
-
-    private static void await(String what, Callable<Boolean> condition) throws Exception {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-        while (!condition.call()) {
-            assertThat(System.nanoTime()).as(what).isLessThan(deadline);
-            Thread.onSpinWait();
         }
     }
 
@@ -183,7 +174,7 @@ class TransactionsTest {
             send(producer, "kept");
             producer.sendOffsetsToTransaction(Map.of(IN, new OffsetAndMetadata(7)), consumer.groupMetadata());
             producer.commitTransaction();
-            await("the offset", () -> committed() != null);
+            Wait.until("the offset", () -> committed() != null);
             assertThat(committed().offset()).isEqualTo(7);
             assertThat(read("read_committed")).containsExactly("kept");
         }
@@ -227,7 +218,7 @@ class TransactionsTest {
             producer.beginTransaction();
             send(producer, "slow");
             producer.flush();
-            await("the transaction is aborted", () -> describe("t").state() == TransactionState.COMPLETE_ABORT);
+            Wait.until("the transaction is aborted", () -> describe("t").state() == TransactionState.COMPLETE_ABORT);
             assertThatThrownBy(producer::commitTransaction).isInstanceOf(KafkaException.class);
         }
         assertThat(read("read_committed")).isEmpty();
@@ -244,7 +235,7 @@ class TransactionsTest {
             int port = broker.port();
             broker.close();
             broker = EmbeddedBroker.start(dir, store, Map.of("listeners", "PLAINTEXT://127.0.0.1:" + port));
-            await("the coordinator", () -> describe("t").state() == TransactionState.ONGOING);
+            Wait.until("the coordinator", () -> describe("t").state() == TransactionState.ONGOING);
             assertThat(read("read_committed")).isEmpty();
             send(producer, "c", "d");
             producer.commitTransaction();

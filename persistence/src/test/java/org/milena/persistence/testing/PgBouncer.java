@@ -6,8 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assumptions;
+import org.milena.testing.Wait;
 
 /** Debian's PgBouncer before a {@link PostgreSql}, as its own user where the tests run as root. */
 public final class PgBouncer implements AutoCloseable {
@@ -50,22 +50,24 @@ public final class PgBouncer implements AutoCloseable {
         return new PgBouncer(database, poolMode);
     }
 
-    private void awaitPort() throws IOException, InterruptedException {
-        while (process.isAlive()) {
-            try (Socket socket = new Socket("127.0.0.1", port)) {
-                return;
-            } catch (IOException notYet) {
-                TimeUnit.MILLISECONDS.sleep(20);
-            }
+    private void awaitPort() throws IOException {
+        Wait.until("PgBouncer listens", () -> !process.isAlive() || accepts());
+        if (!process.isAlive()) {
+            throw new IOException(Files.readString(dir.resolve("log")));
         }
-        throw new IOException(Files.readString(dir.resolve("log")));
+    }
+
+    private boolean accepts() {
+        try (Socket socket = new Socket("127.0.0.1", port)) {
+            return true;
+        } catch (IOException notYet) {
+            return false;
+        }
     }
 
     /** Returns when it has written this. */
     public void awaitInLog(String text) throws IOException, InterruptedException {
-        while (process.isAlive() && !Files.readString(dir.resolve("log")).contains(text)) {
-            TimeUnit.MILLISECONDS.sleep(20);
-        }
+        Wait.until("PgBouncer logs " + text, () -> !process.isAlive() || Files.readString(dir.resolve("log")).contains(text));
     }
 
     public String url() {

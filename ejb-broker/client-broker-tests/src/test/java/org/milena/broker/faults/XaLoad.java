@@ -35,6 +35,7 @@ import org.milena.client.ResourceManager;
 import org.milena.client.ServerProcess;
 import org.milena.client.SocketIo;
 import org.milena.connector.OutboundRecord;
+import org.milena.testing.Wait;
 
 /**
  * An application and its transaction manager: writes each number to a table and to two partitions of a topic in one distributed transaction, as the
@@ -314,7 +315,7 @@ public final class XaLoad implements AutoCloseable {
     /** Waits until transactions have been committed since now. */
     public void awaitProgress() throws Exception {
         long enough = committed() + 5;
-        Scene.await("new distributed transactions", () -> {
+        Wait.until("new distributed transactions", () -> {
             check();
             return committed() >= enough;
         });

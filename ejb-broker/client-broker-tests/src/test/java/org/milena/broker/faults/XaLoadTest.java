@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.cluster.Brokers;
 import org.milena.persistence.testing.PostgreSql;
+import org.milena.testing.Wait;
 import org.postgresql.xa.PGXADataSource;
 
 /** Distributed transactions over PostgreSQL and a cluster: they go on when a broker stops, and what is wrong is seen. */
@@ -30,7 +31,7 @@ class XaLoadTest {
                 load.awaitProgress();
                 server.restart();
                 load.awaitProgress();
-                Scene.await("it was cut off", () -> load.lives() > 1);
+                Wait.until("it was cut off", () -> load.lives() > 1);
                 load.finish();
                 load.verify();
                 System.out.println("XaLoadTest: " + load.committed() + " transactions, begun " + load.lives() + " times");

@@ -11,7 +11,6 @@ import java.util.Properties;
 import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
@@ -22,6 +21,7 @@ import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.testing.Wait;
 
 /** Three whole brokers in this JVM, each with its own directory and port; all topics have three replicas, of which two are enough. */
 public final class Brokers implements AutoCloseable {
@@ -37,20 +37,20 @@ public final class Brokers implements AutoCloseable {
     private final IntFunction<Map<String, String>> settings;
     private final Disk disk;
 
-    public Brokers(Path dir) throws InterruptedException {
+    public Brokers(Path dir) {
         this(dir, id -> Map.of());
     }
 
-    Brokers(Path dir, IntFunction<Map<String, String>> settings) throws InterruptedException {
+    Brokers(Path dir, IntFunction<Map<String, String>> settings) {
         this(dir, settings, new NioDisk());
     }
 
-    public Brokers(Path dir, IntFunction<Map<String, String>> settings, Disk disk) throws InterruptedException {
+    public Brokers(Path dir, IntFunction<Map<String, String>> settings, Disk disk) {
         this.disk = disk;
         this.settings = settings;
         this.dir = dir;
         List.of(1, 2, 3).forEach(this::start);
-        await("all know each other", () -> images().stream().allMatch(image -> image.brokers().size() == 3));
+        Wait.until("all know each other", () -> images().stream().allMatch(image -> image.brokers().size() == 3));
     }
 
     public void start(int id) {
@@ -109,8 +109,9 @@ public final class Brokers implements AutoCloseable {
     }
 
     /** Waits until all brokers know the partition's leader, which is one that runs. */
-    public int leader(String topic, int partition) throws InterruptedException {
-        await(topic + "-" + partition + " has a leader", () -> images().stream().map(image -> leader(image, topic, partition)).distinct().count() == 1
+    public int leader(String topic, int partition) {
+        Wait.until(topic + "-" + partition + " has a leader",
+                () -> images().stream().map(image -> leader(image, topic, partition)).distinct().count() == 1
                 && running.containsKey(leader(images().get(0), topic, partition)));
         return leader(images().get(0), topic, partition);
     }
@@ -120,23 +121,13 @@ public final class Brokers implements AutoCloseable {
     }
 
     /** Waits until all replicas of all topics are in sync. */
-    public void awaitInSync() throws InterruptedException {
-        await("all replicas are in sync", () -> images().stream().allMatch(image -> image.topicsByName().values().stream()
+    public void awaitInSync() {
+        Wait.until("all replicas are in sync", () -> images().stream().allMatch(image -> image.topicsByName().values().stream()
                 .flatMap(topic -> topic.partitions().stream()).allMatch(Brokers::isInSync)));
     }
 
     private static boolean isInSync(PartitionImage partition) {
         return partition.isr().size() == partition.replicas().size() && partition.leader() >= 0;
-    }
-
-    public static void await(String what, BooleanSupplier condition) throws InterruptedException {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_S);
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - deadline > 0) {
-                throw new AssertionError("Not within " + PATIENCE_S + " s: " + what);
-            }
-            TimeUnit.MILLISECONDS.sleep(20);
-        }
     }
 
     @Override

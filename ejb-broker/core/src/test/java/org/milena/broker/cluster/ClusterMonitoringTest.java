@@ -1,7 +1,6 @@
 package org.milena.broker.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.milena.broker.cluster.Brokers.await;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -29,6 +28,7 @@ import org.milena.broker.api.operation.RecordOperations.NewRecord;
 import org.milena.broker.api.operation.ReplicationStatus;
 import org.milena.broker.api.operation.ReplicationStatus.Partition;
 import org.milena.broker.metadata.InMemoryMetadataStore;
+import org.milena.testing.Wait;
 
 /** The metrics, the health data and the overview's replication status of three whole brokers, before, during and after the loss of one. */
 class ClusterMonitoringTest {
@@ -50,7 +50,7 @@ class ClusterMonitoringTest {
         try (Admin admin = Admin.create(brokers.properties())) {
             admin.createTopics(List.of(new NewTopic("single", Map.of(0, List.of(3))), new NewTopic("pair", Map.of(0, List.of(1, 3))))).all().get();
         }
-        await("all brokers know the topics",
+        Wait.until("all brokers know the topics",
                 () -> brokers.all().stream().allMatch(each -> each.broker().metadata().image().topicsById().size() == 3));
         brokers.awaitInSync();
     }
@@ -96,22 +96,22 @@ class ClusterMonitoringTest {
     private void lagCoversPartitionsLedElsewhere() throws Exception {
         get(broker(1).operations().groups().setOffsets(ANNA, GROUP,
                 IntStream.range(0, 3).mapToObj(partition -> new NewOffset("orders", partition, 1)).toList(), Members.NEW_GROUP));
-        await("a lag of 2 in each partition", () -> sum("kafka_consumergroup_lag{consumergroup=\"" + GROUP + "\"") == 6);
+        Wait.until("a lag of 2 in each partition", () -> sum("kafka_consumergroup_lag{consumergroup=\"" + GROUP + "\"") == 6);
         assertThat(sum("kafka_consumergroup_current_offset{")).isEqualTo(3);
         brokers.awaitInSync();
     }
 
     private void theLossOfABrokerIsVisibleAndLeavesOthersReady() throws Exception {
-        await("brokers 1 and 2 are ready", () -> isReady(1) && isReady(2));
+        Wait.until("brokers 1 and 2 are ready", () -> isReady(1) && isReady(2));
         brokers.stop(3);
         ReplicationStatus expected = new ReplicationStatus(List.of(3), List.of(new Partition("single", 0)), List.of(new Partition("pair", 0)),
                 List.of(new Partition("__consumer_offsets", 0), new Partition("orders", 0), new Partition("orders", 1), new Partition("orders", 2),
                         new Partition("pair", 0)), List.of());
         for (int id : List.of(1, 2)) {
-            await("broker " + id + " reports " + expected, () -> replication(id).equals(expected));
+            Wait.until("broker " + id + " reports " + expected, () -> replication(id).equals(expected));
             assertThat(readiness(id)).allSatisfy((name, check) -> assertThat(check.up()).as("%s: %s", name, check).isTrue());
         }
-        await("the controller reports the loss", () -> sum(CONTROLLER + "fencedbrokercount ") == 1);
+        Wait.until("the controller reports the loss", () -> sum(CONTROLLER + "fencedbrokercount ") == 1);
         assertThat(sum(CONTROLLER + "offlinepartitionscount ")).as("once in the cluster").isEqualTo(1);
         assertThat(sum("kafka_cluster_partition_underminisr{")).isEqualTo(1);
         assertThat(sum("kafka_cluster_partition_atminisr{")).isEqualTo(4);
@@ -120,10 +120,10 @@ class ClusterMonitoringTest {
 
     private void theReturnOfTheBrokerClearsIt() throws Exception {
         brokers.start(3);
-        await("broker 3 is ready", () -> isReady(3));
+        Wait.until("broker 3 is ready", () -> isReady(3));
         assertThat(broker(3).metadata().newest().topic("orders").partitions()).allMatch(partition -> partition.isr().contains(3));
-        await("nothing is wrong", () -> replication(1).equals(new ReplicationStatus(List.of(), List.of(), List.of(), List.of(), List.of())));
-        await("the leaders have counted the changes", () -> sum(REPLICA_MANAGER + "isrshrinks_total ") >= 5
+        Wait.until("nothing is wrong", () -> replication(1).equals(new ReplicationStatus(List.of(), List.of(), List.of(), List.of(), List.of())));
+        Wait.until("the leaders have counted the changes", () -> sum(REPLICA_MANAGER + "isrshrinks_total ") >= 5
                 && sum(REPLICA_MANAGER + "isrexpands_total ") >= 5);
         assertThat(scrape(3)).contains("kafka_server_replicafetchermanager_maxlag{clientId=\"Replica\"} 0.0");
         assertThat(List.of(1, 2, 3)).allMatch(id -> scrape(id).contains("kafka_controller_controllerstats_uncleanleaderelections_total 0.0"));
@@ -133,11 +133,11 @@ class ClusterMonitoringTest {
         List<InMemoryMetadataStore> stores = brokers.all().stream()
                 .map(each -> (InMemoryMetadataStore) each.broker().environment().store().get()).toList();
         stores.forEach(store -> store.failWith(new IllegalStateException("Verbindung zurückgesetzt")));
-        await("all heartbeats fail", () -> sum("milena_metadata_heartbeat_failing ") == 3);
-        await("the cause is known", () -> broker(1).report().heartbeatFailure().orElse("").equals("Verbindung zurückgesetzt"));
+        Wait.until("all heartbeats fail", () -> sum("milena_metadata_heartbeat_failing ") == 3);
+        Wait.until("the cause is known", () -> broker(1).report().heartbeatFailure().orElse("").equals("Verbindung zurückgesetzt"));
         assertThat(List.of(1, 2, 3)).allMatch(this::isReady);
         stores.forEach(store -> store.failWith(null));
-        await("heartbeats succeed again", () -> sum("milena_metadata_heartbeat_failing ") == 0);
+        Wait.until("heartbeats succeed again", () -> sum("milena_metadata_heartbeat_failing ") == 0);
     }
 
     private Broker broker(int id) {

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.config.Proves;
 import org.milena.broker.replication.TopicCounters;
+import org.milena.testing.Wait;
 
 /** Kafka's consumer reads from the replica in its own rack (KIP-392). */
 class FetchFromFollowerTest {
@@ -72,7 +73,7 @@ class FetchFromFollowerTest {
 
     private static List<String> next(KafkaConsumer<String, String> consumer) throws InterruptedException {
         List<String> values = new ArrayList<>();
-        Brokers.await("a record comes", () -> {
+        Wait.until("a record comes", () -> {
             consumer.poll(Duration.ofMillis(100)).forEach(record -> values.add(record.value()));
             return !values.isEmpty();
         });

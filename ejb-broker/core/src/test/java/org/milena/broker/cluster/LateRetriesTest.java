@@ -21,6 +21,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.milena.testing.Wait;
 
 /** Kafka's producer writes on to a new leader while the old one still owes it five answers. */
 class LateRetriesTest {
@@ -42,7 +43,7 @@ class LateRetriesTest {
             producer.send(new ProducerRecord<>(PARTITION.topic(), 1, null, "opens another connection to ask for metadata")).get();
 
             List<Future<RecordMetadata>> unanswered = send(producer, 5, UNANSWERED);
-            Brokers.await("the next leader has all five", () -> end(brokers) == 6);
+            Wait.until("the next leader has all five", () -> end(brokers) == 6);
             electTheSecond(brokers);
             assertThat(offsets(send(producer, 10, "later"))).endsWith(15L);
             assertThat(unanswered.get(0)).isNotDone();

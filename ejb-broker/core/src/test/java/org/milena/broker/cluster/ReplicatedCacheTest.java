@@ -28,6 +28,7 @@ import org.milena.broker.log.NioDisk;
 import org.milena.broker.log.PartitionLog;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.testing.Wait;
 
 /** Three whole brokers with Infinispan between them. */
 class ReplicatedCacheTest {
@@ -53,10 +54,10 @@ class ReplicatedCacheTest {
             }
 
             limit(2, "0");
-            Brokers.await("the cache of broker 2 is empty", () -> cache(2).storedBytes() == 0 && broker(2).cacheMembers().isEmpty());
+            Wait.until("the cache of broker 2 is empty", () -> cache(2).storedBytes() == 0 && broker(2).cacheMembers().isEmpty());
             limit(2, "-1");
             awaitAllAdopted(2);
-            Brokers.await("another broker tells of it", () -> UnregisterBrokerTest.members(brokers.broker(3)).stream()
+            Wait.until("another broker tells of it", () -> UnregisterBrokerTest.members(brokers.broker(3)).stream()
                     .anyMatch(member -> member.id() == 2 && member.cache() != null && member.cache().adoptedBytes() == logBytes(2)));
             ByteArrayOutputStream metrics = new ByteArrayOutputStream();
             broker(2).metrics().scrape(metrics, "text/plain");
@@ -69,10 +70,10 @@ class ReplicatedCacheTest {
             awaitOneCacheOfThree();
 
             limit(3, String.valueOf(1 << 20));
-            Brokers.await("broker 3 keeps within its limit", () -> cache(3).storedBytes() <= 1 << 20);
+            Wait.until("broker 3 keeps within its limit", () -> cache(3).storedBytes() <= 1 << 20);
             broker(3).logs().logs().forEach(CachedBytes::assertEqualToFiles);
         }
-        Brokers.await("the cache's threads have ended", () -> cacheThreads(before).isEmpty());
+        Wait.until("the cache's threads have ended", () -> cacheThreads(before).isEmpty());
     }
 
     @Test
@@ -82,9 +83,9 @@ class ReplicatedCacheTest {
             SegmentCache cache = first.broker().segmentCache();
             assertThat(cache.takesAppends()).isFalse();
             try (EmbeddedBroker second = EmbeddedBroker.startMember(dir.resolve("2"), store.forAnother(), Map.of("node.id", "2"), new NioDisk())) {
-                Brokers.await("both cache", () -> cache.takesAppends() && second.broker().segmentCache().takesAppends());
+                Wait.until("both cache", () -> cache.takesAppends() && second.broker().segmentCache().takesAppends());
             }
-            Brokers.await("the second is gone", () -> first.broker().metadata().image().brokers().size() == 1);
+            Wait.until("the second is gone", () -> first.broker().metadata().image().brokers().size() == 1);
             assertThat(cache.takesAppends()).isTrue();
         }
     }
@@ -107,7 +108,7 @@ class ReplicatedCacheTest {
     }
 
     private void awaitOneCacheOfThree() throws InterruptedException {
-        Brokers.await("all share one cache", () -> ALL.stream().allMatch(id -> broker(id).cacheMembers().equals(Map.of(ALL, 3))));
+        Wait.until("all share one cache", () -> ALL.stream().allMatch(id -> broker(id).cacheMembers().equals(Map.of(ALL, 3))));
     }
 
     private void produce() throws Exception {
@@ -117,17 +118,17 @@ class ReplicatedCacheTest {
                 producer.send(new ProducerRecord<>("orders", i % 3, null, new byte[1_000]));
             }
         }
-        Brokers.await("all have all", () -> ALL.stream().flatMap(id -> broker(id).logs().logs().stream())
+        Wait.until("all have all", () -> ALL.stream().flatMap(id -> broker(id).logs().logs().stream())
                 .allMatch(log -> log.logEndOffset() == 2_000));
     }
 
     private void awaitAllAdopted(int id) throws InterruptedException {
-        Brokers.await("broker " + id + " has all its records from the others", () -> cache(id).counters().adoptedBytes() == logBytes(id));
+        Wait.until("broker " + id + " has all its records from the others", () -> cache(id).counters().adoptedBytes() == logBytes(id));
         awaitAllInMemory(id);
     }
 
     private void awaitAllInMemory(int id) throws InterruptedException {
-        Brokers.await("broker " + id + " holds all its records", () -> cache(id).storedBytes() >= logBytes(id));
+        Wait.until("broker " + id + " holds all its records", () -> cache(id).storedBytes() >= logBytes(id));
         long missed = cache(id).counters().missedBytes(Use.COPY);
         assertThat(broker(id).logs().logs().stream().mapToLong(CachedBytes::assertEqualToFiles).sum()).isGreaterThan(6_000_000);
         assertThat(cache(id).counters().missedBytes(Use.COPY)).isEqualTo(missed);

@@ -21,6 +21,7 @@ import org.milena.broker.api.operation.ReplicationStatus.Partition;
 import org.milena.broker.api.operation.ReplicationStatus.StalledFollower;
 import org.milena.broker.api.operation.TopicOperations.NewTopic;
 import org.milena.broker.operation.Operations;
+import org.milena.testing.Wait;
 
 /** A follower that makes no progress is reported to the console, with its reason. */
 class StalledFollowerReportTest {
@@ -61,7 +62,7 @@ class StalledFollowerReportTest {
             brokers.start(3);
             for (int id = 1; id <= 3; id++) {
                 Operations operations = brokers.broker(id).broker().operations();
-                Brokers.await("broker " + id + " reports the follower", () -> !stalled(operations).isEmpty());
+                Wait.until("broker " + id + " reports the follower", () -> !stalled(operations).isEmpty());
                 assertThat(stalled(operations)).singleElement().matches(follower -> follower.broker() == 3 && follower.reason().contains("throttle"));
             }
             ByteArrayOutputStream metrics = new ByteArrayOutputStream();

@@ -18,6 +18,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.milena.testing.Wait;
 
 /** Three whole brokers and Kafka's own clients: one of them ends, and nobody loses anything. */
 class ThreeBrokersTest {
@@ -59,7 +60,7 @@ class ThreeBrokersTest {
         try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(brokers.properties("group.id", "g", "auto.offset.reset", "earliest"),
                 new StringDeserializer(), new StringDeserializer())) {
             consumer.subscribe(List.of("orders"));
-            Brokers.await(count + " records", () -> {
+            Wait.until(count + " records", () -> {
                 consumer.poll(Duration.ofMillis(200)).forEach(record -> values.add(record.value()));
                 return values.size() >= count;
             });

@@ -33,6 +33,7 @@ import org.milena.broker.transaction.BranchRequest;
 import org.milena.broker.transaction.RecoveredBranch;
 import org.milena.broker.transaction.TransactionTopic;
 import org.milena.broker.transaction.XaAnswer;
+import org.milena.testing.Wait;
 
 /** Transactions over three partitions, each led by another broker, whose own brokers come and go. */
 class TransactionsAcrossBrokersTest {
@@ -59,7 +60,7 @@ class TransactionsAcrossBrokersTest {
 
     private int coordinator(String transactionalId) throws InterruptedException {
         EmbeddedBroker any = brokers.all().get(0);
-        Brokers.await("__transaction_state is known", () -> any.broker().metadata().image().topic(TransactionTopic.NAME) != null);
+        Wait.until("__transaction_state is known", () -> any.broker().metadata().image().topic(TransactionTopic.NAME) != null);
         return brokers.leader(TransactionTopic.NAME, any.broker().transactions().partitionFor(transactionalId));
     }
 
@@ -148,7 +149,7 @@ class TransactionsAcrossBrokersTest {
             long end = all.endOffsets(List.of(tp)).get(tp);
             consumer.assign(List.of(tp));
             consumer.seekToBeginning(List.of(tp));
-            Brokers.await("nothing is undecided in " + tp, () -> {
+            Wait.until("nothing is undecided in " + tp, () -> {
                 consumer.poll(Duration.ofMillis(100)).forEach(record -> values.add(record.value()));
                 return consumer.position(tp) >= end;
             });
@@ -189,7 +190,7 @@ class TransactionsAcrossBrokersTest {
         List<BranchRequest> listed = new ArrayList<>();
         for (EmbeddedBroker broker : brokers.all()) {
             List<List<RecoveredBranch>> answer = new ArrayList<>();
-            Brokers.await("all coordinators can be asked", () -> {
+            Wait.until("all coordinators can be asked", () -> {
                 try {
                     return answer.add(broker.broker().transactions().branches().recover("server").get(Brokers.PATIENCE_S, TimeUnit.SECONDS));
                 } catch (java.util.concurrent.ExecutionException unavailable) {
@@ -205,7 +206,7 @@ class TransactionsAcrossBrokersTest {
 
     private XaAnswer commit(BranchRequest branch) throws Exception {
         XaAnswer[] answer = new XaAnswer[1];
-        Brokers.await("the branch is committed", () -> {
+        Wait.until("the branch is committed", () -> {
             try {
                 answer[0] = brokers.broker(coordinator(branch.transactionalId())).broker().transactions().branches().decide(branch, true)
                         .get(Brokers.PATIENCE_S, TimeUnit.SECONDS);

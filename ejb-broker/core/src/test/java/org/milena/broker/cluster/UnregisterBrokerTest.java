@@ -15,6 +15,7 @@ import org.milena.broker.api.operation.BrokerOperations.Member;
 import org.milena.broker.api.operation.BrokerOperations.MemberState;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.testing.Wait;
 
 /** Kafka's admin client takes a broker out of the cluster. */
 class UnregisterBrokerTest {
@@ -25,9 +26,9 @@ class UnregisterBrokerTest {
             assertThat(members(brokers.broker(1))).extracting(Member::state).containsOnly(MemberState.UP).hasSize(3);
             assertThatThrownBy(() -> unregister(admin)).hasCauseInstanceOf(InvalidRequestException.class).hasMessageContaining("Broker 3 runs");
             brokers.stop(3);
-            Brokers.await("all see it stopped", () -> brokers.all().stream().allMatch(each -> members(each).get(2).state() == MemberState.STOPPED));
+            Wait.until("all see it stopped", () -> brokers.all().stream().allMatch(each -> members(each).get(2).state() == MemberState.STOPPED));
             unregister(admin);
-            Brokers.await("nobody lists it", () -> brokers.all().stream().allMatch(each -> members(each).size() == 2));
+            Wait.until("nobody lists it", () -> brokers.all().stream().allMatch(each -> members(each).size() == 2));
             assertThatThrownBy(() -> unregister(admin)).hasCauseInstanceOf(BrokerIdNotRegisteredException.class);
         }
     }

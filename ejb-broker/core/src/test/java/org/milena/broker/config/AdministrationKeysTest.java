@@ -27,6 +27,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.Records;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.milena.testing.Wait;
 
 /** Keys about topics, and about how much one response or session may take. */
 class AdministrationKeysTest {
@@ -65,7 +66,7 @@ class AdministrationKeysTest {
         MetadataRequestData request = new MetadataRequestData().setAllowAutoTopicCreation(true)
                 .setTopics(List.of(new MetadataRequestData.MetadataRequestTopic().setName("wanted")));
         try (LiveBroker yes = broker("yes"); LiveBroker no = broker("no", "auto.create.topics.enable", "false")) {
-            LiveBroker.await("the topic", () -> error(yes, request) == Errors.NONE);
+            Wait.until("the topic", () -> error(yes, request) == Errors.NONE);
             assertThat(error(no, request)).isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION);
             assertThat(LiveBroker.get(yes.admin().listTopics().names())).containsExactly("wanted");
             assertThat(LiveBroker.get(no.admin().listTopics().names())).isEmpty();

@@ -17,6 +17,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.milena.testing.Wait;
 
 /**
  * Keys of what runs in the background. Where a key says how often, one broker does its work within the test, and one that does it once
@@ -45,7 +46,7 @@ class BackgroundKeysTest {
         try (LiveBroker seldom = broker("seldom"); LiveBroker often = broker("often", "log.retention.check.interval.ms", "20")) {
             String kept = oldRecord(seldom);
             String deleted = oldRecord(often);
-            LiveBroker.await("retention", () -> often.log(deleted).logStartOffset() == 1);
+            Wait.until("retention", () -> often.log(deleted).logStartOffset() == 1);
             assertThat(seldom.log(kept).logStartOffset()).isZero();
         }
     }
@@ -58,7 +59,7 @@ class BackgroundKeysTest {
             seldom.produced(first, seldom.record("k", "v"));
             String second = often.topic(Map.of("flush.messages", "1"));
             often.produced(second, often.record("k", "v"));
-            LiveBroker.await("a checkpoint", () -> recoveryPoints(often).contains(second + " 0 1"));
+            Wait.until("a checkpoint", () -> recoveryPoints(often).contains(second + " 0 1"));
             assertThat(recoveryPoints(seldom)).doesNotContain(first + " 0 1");
         }
     }
@@ -125,7 +126,7 @@ class BackgroundKeysTest {
     void aClosedBrokerLeavesNoThread() throws Exception {
         LiveBroker broker = broker("b");
         broker.close();
-        LiveBroker.await("threads end", () -> broker.threads("").stream().noneMatch(Thread::isAlive));
+        Wait.until("threads end", () -> broker.threads("").stream().noneMatch(Thread::isAlive));
         assertThat(Arrays.asList("milena-watch", "milena-housekeeping-0", "milena-cleaner-0", "milena-flusher-0"))
                 .allSatisfy(name -> assertThat(broker.threads(name)).isNotEmpty());
     }

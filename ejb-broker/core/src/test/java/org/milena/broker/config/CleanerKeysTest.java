@@ -10,6 +10,7 @@ import java.util.Map;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.milena.testing.Wait;
 
 /** Keys of compaction as a whole; what a topic says about its own is in {@link LogEffects}. */
 class CleanerKeysTest {
@@ -40,7 +41,7 @@ class CleanerKeysTest {
         try (LiveBroker seldom = broker("seldom"); LiveBroker often = broker("often", "log.cleaner.backoff.ms", "20")) {
             String untouched = dirty(seldom);
             String compacted = dirty(often);
-            LiveBroker.await("compaction", () -> often.values(compacted).equals(List.of("new")));
+            Wait.until("compaction", () -> often.values(compacted).equals(List.of("new")));
             assertThat(seldom.values(untouched)).containsExactly("old", "new");
         }
     }
@@ -51,9 +52,9 @@ class CleanerKeysTest {
         try (LiveBroker slow = broker("slow", "log.cleaner.backoff.ms", "20", "log.cleaner.io.max.bytes.per.second", "1");
                 LiveBroker quick = broker("quick", "log.cleaner.backoff.ms", "20")) {
             String waiting = dirty(slow);
-            LiveBroker.await("the cleaner waits", () -> cleaners(slow, "Throttle") == 1);
+            Wait.until("the cleaner waits", () -> cleaners(slow, "Throttle") == 1);
             String compacted = dirty(quick);
-            LiveBroker.await("compaction", () -> quick.values(compacted).equals(List.of("new")));
+            Wait.until("compaction", () -> quick.values(compacted).equals(List.of("new")));
             assertThat(slow.values(waiting)).containsExactly("old", "new");
         }
     }
@@ -78,10 +79,10 @@ class CleanerKeysTest {
     @Proves("log.cleaner.threads")
     void soManyCompactionsRunAtATime() throws Exception {
         try (LiveBroker two = busy("2")) {
-            LiveBroker.await("both compact", () -> cleaners(two, "Throttle") == 2);
+            Wait.until("both compact", () -> cleaners(two, "Throttle") == 2);
         }
         try (LiveBroker one = busy("1")) {
-            LiveBroker.await("one compacts, one waits", () -> cleaners(one, "Throttle") == 1 && cleaners(one, "Semaphore") == 1);
+            Wait.until("one compacts, one waits", () -> cleaners(one, "Throttle") == 1 && cleaners(one, "Semaphore") == 1);
         }
         try (LiveBroker none = broker("none", "log.cleaner.threads", "0")) {
             String topic = dirty(none);

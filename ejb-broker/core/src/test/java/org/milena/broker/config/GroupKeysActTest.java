@@ -2,7 +2,6 @@ package org.milena.broker.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.milena.broker.config.LiveBroker.await;
 import static org.milena.broker.config.LiveBroker.get;
 
 import java.io.IOException;
@@ -28,6 +27,7 @@ import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.network.WireClient;
+import org.milena.testing.Wait;
 
 /** Keys of groups: those of the broker for both protocols, and a group's own. */
 class GroupKeysActTest {
@@ -42,7 +42,8 @@ class GroupKeysActTest {
     private LiveBroker broker(String name, String... settings) throws Exception {
         LiveBroker broker = LiveBroker.start(dir.resolve(name), with(new String[] {"offsets.topic.num.partitions", "1"}, settings));
         FindCoordinatorRequestData request = new FindCoordinatorRequestData().setCoordinatorKeys(List.of("g"));
-        await("the coordinator", () -> ((FindCoordinatorResponseData) broker.call(ApiKeys.FIND_COORDINATOR, 4, request)).coordinators().get(0).errorCode() == 0
+        Wait.until("the coordinator",
+                () -> ((FindCoordinatorResponseData) broker.call(ApiKeys.FIND_COORDINATOR, 4, request)).coordinators().get(0).errorCode() == 0
                 && heartbeat(broker, new ConsumerGroupHeartbeatRequestData().setGroupId("g").setMemberId("x").setMemberEpoch(3)).errorCode()
                 != Errors.COORDINATOR_LOAD_IN_PROGRESS.code());
         return broker;
@@ -63,7 +64,7 @@ class GroupKeysActTest {
 
     /** How many there are when much has been done after so many were seen. */
     private static int coordinatorThreads(LiveBroker broker, int expected) throws Exception {
-        await(expected + " threads", () -> {
+        Wait.until(expected + " threads", () -> {
             entered(broker, Uuid.randomUuid().toString());
             return broker.threads("milena-coordinator").size() >= expected;
         });
@@ -111,7 +112,7 @@ class GroupKeysActTest {
         try (LiveBroker waits = broker("waits", "group.initial.rebalance.delay.ms", "500000"); LiveBroker hurries = broker("hurries");
                 WireClient member = new WireClient(waits.embedded().port())) {
             member.send(WireClient.frame(ApiKeys.JOIN_GROUP, 3, 1, join(30_000)));
-            await("the member", () -> state(waits).equals("PreparingRebalance"));
+            Wait.until("the member", () -> state(waits).equals("PreparingRebalance"));
             assertThat(joined(hurries, 30_000)).isEqualTo(Errors.NONE);
             assertThat(state(waits)).isEqualTo("PreparingRebalance");
         }
@@ -132,7 +133,7 @@ class GroupKeysActTest {
             assertThat(joined(one, 30_000)).isEqualTo(Errors.GROUP_MAX_SIZE_REACHED);
             assertThat(joined(any, 30_000)).isEqualTo(Errors.NONE);
             second.send(WireClient.frame(ApiKeys.JOIN_GROUP, 3, 1, join(30_000)));
-            await("the second member", () -> described(any).members().size() == 2);
+            Wait.until("the second member", () -> described(any).members().size() == 2);
         }
     }
 
@@ -174,14 +175,14 @@ class GroupKeysActTest {
     void aSilentMemberIsRemovedInTime() throws Exception {
         try (LiveBroker usual = broker("usual", SHORT_SESSIONS);
                 LiveBroker hasty = LiveBroker.start(dir.resolve("hasty"), with(SHORT_SESSIONS, "group.consumer.session.timeout.ms", "200"))) {
-            await("the coordinator", () -> ((FindCoordinatorResponseData) hasty.call(ApiKeys.FIND_COORDINATOR, 4,
+            Wait.until("the coordinator", () -> ((FindCoordinatorResponseData) hasty.call(ApiKeys.FIND_COORDINATOR, 4,
                     new FindCoordinatorRequestData().setCoordinatorKeys(List.of("a")))).coordinators().get(0).errorCode() == 0);
             usual.alter(Type.GROUP, "b", "consumer.session.timeout.ms", "200");
             entered(usual, "a");
             entered(usual, "b");
-            await("entered", () -> heartbeat(hasty, entry("a")).errorCode() == 0);
-            await("removed by the broker's default", () -> members(hasty, "a") == 0);
-            await("removed by the group's own time", () -> members(usual, "b") == 0);
+            Wait.until("entered", () -> heartbeat(hasty, entry("a")).errorCode() == 0);
+            Wait.until("removed by the broker's default", () -> members(hasty, "a") == 0);
+            Wait.until("removed by the group's own time", () -> members(usual, "b") == 0);
             assertThat(members(usual, "a")).isEqualTo(1);
         }
     }
@@ -296,11 +297,11 @@ class GroupKeysActTest {
             heartbeat(seldom, inSeldom);
             often.advance(11_000);
             heartbeat(often, inOften);
-            await("resolved again", () -> resolutions(often) == 2);
+            Wait.until("resolved again", () -> resolutions(often) == 2);
             assertThat(resolutions(seldom)).isEqualTo(1);
             seldom.advance(600_000);
             heartbeat(seldom, inSeldom);
-            await("resolved after ten minutes", () -> resolutions(seldom) == 2);
+            Wait.until("resolved after ten minutes", () -> resolutions(seldom) == 2);
         }
     }
 
@@ -308,7 +309,7 @@ class GroupKeysActTest {
     private static ConsumerGroupHeartbeatRequestData subscribed(LiveBroker broker) throws Exception {
         ConsumerGroupHeartbeatRequestData request = entry("g").setSubscribedTopicNames(null).setSubscribedTopicRegex("nothing.*");
         int epoch = heartbeat(broker, request).memberEpoch();
-        await("resolved", () -> resolutions(broker) == 1);
+        Wait.until("resolved", () -> resolutions(broker) == 1);
         return new ConsumerGroupHeartbeatRequestData().setGroupId("g").setMemberId(request.memberId()).setMemberEpoch(epoch);
     }
 

@@ -16,6 +16,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.network.WireClient;
+import org.milena.testing.Wait;
 
 /** Keys that say who this broker is, where it listens and where its data lies. */
 class IdentityKeysTest {
@@ -108,9 +109,9 @@ class IdentityKeysTest {
         try (LiveBroker full = broker("full", "milena.log.dir.min.free", String.valueOf(Long.MAX_VALUE));
                 LiveBroker free = broker("free", "milena.log.dir.min.free", "0")) {
             String refused = full.topic(Map.of());
-            LiveBroker.await("the free space is known", () -> full.produce(refused, full.record("k", "v")) == Errors.NOT_ENOUGH_REPLICAS);
+            Wait.until("the free space is known", () -> full.produce(refused, full.record("k", "v")) == Errors.NOT_ENOUGH_REPLICAS);
             String accepted = free.topic(Map.of());
-            LiveBroker.await("the free space is known", () -> free.embedded().broker().diskSpace().states().get(0).usableBytes() >= 0);
+            Wait.until("the free space is known", () -> free.embedded().broker().diskSpace().states().get(0).usableBytes() >= 0);
             assertThat(free.produce(accepted, free.record("k", "v"))).isEqualTo(Errors.NONE);
         }
     }

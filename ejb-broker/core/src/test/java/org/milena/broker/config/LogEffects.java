@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.milena.testing.Wait;
 
 /** Topic keys about segments, flushes, retention and compaction: {@link MessageEffects} has those about records. */
 final class LogEffects {
@@ -47,7 +48,7 @@ final class LogEffects {
                     append(broker, topic, 20, 5000);
                     broker.advance(HOUR + 1000);
                     broker.housekeep();
-                    LiveBroker.await("the index is on disk", () -> broker.files(topic).getOrDefault("00000000000000000000.index", 0L) > 0);
+                    Wait.until("the index is on disk", () -> broker.files(topic).getOrDefault("00000000000000000000.index", 0L) > 0);
                     return broker.files(topic).get("00000000000000000000.index") / 8 + " entries";
                 }),
                 of("file.delete.delay.ms", "0", "retention.ms", "1000").shows("renamed", "gone", (broker, topic) -> {

@@ -1,7 +1,6 @@
 package org.milena.broker.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.milena.broker.config.LiveBroker.await;
 
 import io.netty.channel.Channel;
 import io.netty.channel.socket.ServerSocketChannelConfig;
@@ -26,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.network.Channels;
 import org.milena.broker.network.WireClient;
+import org.milena.testing.Wait;
 
 /** Keys of threads, sockets and connections. */
 class NetworkKeysTest {
@@ -134,7 +134,7 @@ class NetworkKeysTest {
             }
         }
         int left = admitted;
-        await("the connections are counted out", () -> broker.embedded().broker().server().connectionCount() <= 10 - Math.min(left, 4));
+        Wait.until("the connections are counted out", () -> broker.embedded().broker().server().connectionCount() <= 10 - Math.min(left, 4));
         return admitted;
     }
 
@@ -256,7 +256,8 @@ class NetworkKeysTest {
                 }
             });
             sender.start();
-            await("the second waits", () -> Channels.of(small.embedded().broker().server()).stream().anyMatch(channel -> !channel.config().isAutoRead()));
+            Wait.until("the second waits",
+                    () -> Channels.of(small.embedded().broker().server()).stream().anyMatch(channel -> !channel.config().isAutoRead()));
             stalled.send(java.util.Arrays.copyOfRange(large, large.length - 10, large.length));
             stalled.receive(ApiKeys.METADATA, 12, 1);
             other.receive(ApiKeys.METADATA, 12, 1);

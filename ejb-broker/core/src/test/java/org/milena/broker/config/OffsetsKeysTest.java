@@ -2,7 +2,6 @@ package org.milena.broker.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.milena.broker.config.LiveBroker.await;
 import static org.milena.broker.config.LiveBroker.get;
 
 import java.io.IOException;
@@ -27,6 +26,7 @@ import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.milena.testing.Wait;
 
 /** Keys of committed offsets and the topic they live in. */
 class OffsetsKeysTest {
@@ -68,7 +68,7 @@ class OffsetsKeysTest {
     @Proves("offsets.topic.replication.factor")
     void theOffsetsTopicNeedsSoManyBrokers() throws Exception {
         try (LiveBroker one = broker("one"); LiveBroker two = broker("two", "offsets.topic.replication.factor", "2")) {
-            await("the coordinator", () -> coordinator(one) == Errors.NONE);
+            Wait.until("the coordinator", () -> coordinator(one) == Errors.NONE);
             assertThat(coordinator(two)).isNotEqualTo(Errors.NONE);
             assertThat(get(one.admin().listTopics(new ListTopicsOptions().listInternal(true)).names())).containsExactly(OFFSETS);
             assertThat(get(two.admin().listTopics(new ListTopicsOptions().listInternal(true)).names())).isEmpty();
@@ -122,11 +122,11 @@ class OffsetsKeysTest {
                 commit(broker, broker.topic(Map.of()), "");
                 broker.advance(2 * MINUTE);
             }
-            await("the offset expires", () -> offsets(brief) == 0);
+            Wait.until("the offset expires", () -> offsets(brief) == 0);
             assertThat(offsets(usual)).as("a week is not over").isEqualTo(1);
             assertThat(offsets(seldom)).as("nobody has looked").isEqualTo(1);
             usual.advance(7 * 24 * 60 * MINUTE);
-            await("the offset expires after a week", () -> offsets(usual) == 0);
+            Wait.until("the offset expires after a week", () -> offsets(usual) == 0);
         }
     }
 
@@ -141,7 +141,7 @@ class OffsetsKeysTest {
             var log = usual.embedded().broker().replicas().partition(OFFSETS, partition).log();
             long end = log.logEndOffset();
             CompletableFuture<Errors> answer = CompletableFuture.supplyAsync(() -> commitNow(usual, topic));
-            await("the commit is written, not yet flushed", () -> log.logEndOffset() > end);
+            Wait.until("the commit is written, not yet flushed", () -> log.logEndOffset() > end);
             assertThat(answer).isNotDone();
             usual.releaseFlushers();
             assertThat(answer.get(30, TimeUnit.SECONDS)).isEqualTo(Errors.NONE);

@@ -20,6 +20,7 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.network.WireClient;
+import org.milena.testing.Wait;
 
 /** Limits that an operator sets while a broker is under fire: they act at once, and outlive a restart. */
 class OperatorsKeysTest {
@@ -117,12 +118,12 @@ class OperatorsKeysTest {
         try (LiveBroker broker = LiveBroker.start(dir, "log.dirs", dir.resolve("a") + "," + dir.resolve("b"), "log.cleaner.backoff.ms", "20",
                 "log.cleaner.io.max.bytes.per.second", "1")) {
             List<String> topics = List.of(dirty(broker), dirty(broker));
-            LiveBroker.await("one compacts, at a byte a second", () -> throttled(broker) == 1);
+            Wait.until("one compacts, at a byte a second", () -> throttled(broker) == 1);
             broker.alter(Type.BROKER, "", "log.cleaner.threads", "2");
-            LiveBroker.await("both compact", () -> throttled(broker) == 2);
+            Wait.until("both compact", () -> throttled(broker) == 2);
             broker.alter(Type.BROKER, "1", "log.cleaner.io.max.bytes.per.second", "1000000");
             for (String topic : topics) {
-                LiveBroker.await("compaction", () -> broker.values(topic).equals(List.of("new")));
+                Wait.until("compaction", () -> broker.values(topic).equals(List.of("new")));
             }
         }
     }

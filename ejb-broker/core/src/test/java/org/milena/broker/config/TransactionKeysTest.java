@@ -1,7 +1,6 @@
 package org.milena.broker.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.milena.broker.config.LiveBroker.await;
 import static org.milena.broker.config.LiveBroker.get;
 
 import java.io.IOException;
@@ -25,6 +24,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.transaction.TransactionCoordinator;
+import org.milena.testing.Wait;
 
 /** Keys of transactions and the topic they live in. */
 class TransactionKeysTest {
@@ -37,7 +37,7 @@ class TransactionKeysTest {
 
     private LiveBroker broker(String name, String... settings) throws Exception {
         LiveBroker broker = LiveBroker.start(dir.resolve(name), settings);
-        await("the coordinator", () -> coordinator(broker) == Errors.NONE);
+        Wait.until("the coordinator", () -> coordinator(broker) == Errors.NONE);
         return broker;
     }
 
@@ -49,7 +49,7 @@ class TransactionKeysTest {
 
     private static InitProducerIdResponseData init(LiveBroker broker, int timeoutMs) throws Exception {
         InitProducerIdResponseData[] answer = new InitProducerIdResponseData[1];
-        await("the coordinator has loaded", () -> {
+        Wait.until("the coordinator has loaded", () -> {
             answer[0] = (InitProducerIdResponseData) broker.call(ApiKeys.INIT_PRODUCER_ID, 4,
                     new InitProducerIdRequestData().setTransactionalId("t").setTransactionTimeoutMs(timeoutMs));
             return answer[0].errorCode() != Errors.COORDINATOR_LOAD_IN_PROGRESS.code();
@@ -121,7 +121,7 @@ class TransactionKeysTest {
                 begin(broker, init(broker, 60_000), new TopicPartition(broker.topic(Map.of()), 0));
                 broker.advance(2 * MINUTE);
             }
-            await("the transaction is aborted", () -> state(often).equals("CompleteAbort"));
+            Wait.until("the transaction is aborted", () -> state(often).equals("CompleteAbort"));
             assertThat(state(seldom)).as("nobody has looked").isEqualTo("Ongoing");
         }
     }
@@ -136,11 +136,11 @@ class TransactionKeysTest {
                 init(broker, 60_000);
                 broker.advance(2 * MINUTE);
             }
-            await("the id expires", () -> state(brief).equals("TRANSACTIONAL_ID_NOT_FOUND"));
+            Wait.until("the id expires", () -> state(brief).equals("TRANSACTIONAL_ID_NOT_FOUND"));
             assertThat(state(usual)).as("a week is not over").isEqualTo("Empty");
             assertThat(state(seldom)).as("nobody has looked").isEqualTo("Empty");
             usual.advance(7 * 24 * 60 * MINUTE);
-            await("the id expires after a week", () -> state(usual).equals("TRANSACTIONAL_ID_NOT_FOUND"));
+            Wait.until("the id expires after a week", () -> state(usual).equals("TRANSACTIONAL_ID_NOT_FOUND"));
         }
     }
 
@@ -161,7 +161,7 @@ class TransactionKeysTest {
 
     /** The first records of a transaction, while the marker of the one before waits for the disk. */
     private static CompletableFuture<Map<TopicPartition, Errors>> next(LiveBroker broker) throws Exception {
-        await("the coordinator", () -> coordinator(broker) == Errors.NONE);
+        Wait.until("the coordinator", () -> coordinator(broker) == Errors.NONE);
         InitProducerIdResponseData producer = init(broker, 60_000);
         TopicPartition flushed = new TopicPartition(broker.topic(Map.of("flush.messages", "1")), 0);
         begin(broker, producer, flushed);

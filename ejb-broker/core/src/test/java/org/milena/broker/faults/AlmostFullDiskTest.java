@@ -35,6 +35,7 @@ import org.milena.broker.testing.PreparedBranches;
 import org.milena.broker.transaction.BranchId;
 import org.milena.broker.transaction.BranchRequest;
 import org.milena.broker.transaction.XaAnswer;
+import org.milena.testing.Wait;
 
 /** Below {@code milena.log.dir.min.free}: producers wait, everything else goes on, and nobody has to help once there is space. */
 class AlmostFullDiskTest {
@@ -77,7 +78,7 @@ class AlmostFullDiskTest {
             Scene.createTopic(port, "t", 1, Map.of());
             assertThat(Scene.get(Scene.send(producer, T, "0")).offset()).isZero();
             disk.leave(MIN_MB - 4);
-            Scene.await("produce is refused", () -> refused(broker));
+            Wait.until("produce is refused", () -> refused(broker));
             assertThat(broker.broker().diskSpace().refusals()).singleElement().asString().contains(disk.root().resolve("logs") + " is almost full: ")
                     .contains("bytes are free, milena.log.dir.min.free is " + MIN_MB * SmallDisk.MEGABYTE);
             Future<RecordMetadata> waiting = Scene.send(producer, T, "1");
@@ -86,15 +87,15 @@ class AlmostFullDiskTest {
                         .hasCauseInstanceOf(NotEnoughReplicasException.class);
             }
             try (GroupMember member = Scene.member(port, "consumer")) { // a group that begins now
-                Scene.await("the record is consumed", () -> member.has(T, 0));
+                Wait.until("the record is consumed", () -> member.has(T, 0));
                 member.commit(Map.of(T, new OffsetAndMetadata(1)));
-                Scene.await("the offset is committed", () -> member.commitsDone() == 1);
+                Wait.until("the offset is committed", () -> member.commitsDone() == 1);
                 assertThat(member.commitError()).isNull();
                 assertThat(waiting.isDone()).isFalse();
                 disk.free();
                 assertThat(Scene.get(waiting).offset()).isEqualTo(1);
                 assertThat(refused(broker)).isFalse();
-                Scene.await("the record that waited is consumed", () -> member.has(T, 1));
+                Wait.until("the record that waited is consumed", () -> member.has(T, 1));
             }
         }
     }
@@ -115,7 +116,7 @@ class AlmostFullDiskTest {
                 Scene.get(future);
             }
             disk.leave(MIN_MB - 4); // 25 MB of the topic's are more than the 4 MB below, and 4 MB for the way back
-            Scene.await("produce is refused", () -> refused(broker));
+            Wait.until("produce is refused", () -> refused(broker));
             Future<RecordMetadata> waiting = Scene.send(producer, T, "waits");
             switch (how) {
                 case "DeleteRecords" -> admin.deleteRecords(Map.of(old, RecordsToDelete.beforeOffset(50))).all().get(30, TimeUnit.SECONDS);
@@ -143,26 +144,26 @@ class AlmostFullDiskTest {
             Scene.createTopic(port, "t", 2, Map.of());
             assertThat(Scene.get(Scene.send(producer, T, "0")).offset()).isZero();
             try (GroupMember one = Scene.member(port, protocol); GroupMember two = Scene.member(port, protocol)) {
-                Scene.await("both members have a partition", () -> one.assigned().size() == 1 && two.assigned().size() == 1);
-                Scene.await("the group is stable", () -> group(port).groupState() == GroupState.STABLE);
-                Scene.await("the record is consumed", () -> one.has(T, 0) || two.has(T, 0));
+                Wait.until("both members have a partition", () -> one.assigned().size() == 1 && two.assigned().size() == 1);
+                Wait.until("the group is stable", () -> group(port).groupState() == GroupState.STABLE);
+                Wait.until("the record is consumed", () -> one.has(T, 0) || two.has(T, 0));
                 Set<String> members = members(port);
                 int taken = one.taken() + two.taken();
                 disk.leave(MIN_MB / 4 - 2);
-                Scene.await("nobody may write", () -> !offsetsWritable(broker));
+                Wait.until("nobody may write", () -> !offsetsWritable(broker));
                 logged.messages().clear();
                 GroupMember owner = one.assigned().contains(T) ? one : two;
                 long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(4); // two sessions
                 owner.commit(Map.of(T, new OffsetAndMetadata(1)));
                 while (System.nanoTime() < until) {
                     int done = owner.commitsDone();
-                    Scene.await("the commit is answered", () -> owner.commitsDone() > done);
+                    Wait.until("the commit is answered", () -> owner.commitsDone() > done);
                     assertThat(owner.commitError()).isInstanceOf(org.apache.kafka.clients.consumer.RetriableCommitFailedException.class);
                     owner.commit(Map.of(T, new OffsetAndMetadata(1)));
                 }
                 assertThat(logged.messages()).as("loads and failures of the coordinator").isEmpty();
                 disk.free();
-                Scene.await("a commit comes through", () -> {
+                Wait.until("a commit comes through", () -> {
                     owner.commit(Map.of(T, new OffsetAndMetadata(1)));
                     return committed(port) == 1;
                 });
@@ -178,7 +179,7 @@ class AlmostFullDiskTest {
         try (EmbeddedBroker broker = start()) {
             BranchRequest branch = PreparedBranches.prepare(broker, "t", 2, "id", new BranchId(1, new byte[] {1}, new byte[] {2}), "crm");
             disk.leave(MIN_MB / 4 - 2);
-            Scene.await("nobody may write", () -> !offsetsWritable(broker));
+            Wait.until("nobody may write", () -> !offsetsWritable(broker));
             assertThat(PreparedBranches.commit(broker, branch)).isEqualTo(XaAnswer.OK);
             assertThat(PreparedBranches.committed(broker, "t")).containsExactly("v0");
             assertThat(offsetsWritable(broker)).as("still full").isFalse();

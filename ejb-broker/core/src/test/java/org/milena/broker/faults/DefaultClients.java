@@ -23,6 +23,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.milena.testing.Wait;
 
 /**
  * Kafka's clients with the settings they have by default, each doing one thing after the other: producers, transactions, members of groups of both
@@ -199,7 +200,7 @@ public final class DefaultClients implements AutoCloseable {
     /** Waits until each of them has had three answers since now. */
     public void awaitProgress() throws Exception {
         List<Long> before = all.stream().map(Work::count).toList();
-        Scene.await("answers to everybody", () -> {
+        Wait.until("answers to everybody", () -> {
             check();
             return IntStream.range(0, all.size()).allMatch(i -> all.get(i).count() >= before.get(i) + 3);
         });

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.network.WireClient;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.testing.Wait;
 
 /** One of several log directories fails at run time: its partitions are offline, the others serve, and a restart brings it back. */
 class FailingDirectoryTest {
@@ -52,7 +53,7 @@ class FailingDirectoryTest {
                 assertThatThrownBy(() -> Scene.get(Scene.send(producer, failed, "refused"))).isNotNull();
                 assertThatThrownBy(() -> broker.broker().replicas().partition("t", failed.partition())).isInstanceOf(KafkaStorageException.class)
                         .hasMessageContaining(dir.resolve("a").toString()).hasMessageContaining("Input/output error");
-                Scene.await("the metadata shows no leader", () -> leaders(admin)[failed.partition()] < 0);
+                Wait.until("the metadata shows no leader", () -> leaders(admin)[failed.partition()] < 0);
                 int[] leaders = leaders(admin);
                 for (int i = 0; i < 4; i++) {
                     boolean offline = broker.broker().logs().log(new TopicPartition("t", i)).orElseThrow().directory().path().endsWith("a");

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.network.WireClient;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.testing.Wait;
 
 /**
  * Many long polls on one partition while a producer writes. Every poll waits for up to ten minutes and the client for twenty
@@ -61,7 +62,8 @@ class FanOutTest {
                     Scene.get(Scene.send(producer, new TopicPartition("t", 0), "v" + i));
                     if (i % 10 == 0) { // now and then all of them wait again before the next record
                         int end = i + 1;
-                        Scene.await("every consumer has record " + i, () -> error.get() != null || List.of(positions).stream().allMatch(p -> p.get() >= end));
+                        Wait.until("every consumer has record " + i,
+                                () -> error.get() != null || List.of(positions).stream().allMatch(p -> p.get() >= end));
                     }
                 }
             }

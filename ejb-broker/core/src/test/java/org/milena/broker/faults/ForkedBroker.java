@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.testing.Wait;
 
 /** The whole broker in a JVM of its own, so that it can be killed, or be given little memory. */
 public final class ForkedBroker implements AutoCloseable {
@@ -110,7 +111,7 @@ public final class ForkedBroker implements AutoCloseable {
 
     /** Waits until it serves; fails at once, with its output, if it ended instead. */
     public void awaitServing() throws Exception {
-        Scene.await("the forked broker serves", () -> {
+        Wait.until("the forked broker serves", () -> {
             if (!alive()) {
                 throw new AssertionError("The broker ended:\n" + String.join("\n", output()));
             }

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.milena.broker.log.LogDirectory;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.testing.Wait;
 
 /**
  * The file system says "No space left on device", because somebody else filled it faster than the guard looks or the guard is switched off:
@@ -117,15 +118,15 @@ class FullDiskTest {
                 Scene.createTopic(broker.port(), "old", 1, Map.of());
                 Scene.get(Scene.send(producer, t, "0"));
                 LogDirectory directory = broker.broker().logs().directories().get(0);
-                Scene.await("space is held in reserve", () -> Files.exists(logs.resolve("milena-reserve")));
+                Wait.until("space is held in reserve", () -> Files.exists(logs.resolve("milena-reserve")));
                 disk.fill();
-                Scene.await("the directory is full", directory::full);
+                Wait.until("the directory is full", directory::full);
                 Future<RecordMetadata> waiting = Scene.send(producer, t, "1");
                 assertThatThrownBy(() -> Scene.createTopic(broker.port(), "new", 1, Map.of())).hasCauseInstanceOf(KafkaStorageException.class)
                         .hasMessageContaining("Log directory " + logs + " is full: the log of new-0 can't be created until there is space");
                 assertThat(Scene.readAll(broker.port(), t)).hasSize(1);
                 admin.deleteTopics(List.of("old")).all().get(Scene.PATIENCE_S, TimeUnit.SECONDS);
-                Scene.await("its files are gone", () -> {
+                Wait.until("its files are gone", () -> {
                     try (Stream<Path> files = Files.list(logs)) {
                         return files.noneMatch(file -> file.getFileName().toString().startsWith("old-"));
                     }
@@ -151,21 +152,21 @@ class FullDiskTest {
                 Scene.createTopic(broker.port(), "t", 1, Map.of());
                 Scene.get(Scene.send(producer, t, "0"));
                 try (GroupMember member = Scene.member(broker.port(), "consumer")) {
-                    Scene.await("the record is consumed", () -> member.has(t, 0));
+                    Wait.until("the record is consumed", () -> member.has(t, 0));
                     member.commit(Map.of(t, new OffsetAndMetadata(1)));
-                    Scene.await("the offset is committed", () -> member.commitsDone() == 1 && member.commitError() == null);
+                    Wait.until("the offset is committed", () -> member.commitsDone() == 1 && member.commitError() == null);
                 }
             }
             disk.leave(0);
             try (EmbeddedBroker broker = start(disk, guarded); var producer = Scene.producer(broker.port(), "linger.ms", "0")) {
-                Scene.await("produce is refused", () -> !broker.broker().diskSpace().refusals().isEmpty());
+                Wait.until("produce is refused", () -> !broker.broker().diskSpace().refusals().isEmpty());
                 assertThat(broker.broker().logs().directories()).allMatch(d -> d.online(), "online");
                 assertThat(Scene.readAll(broker.port(), t)).hasSize(1);
                 Future<RecordMetadata> waiting = Scene.send(producer, t, "1");
                 disk.free();
                 assertThat(waiting.get(Scene.PATIENCE_S, TimeUnit.SECONDS).offset()).isEqualTo(1);
                 try (GroupMember member = Scene.member(broker.port(), "consumer")) {
-                    Scene.await("the group goes on where it was", () -> member.has(t, 1));
+                    Wait.until("the group goes on where it was", () -> member.has(t, 1));
                     assertThat(member.has(t, 0)).isFalse();
                 }
             }

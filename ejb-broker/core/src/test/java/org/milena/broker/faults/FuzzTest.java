@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.network.WireClient;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.testing.Wait;
 
 /** Frames of every advertised API and version with some bytes wrong: an error or a closed connection, and nothing else. */
 class FuzzTest {
@@ -88,9 +89,9 @@ class FuzzTest {
             assertThat(Scene.readAll(port, partition)).hasSize(rounds);
             System.out.println("FuzzTest: " + frames.size() * rounds + " connections");
             assertThat(threads()).as("no thread died").containsAll(threads);
-            Scene.await("no connection is left", () -> broker.broker().server().connectionCount() == 0);
-            Scene.await("no request is left in memory", () -> broker.broker().server().requestMemoryInUse() == 0);
-            Scene.await("every buffer has been given back", () -> broker.broker().server().directMemoryInUse() == 0);
+            Wait.until("no connection is left", () -> broker.broker().server().connectionCount() == 0);
+            Wait.until("no request is left in memory", () -> broker.broker().server().requestMemoryInUse() == 0);
+            Wait.until("every buffer has been given back", () -> broker.broker().server().directMemoryInUse() == 0);
         } finally {
             Logger.getLogger("").removeHandler(handler);
         }

@@ -25,6 +25,7 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.milena.testing.Wait;
 
 /**
  * A producer that numbers its records, and a group that reads them and commits after each poll, while its members leave and others join. Their
@@ -189,7 +190,7 @@ public final class GroupLoad implements AutoCloseable {
     }
 
     private void awaitCommitted(String what, Condition condition) throws Exception {
-        Scene.await(what, () -> {
+        Wait.until(what, () -> {
             check();
             return condition.holds();
         });

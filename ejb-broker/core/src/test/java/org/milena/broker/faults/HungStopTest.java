@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.testing.Wait;
 
 /** The whole broker is stopped while a disk hangs under a produce: that takes minutes at most, and the other directory is closed cleanly. */
 class HungStopTest {
@@ -42,7 +43,7 @@ class HungStopTest {
         Scene.get(Scene.send(producer, places.get(1), "acknowledged"));
         disk.stall(dir.resolve("b"));
         Scene.send(producer, places.get(1), "waits");
-        Scene.await("the disk holds a thread", () -> disk.held() > 0);
+        Wait.until("the disk holds a thread", () -> disk.held() > 0);
         Thread stop = new Thread(broker::close, "stop");
         long began = System.nanoTime();
         stop.start();
@@ -53,7 +54,7 @@ class HungStopTest {
         assertThat(disk.exists(dir.resolve("b").resolve(".kafka_cleanshutdown"))).isFalse();
         producer.close(java.time.Duration.ZERO);
         disk.heal(dir.resolve("b"));
-        Scene.await("the stopped broker lets go of the directory", () -> unlocked(dir.resolve("b")));
+        Wait.until("the stopped broker lets go of the directory", () -> unlocked(dir.resolve("b")));
         try (EmbeddedBroker again = start(store)) {
             assertThat(Scene.readAll(again.port(), places.get(0))).hasSize(1);
             assertThat(new String(Scene.readAll(again.port(), places.get(1)).get(0).value())).isEqualTo("acknowledged");

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.resource.FileDescriptors;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.testing.Wait;
 
 /** Thousands of connections that do nothing, from another process: cheap, bounded, and nobody else's concern. */
 class IdleConnectionsTest {
@@ -42,7 +43,7 @@ class IdleConnectionsTest {
         for (int i = 0; i < records; i++, next++) {
             assertThat(Scene.get(Scene.send(producer, T, "v" + next)).offset()).isEqualTo(next);
             long offset = next;
-            Scene.await("record " + offset + " is consumed", () -> member.has(T, offset));
+            Wait.until("record " + offset + " is consumed", () -> member.has(T, offset));
         }
         return next;
     }
@@ -88,7 +89,7 @@ class IdleConnectionsTest {
                 assertThat(member.taken()).as("partitions taken from the member").isZero();
                 assertThat(member.assigned()).isEqualTo(assigned);
                 idle.close();
-                Scene.await("the broker lets go of them", () -> broker.broker().server().connectionCount() <= before);
+                Wait.until("the broker lets go of them", () -> broker.broker().server().connectionCount() <= before);
             }
         }
     }
@@ -126,7 +127,7 @@ class IdleConnectionsTest {
             assertThat(later.connect(broker.port(), 10)).isZero();
             assertThat(Scene.get(Scene.send(producer, T, "1")).offset()).isEqualTo(1);
             idle.close();
-            Scene.await("others may come", () -> later.connect(broker.port(), 10) > 0);
+            Wait.until("others may come", () -> later.connect(broker.port(), 10) > 0);
         }
     }
 
@@ -150,10 +151,10 @@ class IdleConnectionsTest {
                 assertThat(broker.descriptors()).isLessThan(descriptors);
                 assertThat(idle.open()).isEqualTo(open);
                 idle.close();
-                Scene.await("new connections are welcome again", () -> later.connect(broker.port(), 20) >= 20);
+                Wait.until("new connections are welcome again", () -> later.connect(broker.port(), 20) >= 20);
             }
             assertThat(Scene.readAll(broker.port(), new TopicPartition("t", partitions - 1))).hasSize(4);
-            Scene.await("the log says it", () -> broker.output().stream().anyMatch(line -> line.contains("New connections are refused: ")));
+            Wait.until("the log says it", () -> broker.output().stream().anyMatch(line -> line.contains("New connections are refused: ")));
             assertThat(broker.output()).noneMatch(line -> line.contains("Too many open files") || line.startsWith("SEVERE"));
         }
     }

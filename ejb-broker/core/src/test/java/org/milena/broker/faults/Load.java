@@ -19,6 +19,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.milena.testing.Wait;
 
 /**
  * Idempotent producers with acks=all that number their records by partition and note every acknowledgement, and a committer that
@@ -145,7 +146,7 @@ public final class Load implements AutoCloseable {
         long records = acknowledged() + (long) IN_FLIGHT * acks.size();
         long before = commits() + 1;
         try {
-            Scene.await("new acknowledgements", () -> {
+            Wait.until("new acknowledgements", () -> {
                 check();
                 return acknowledged() > records && commits() > before;
             });

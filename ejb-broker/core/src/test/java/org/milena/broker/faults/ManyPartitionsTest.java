@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.testing.Wait;
 
 /** Thousands of partitions: 10,000 in the long tests. Times are printed, for people; nothing depends on them. */
 class ManyPartitionsTest {
@@ -129,7 +130,7 @@ class ManyPartitionsTest {
             consumer.seekToBeginning(all);
             Map<TopicPartition, Long> next = new HashMap<>();
             timed("all read from the start by one consumer", () -> {
-                Scene.await("every record of every partition", () -> {
+                Wait.until("every record of every partition", () -> {
                     consumer.poll(Duration.ofMillis(100)).forEach(r -> {
                         TopicPartition partition = new TopicPartition(r.topic(), r.partition());
                         assertThat(new String(r.value())).isEqualTo(partition + "@" + r.offset());

@@ -23,6 +23,7 @@ import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.utils.Utils;
+import org.milena.testing.Wait;
 
 /** Compares what the brokers of a cluster have on their disks: up to the high watermark all replicas of a partition hold the same batches. */
 public final class Replicas {
@@ -46,7 +47,7 @@ public final class Replicas {
     public long verify(Collection<String> topics) throws Exception {
         long compared = 0;
         try (Admin admin = Admin.create(Scene.properties(bootstrap))) {
-            Scene.await("all replicas of " + topics + " are in sync", () -> get(admin.describeTopics(topics).allTopicNames()).values().stream()
+            Wait.until("all replicas of " + topics + " are in sync", () -> get(admin.describeTopics(topics).allTopicNames()).values().stream()
                     .flatMap(topic -> topic.partitions().stream())
                     .allMatch(partition -> partition.leader() != null && partition.isr().size() == partition.replicas().size()));
             for (TopicDescription topic : get(admin.describeTopics(topics).allTopicNames()).values()) {

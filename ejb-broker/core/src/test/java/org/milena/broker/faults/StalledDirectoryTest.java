@@ -36,6 +36,7 @@ import org.milena.broker.api.operation.TopicOperations.Topic;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.operation.BrokerReport;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.testing.Wait;
 
 /** A log directory whose writes block for longer than any session: nothing but its own partitions may notice. */
 class StalledDirectoryTest {
@@ -62,11 +63,11 @@ class StalledDirectoryTest {
             int port = broker.port();
             Scene.createTopic(port, "t", 4, Map.of());
             try (GroupMember one = Scene.member(port, protocol); GroupMember two = Scene.member(port, protocol)) {
-                Scene.await("both members have two partitions", () -> one.assigned().size() == 2 && two.assigned().size() == 2);
+                Wait.until("both members have two partitions", () -> one.assigned().size() == 2 && two.assigned().size() == 2);
                 Path offsets = broker.broker().replicas().partition("__consumer_offsets", 0).log().directory().path();
                 Path other = offsets.endsWith("a") ? dir.resolve("b") : dir.resolve("a");
                 List<TopicPartition> places = Scene.onePerDirectory(broker, "t", 4, withTheOffsets ? List.of(other, offsets) : List.of(offsets, other));
-                Scene.await("the group is stable", () -> group(port).groupState() == GroupState.STABLE);
+                Wait.until("the group is stable", () -> group(port).groupState() == GroupState.STABLE);
                 int taken = one.taken() + two.taken();
                 Set<String> members = members(port);
                 stallAndWatch(broker, withTheOffsets ? offsets : other, places.get(0), places.get(1), List.of(one, two), withTheOffsets);
@@ -93,12 +94,12 @@ class StalledDirectoryTest {
             disk.stallReads(stalled);
             consumer.assign(places);
             List<Integer> read = new ArrayList<>();
-            Scene.await("the record of the healthy directory", () -> {
+            Wait.until("the record of the healthy directory", () -> {
                 consumer.poll(Duration.ofMillis(100)).forEach(record -> read.add(record.partition()));
                 return !read.isEmpty();
             });
             disk.heal(stalled);
-            Scene.await("the other record", () -> {
+            Wait.until("the other record", () -> {
                 consumer.poll(Duration.ofMillis(100)).forEach(record -> read.add(record.partition()));
                 return read.size() == 2;
             });
@@ -115,11 +116,11 @@ class StalledDirectoryTest {
         try (var toHealthy = Scene.producer(port); var toStalled = Scene.producer(port); Admin admin = Admin.create(Scene.properties(port))) {
             assertThat(Scene.get(Scene.send(toHealthy, healthy, "before")).offset()).isZero();
             assertThat(Scene.get(Scene.send(toStalled, stalled, "before")).offset()).isZero();
-            Scene.await("the first records are consumed", () -> has(members, healthy, 0) && has(members, stalled, 0));
+            Wait.until("the first records are consumed", () -> has(members, healthy, 0) && has(members, stalled, 0));
             disk.stall(stalling);
             long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(STALL_MS);
             Future<RecordMetadata> waiting = Scene.send(toStalled, stalled, "waits");
-            Scene.await("the disk holds a thread", () -> disk.held() > 0);
+            Wait.until("the disk holds a thread", () -> disk.held() > 0);
             GroupMember owner = members.stream().filter(m -> m.assigned().contains(healthy)).findFirst().orElseThrow();
             assertHealthAndConsoleAnswer(broker, 2);
             int commits = owner.commitsDone();
@@ -128,21 +129,21 @@ class StalledDirectoryTest {
             while (System.nanoTime() < until) {
                 assertThat(Scene.get(Scene.send(toHealthy, healthy, "meanwhile")).offset()).isEqualTo(next);
                 long offset = next++;
-                Scene.await("record " + offset + " of the other directory is consumed meanwhile", () -> has(members, healthy, offset));
+                Wait.until("record " + offset + " of the other directory is consumed meanwhile", () -> has(members, healthy, offset));
                 assertThat(admin.describeTopics(List.of("t")).allTopicNames().get(10, TimeUnit.SECONDS).get("t").partitions())
                         .allSatisfy(p -> assertThat(p.leader()).isNotNull());
             }
             assertHealthAndConsoleAnswer(broker, 2);
             assertThat(waiting.isDone()).isFalse();
             if (!withTheOffsets) {
-                Scene.await("the commit is acknowledged meanwhile", () -> owner.commitsDone() > commits);
+                Wait.until("the commit is acknowledged meanwhile", () -> owner.commitsDone() > commits);
                 assertThat(owner.commitError()).isNull();
             }
             assertThat(disk.held()).isPositive();
             disk.heal(stalling);
             assertThat(Scene.get(waiting).offset()).isEqualTo(1);
-            Scene.await("the record that waited is consumed", () -> has(members, stalled, 1));
-            Scene.await("the commit is answered", () -> owner.commitsDone() > commits);
+            Wait.until("the record that waited is consumed", () -> has(members, stalled, 1));
+            Wait.until("the commit is answered", () -> owner.commitsDone() > commits);
             if (owner.commitError() != null) {
                 assertThat(owner.commitError()).isInstanceOf(RetriableException.class);
             } else {
@@ -169,7 +170,7 @@ class StalledDirectoryTest {
             embedded.broker().metrics().scrape(metrics, null);
             return metrics.toString(StandardCharsets.UTF_8);
         })).contains("kafka_");
-        Scene.await("a sign of life of every thread while the disk stalls",
+        Wait.until("a sign of life of every thread while the disk stalls",
                 () -> answer(status::liveness).get("threads").equals(Check.up(Map.of("longest wait ms", "0"))));
     }
 

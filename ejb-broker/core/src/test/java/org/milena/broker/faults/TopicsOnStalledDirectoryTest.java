@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.network.WireClient;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.testing.Wait;
 
 /** Topic administration while one of two log directories hangs: only topics that lie there, or are put there, wait. */
 class TopicsOnStalledDirectoryTest {
@@ -120,7 +121,7 @@ class TopicsOnStalledDirectoryTest {
         assertThat(addPartitions(made.get(0), 2, 1000)).as("the next place in turn is the healthy one").isIn(Errors.NONE, Errors.REQUEST_TIMED_OUT);
         assertThat(create(waiting.get(0), SHORT_MS)).as("asked again meanwhile").isEqualTo(Errors.REQUEST_TIMED_OUT);
         disk.heal(hung);
-        Scene.await("what timed out is finished", () -> shown().containsAll(waiting));
+        Wait.until("what timed out is finished", () -> shown().containsAll(waiting));
         assertThat(waiting).allSatisfy(topic -> assertThat(place(topic)).isEqualTo(hung));
         append(waiting.get(0));
         assertThat(create(waiting.get(0), LONG_MS)).isEqualTo(Errors.TOPIC_ALREADY_EXISTS);
@@ -143,7 +144,7 @@ class TopicsOnStalledDirectoryTest {
         append(here.get(1));
         assertThat(create(there.get(0), SHORT_MS)).as("the name is free when its files are gone").isEqualTo(Errors.REQUEST_TIMED_OUT);
         disk.heal(hung);
-        Scene.await("the old one's files are renamed", () -> disk.list(hung).stream().map(p -> p.getFileName().toString())
+        Wait.until("the old one's files are renamed", () -> disk.list(hung).stream().map(p -> p.getFileName().toString())
                 .anyMatch(name -> name.startsWith(there.get(0) + "-0.") && name.endsWith("-delete")));
         Errors again = create(there.get(0), LONG_MS);
         assertThat(again).as("too late, the first time").isIn(Errors.NONE, Errors.TOPIC_ALREADY_EXISTS);
@@ -165,7 +166,7 @@ class TopicsOnStalledDirectoryTest {
         assertThat(coordinators(1, "tx")).containsExactly(Errors.COORDINATOR_NOT_AVAILABLE);
         assertThat(shown()).doesNotContain("__transaction_state");
         disk.heal(hung);
-        Scene.await("the coordinator", () -> coordinators(1, "tx").equals(List.of(Errors.NONE)));
+        Wait.until("the coordinator", () -> coordinators(1, "tx").equals(List.of(Errors.NONE)));
     }
 
     @Test

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.milena.broker.history.Checker;
 import org.milena.broker.history.LateEndTxn;
 import org.milena.broker.history.Workload;
+import org.milena.testing.Wait;
 
 /**
  * In the manner of Jepsen's Kafka workload: clients write and read in transactions over several partitions, while the broker is killed,
@@ -59,7 +60,7 @@ class TransactionHistoryTest {
                 }
                 int late = network.overtaken();
                 load.awaitProgress(100);
-                Scene.await("late EndTxn requests", () -> network.overtaken() > late);
+                Wait.until("late EndTxn requests", () -> network.overtaken() > late);
                 var history = load.finish();
                 System.out.println("TransactionHistoryTest(" + protocol + "): " + kills + " kills, " + network.late() + " EndTxn late, "
                         + network.overtaken() + " of them overtaken, " + load);

@@ -27,6 +27,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.LongDeserializer;
 import org.apache.kafka.common.serialization.LongSerializer;
+import org.milena.testing.Wait;
 
 /**
  * Clients of some partitions, each a transactional producer and a member of one group. A transaction sends a few numbers to random partitions
@@ -231,14 +232,10 @@ public final class Workload implements AutoCloseable {
     public void awaitProgress(long more) throws InterruptedException {
         long ended = committed.get() + more;
         long read = consumed.get() + more;
-        long deadline = System.nanoTime() + patience.toNanos();
-        while (committed.get() < ended || consumed.get() < read) {
+        Wait.until(more + " more committed transactions and consumed records", patience, () -> {
             check();
-            if (System.nanoTime() > deadline) {
-                throw new AssertionError("No " + more + " transactions were committed and " + more + " records consumed in " + patience + ": " + this);
-            }
-            TimeUnit.MILLISECONDS.sleep(5);
-        }
+            return committed.get() >= ended && consumed.get() >= read;
+        }, this::toString);
     }
 
     /** Transactions whose commit was acknowledged. */

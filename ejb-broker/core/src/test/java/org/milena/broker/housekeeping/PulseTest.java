@@ -25,6 +25,7 @@ import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.network.EventLoops;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.time.BrokerClock;
+import org.milena.testing.Wait;
 
 /** Real threads that hang, at a time of the test's choosing. */
 @Timeout(120)
@@ -63,9 +64,7 @@ class PulseTest {
     }
 
     private void awaitAllAnswer() throws InterruptedException {
-        while (!pulse.check().equals(new Check(true, Map.of("longest wait ms", "0")))) {
-            TimeUnit.MILLISECONDS.sleep(1);
-        }
+        Wait.until("all threads respond", () -> pulse.check().equals(new Check(true, Map.of("longest wait ms", "0"))));
     }
 
     @Test
@@ -80,9 +79,7 @@ class PulseTest {
         Check before = pulse.check();
         assertThat(before.up()).isTrue();
         nowMs.addAndGet(1);
-        while (pulse.check().data().get("reason").contains("loop 0")) { // it has just been asked, at most
-            TimeUnit.MILLISECONDS.sleep(1);
-        }
+        Wait.until("loop 0 responds", () -> !pulse.check().data().get("reason").contains("loop 0"));
         assertThat(pulse.check()).isEqualTo(Check.down("control loop 1 has hung for 30000 ms"));
         end.countDown();
         awaitAllAnswer();
@@ -162,9 +159,7 @@ class PulseTest {
             assertThat(status.liveness().get("threads").data().get("reason")).contains("a coordinator thread has hung for ", "control loop ");
             holdCoordinators.set(false);
             end.countDown();
-            while (!status.liveness().get("threads").up()) {
-                TimeUnit.MILLISECONDS.sleep(1);
-            }
+            Wait.until("the liveness check is up", () -> status.liveness().get("threads").up());
             status.stopped();
             broker.broker().report().unregister(status);
             assertThat(status.liveness()).isEmpty();

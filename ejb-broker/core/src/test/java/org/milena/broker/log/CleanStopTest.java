@@ -20,6 +20,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.milena.testing.Wait;
 
 /** What a stop in order costs the disk: fsyncs in flight together, and none for what lies there already. */
 @Timeout(120)
@@ -153,9 +154,7 @@ class CleanStopTest {
                     && closer.getState() == Thread.State.NEW) {
                 fixture.manager.log(partition(0)).orElseThrow().append(fixture.batch("b"), AppendOrigin.CLIENT, 1);
                 closer.start();
-                while (closer.isAlive() && closer.getState() != Thread.State.BLOCKED) {
-                    Thread.onSpinWait();
-                }
+                Wait.until("the closer thread blocks or ends", () -> !closer.isAlive() || closer.getState() == Thread.State.BLOCKED);
             }
         });
         fixture.manager.checkpoint();
@@ -174,9 +173,7 @@ class CleanStopTest {
         disk.fault((operation, file) -> {
             if (operation == SimulatedDisk.Operation.RENAME && file.toString().endsWith(PartitionMetadataFile.NAME + ".tmp")) {
                 closer.start();
-                while (closer.isAlive() && closer.getState() != Thread.State.BLOCKED) {
-                    Thread.onSpinWait();
-                }
+                Wait.until("the closer thread blocks or ends", () -> !closer.isAlive() || closer.getState() == Thread.State.BLOCKED);
                 waits.set(closer.isAlive());
             }
         });

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.testing.Logged;
+import org.milena.testing.Wait;
 
 class FileLogManagerTest {
 
@@ -115,9 +116,8 @@ class FileLogManagerTest {
         try (LogFixture later = new LogFixture(new NioDisk(), dir.resolve("c"), b); Logged log = new Logged(DirectoryLock.class.getName())) {
             Process holder = LockHolder.start(b.resolve(".lock"));
             Thread ending = new Thread(() -> {
-                while (log.messages().stream().noneMatch(message -> message.contains("waiting up to 30 s"))) {
-                    Thread.onSpinWait();
-                }
+                Wait.until("the wait for the lock is logged",
+                        () -> log.messages().stream().anyMatch(message -> message.contains("waiting up to 30 s")));
                 holder.destroyForcibly();
             });
             ending.start();

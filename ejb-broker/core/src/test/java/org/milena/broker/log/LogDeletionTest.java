@@ -16,6 +16,7 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.KafkaStorageException;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.time.BrokerClock;
+import org.milena.testing.Wait;
 
 /** A topic is deleted while others are at work in its log, or comes back under its old name. */
 class LogDeletionTest {
@@ -73,11 +74,7 @@ class LogDeletionTest {
         assertThat(blocked.await(20, TimeUnit.SECONDS)).isTrue();
         Thread deleter = new Thread(() -> manager.delete(LogFixture.TP, LogFixture.TOPIC_ID));
         deleter.start();
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-        while (deleter.isAlive() && deleter.getState() != Thread.State.BLOCKED) {
-            assertThat(System.nanoTime()).isLessThan(deadline);
-            Thread.onSpinWait();
-        }
+        Wait.until("the deleter thread blocks or ends", () -> !deleter.isAlive() || deleter.getState() == Thread.State.BLOCKED);
         release.countDown();
         worker.join(20_000);
         deleter.join(20_000);

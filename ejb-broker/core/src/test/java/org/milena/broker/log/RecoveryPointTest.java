@@ -10,6 +10,7 @@ import java.util.List;
 import org.apache.kafka.common.KafkaException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.milena.testing.Wait;
 
 /** A start after a crash reads from the recovery point on, which checkpoints move within a segment. */
 class RecoveryPointTest {
@@ -147,9 +148,7 @@ class RecoveryPointTest {
             if (file.toString().endsWith(".snapshot.tmp") && operation == SimulatedDisk.Operation.RENAME && appender.getState() == Thread.State.NEW) {
                 fixture.now.addAndGet(fixture.config.segmentMs());
                 appender.start();
-                while (appender.isAlive() && appender.getState() != Thread.State.BLOCKED) {
-                    Thread.onSpinWait();
-                }
+                Wait.until("the appender thread blocks or ends", () -> !appender.isAlive() || appender.getState() == Thread.State.BLOCKED);
             }
         });
         fixture.manager.checkpoint();

@@ -9,6 +9,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.milena.testing.Wait;
 
 /** Retention judges a log while an append is at the disk. */
 @Timeout(60)
@@ -44,9 +45,7 @@ class RetentionDuringAppendTest {
         assertThat(writing.await(20, TimeUnit.SECONDS)).isTrue();
         Thread retention = new Thread(() -> log.enforceRetention(fixture.now.get(), Long.MAX_VALUE));
         retention.start();
-        while (retention.isAlive() && retention.getState() != Thread.State.BLOCKED) {
-            Thread.onSpinWait();
-        }
+        Wait.until("the retention thread blocks or ends", () -> !retention.isAlive() || retention.getState() == Thread.State.BLOCKED);
         written.countDown();
         assertThat(append.get().firstOffset()).isEqualTo(1);
         retention.join();

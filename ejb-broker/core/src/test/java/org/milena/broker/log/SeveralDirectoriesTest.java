@@ -18,6 +18,7 @@ import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.KafkaStorageException;
 import org.junit.jupiter.api.Test;
+import org.milena.testing.Wait;
 
 /** Several {@code log.dirs}: each has its share of the partitions and fails alone. */
 class SeveralDirectoriesTest {
@@ -176,9 +177,7 @@ class SeveralDirectoriesTest {
             }
         });
         starting.start();
-        while (starting.isAlive() && starting.getState() != Thread.State.WAITING) {
-            Thread.onSpinWait();
-        }
+        Wait.until("the starting thread blocks or ends", () -> !starting.isAlive() || starting.getState() == Thread.State.WAITING);
         go.countDown();
         starting.join(60_000);
         assertThat(left).containsExactly(0);

@@ -28,6 +28,7 @@ import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.resource.JavaProcess;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.time.BrokerClock;
+import org.milena.testing.Wait;
 
 /** A whole broker at work, as the console sees it. */
 class BrokerMonitoringTest {
@@ -86,7 +87,7 @@ class BrokerMonitoringTest {
         });
         assertThat(monitoring().requests()).extracting(RequestTimes::request).contains("Produce", "CreateTopics");
         ahead.addAndGet(TimeUnit.SECONDS.toNanos(10));
-        await("a sample with the records", () ->
+        Wait.until("a sample with the records", () ->
                 monitoring().traffic().samples().stream().anyMatch(sample -> sample.records() > 0 && sample.bytesIn() > 0));
     }
 
@@ -95,7 +96,7 @@ class BrokerMonitoringTest {
         assertThat(monitoring().totals().disks()).extracting(Disk::full).containsExactly(false);
         try (EmbeddedBroker other = EmbeddedBroker.start(dir.resolve("other"), new InMemoryMetadataStore(),
                 Map.of("milena.log.dir.min.free", "1000000000000000"))) {
-            await("a look at the disk", () -> other.broker().monitoring().totals().disks().get(0).full());
+            Wait.until("a look at the disk", () -> other.broker().monitoring().totals().disks().get(0).full());
         }
     }
 
@@ -112,7 +113,7 @@ class BrokerMonitoringTest {
     @Test
     void eachVisibleChangeIsToldAndNothingElse() throws Exception {
         admin.close();
-        await("the client is gone", () -> broker.broker().server().connectionCount() == 0);
+        Wait.until("the client is gone", () -> broker.broker().server().connectionCount() == 0);
         long before = monitoring().changes();
         monitoring().totals();
         assertThat(monitoring().changes()).as("nothing happened").isEqualTo(before);
@@ -137,13 +138,5 @@ class BrokerMonitoringTest {
         assertThat(machine.threads()).isPositive();
         assertThat(machine.java()).contains(System.getProperty("java.version"));
         assertThat(JavaProcess.cpuNanos()).isPositive();
-    }
-
-    private static void await(String what, java.util.function.BooleanSupplier condition) throws InterruptedException {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).as(what).isLessThan(deadline);
-            TimeUnit.MILLISECONDS.sleep(5);
-        }
     }
 }

@@ -28,6 +28,7 @@ import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.metrics.prometheus.GroupSource.GroupSnapshot;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.time.BrokerClock;
+import org.milena.testing.Wait;
 
 /** What a scrape says of consumer groups that have committed offsets, and perhaps nothing else. */
 class GroupSummariesTest {
@@ -161,8 +162,6 @@ class GroupSummariesTest {
     }
 
     private static void await(GroupSummaries summaries, GroupSnapshot expected) {
-        while (!summaries.groups().equals(List.of(expected))) {
-            Thread.onSpinWait();
-        }
+        Wait.forValue("the summary " + expected, summaries::groups, List.of(expected)::equals);
     }
 }

@@ -35,6 +35,7 @@ import org.milena.broker.cache.CacheCounters;
 import org.milena.broker.cluster.Brokers;
 import org.milena.broker.log.LogCache.Use;
 import org.milena.broker.resource.DeviceReads;
+import org.milena.testing.Wait;
 
 /**
  * What the segment cache saves each kind of reader, in a cluster of three. The table that it prints is in {@code docs/performance.md}; what it
@@ -104,7 +105,7 @@ class CacheSavingsTest {
         leader().operations().brokers().alterSettings(BEAN, 1,
                 Map.of("milena.segment.cache.bytes", String.valueOf(bytes))).toCompletableFuture().get();
         long all = leader().logs().log(PARTITION).orElseThrow().size();
-        Brokers.await("the cache has followed its limit", () -> leader().segmentCache().limit() == bytes && (bytes == 0
+        Wait.until("the cache has followed its limit", () -> leader().segmentCache().limit() == bytes && (bytes == 0
                 ? leader().cacheMembers().isEmpty() : !leader().cacheMembers().isEmpty() && leader().segmentCache().storedBytes() >= all));
     }
 

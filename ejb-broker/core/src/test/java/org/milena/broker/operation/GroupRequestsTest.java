@@ -33,6 +33,7 @@ import org.milena.broker.api.operation.GroupOperations.Progress;
 import org.milena.broker.api.operation.ListQuery;
 import org.milena.broker.api.operation.OffsetTarget;
 import org.milena.broker.api.operation.Page;
+import org.milena.testing.Wait;
 
 /** Groups of Kafka's consumers as the console sees and changes them. */
 class GroupRequestsTest extends OperationsFixture {
@@ -64,10 +65,10 @@ class GroupRequestsTest extends OperationsFixture {
     void aGroupIsDescribedAsToKafkasClients(String protocol) throws Exception {
         try (KafkaConsumer<String, String> consumer = consumer(protocol)) {
             consumer.subscribe(List.of("orders"));
-            long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-            while (consumer.assignment().size() < 2 && System.nanoTime() < deadline) {
+            Wait.until("both partitions are assigned", () -> {
                 consumer.poll(Duration.ofMillis(50));
-            }
+                return consumer.assignment().size() >= 2;
+            });
             consumer.commitSync(Map.of(FIRST, new OffsetAndMetadata(3)));
             ConsumerGroupDescription kafkas = admin.describeConsumerGroups(List.of("billing")).all().get(30, TimeUnit.SECONDS).get("billing");
             GroupDescription ours = get(groups().describe(ANNA, "billing"));
@@ -184,10 +185,10 @@ class GroupRequestsTest extends OperationsFixture {
     void aMemberIsRemoved() throws Exception {
         try (KafkaConsumer<String, String> consumer = consumer("classic")) {
             consumer.subscribe(List.of("orders"));
-            long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-            while (consumer.assignment().size() < 2 && System.nanoTime() < deadline) {
+            Wait.until("both partitions are assigned", () -> {
                 consumer.poll(Duration.ofMillis(50));
-            }
+                return consumer.assignment().size() >= 2;
+            });
             String removed = consumer.groupMetadata().memberId();
             get(groups().removeMember(ANNA, "billing", removed));
             assertThat(get(groups().describe(ANNA, "billing")).members()).extracting(Member::id).as("if it is back already, then under another id")

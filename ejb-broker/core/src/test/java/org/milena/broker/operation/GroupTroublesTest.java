@@ -21,6 +21,7 @@ import org.milena.broker.api.operation.GroupOperations.StuckGroup;
 import org.milena.broker.api.operation.GroupOperations.Troubles;
 import org.milena.broker.api.operation.NameLimits;
 import org.milena.broker.api.operation.TopicOperations.NewTopic;
+import org.milena.testing.Wait;
 
 /** Groups that somebody should look at, among those that nobody uses any more. */
 class GroupTroublesTest extends OperationsFixture {
@@ -88,11 +89,8 @@ class GroupTroublesTest extends OperationsFixture {
 
     /** A producer hears of the decision before it stands in the partitions. */
     private void awaitStuckGroup(String group) throws Exception {
-        long deadline = System.nanoTime() + Duration.ofMinutes(1).toNanos();
-        List<StuckGroup> stuck = List.of();
-        while (stuck.isEmpty() && System.nanoTime() < deadline) {
-            stuck = get(operations().groups().troubles(ANNA, NameLimits.NONE)).stuck();
-        }
+        List<StuckGroup> stuck = Wait.forValue("a stuck group", () -> get(operations().groups().troubles(ANNA, NameLimits.NONE)).stuck(),
+                groups -> !groups.isEmpty());
         assertThat(stuck).extracting(StuckGroup::group).containsExactly(group);
     }
 

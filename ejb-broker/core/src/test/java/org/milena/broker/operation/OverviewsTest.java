@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -24,6 +23,7 @@ import org.milena.broker.api.operation.TopicOperations.Reader;
 import org.milena.broker.api.operation.TopicOperations.Retention;
 import org.milena.broker.api.operation.TopicOperations.TopicOverview;
 import org.milena.broker.api.operation.TopicQuery;
+import org.milena.testing.Wait;
 
 /** The lists of topics and groups: sorted, searched and paged where the numbers are. */
 class OverviewsTest extends OperationsFixture {
@@ -138,10 +138,7 @@ class OverviewsTest extends OperationsFixture {
         get(operations().topics().create(ANNA, new NewTopic("new", 1, 1, Map.of())));
         assertThat(names(TopicQuery.Order.LAG, true)).contains("new");
         get(operations().groups().setOffsets(ANNA, "billing", List.of(new NewOffset("orders", 0, 3)), Members.NONE));
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-        while (topics(new ListQuery("orders", 0, 1), TopicQuery.Order.NAME, false, false, NameLimits.NONE).entries().get(0).lag() != 2) {
-            assertThat(System.nanoTime()).isLessThan(deadline);
-            Thread.onSpinWait();
-        }
+        Wait.until("a lag of 2",
+                () -> topics(new ListQuery("orders", 0, 1), TopicQuery.Order.NAME, false, false, NameLimits.NONE).entries().get(0).lag() == 2);
     }
 }

@@ -32,6 +32,7 @@ import org.milena.broker.api.operation.RecordOperations.RecordPage;
 import org.milena.broker.api.operation.RecordOperations.RecordQuery;
 import org.milena.broker.api.operation.RecordOperations.SentRecord;
 import org.milena.broker.api.operation.RecordOperations.StoredRecord;
+import org.milena.testing.Wait;
 
 /** A look into partitions that Kafka's producers write to, and back. */
 class RecordRequestsTest extends OperationsFixture {
@@ -192,12 +193,10 @@ class RecordRequestsTest extends OperationsFixture {
         get(records().send(ANNA, "orders", new NewRecord(0, null, null, new byte[100_000], List.of())));
         IntStream.range(0, 50).forEach(i -> records().read(ANNA, new RecordQuery("orders", 0, 0, 1, false)).toCompletableFuture().cancel(false));
         read(0, 1, false);
-        java.io.ByteArrayOutputStream metrics = new java.io.ByteArrayOutputStream();
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-        do {
-            metrics.reset();
+        Wait.untilAsserted("the copied bytes are released", () -> {
+            java.io.ByteArrayOutputStream metrics = new java.io.ByteArrayOutputStream();
             broker.broker().metrics().scrape(metrics, null);
-        } while (!metrics.toString(StandardCharsets.UTF_8).contains("milena_fetch_copied_bytes 0.0") && System.nanoTime() < deadline);
-        assertThat(metrics.toString(StandardCharsets.UTF_8)).contains("milena_fetch_copied_bytes 0.0");
+            assertThat(metrics.toString(StandardCharsets.UTF_8)).contains("milena_fetch_copied_bytes 0.0");
+        });
     }
 }

@@ -29,6 +29,7 @@ import org.milena.broker.testing.PreparedBranches;
 import org.milena.broker.transaction.BranchId;
 import org.milena.broker.transaction.BranchRequest;
 import org.milena.broker.transaction.XaAnswer;
+import org.milena.testing.Wait;
 
 /** Transactions, and what the console asks of branches in doubt, of a whole broker. */
 class TransactionRequestsTest extends OperationsFixture {
@@ -48,16 +49,16 @@ class TransactionRequestsTest extends OperationsFixture {
 
     /** While the markers are on their way. */
     private static BranchAnswer settled(Callable<BranchAnswer> question) throws Exception {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-        while (true) {
+        return Wait.forValue("the markers are written", () -> {
             try {
                 return question.call();
             } catch (ExecutionException e) {
-                if (!((OperationException) e.getCause()).retriable() || System.nanoTime() > deadline) {
-                    throw e;
+                if (((OperationException) e.getCause()).retriable()) {
+                    return null;
                 }
+                throw e;
             }
-        }
+        }, answer -> answer != null);
     }
 
     @Test

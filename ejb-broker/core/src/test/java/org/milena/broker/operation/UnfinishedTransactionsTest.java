@@ -16,9 +16,9 @@ import org.milena.broker.api.operation.Page;
 import org.milena.broker.api.operation.UnfinishedTransaction;
 import org.milena.broker.api.operation.UnfinishedTransaction.HeldPartition;
 import org.milena.broker.api.operation.UnfinishedTransaction.State;
-import org.milena.broker.faults.Scene;
 import org.milena.broker.testing.PreparedBranches;
 import org.milena.broker.transaction.BranchId;
+import org.milena.testing.Wait;
 
 /** The list in which an operator finds whom readers wait for. */
 class UnfinishedTransactionsTest extends OperationsFixture {
@@ -40,7 +40,7 @@ class UnfinishedTransactionsTest extends OperationsFixture {
     }
 
     private void awaitUnfinished(String... transactionalIds) throws Exception {
-        Scene.await("only these are unfinished: " + List.of(transactionalIds), () ->
+        Wait.until("only these are unfinished: " + List.of(transactionalIds), () ->
                 unfinished().stream().map(UnfinishedTransaction::transactionalId).toList().equals(List.of(transactionalIds)));
     }
 

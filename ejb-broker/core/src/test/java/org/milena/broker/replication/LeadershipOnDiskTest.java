@@ -27,6 +27,7 @@ import org.milena.broker.log.LogManagerOptions;
 import org.milena.broker.log.NioDisk;
 import org.milena.broker.metadata.MetadataImages;
 import org.milena.broker.time.BrokerClock;
+import org.milena.testing.Wait;
 
 /** What a partition and its log tell each other. */
 class LeadershipOnDiskTest {
@@ -87,10 +88,7 @@ class LeadershipOnDiskTest {
         assertThatThrownBy(() -> partition.log().advanceLogStart(1)).isInstanceOf(OffsetOutOfRangeException.class);
         Thread flusher = new Thread(logs.flushers().get(0));
         flusher.start();
-        long deadline = System.nanoTime() + 30_000_000_000L;
-        while (partition.log().highWatermark() == 0 && System.nanoTime() < deadline) {
-            Thread.onSpinWait();
-        }
+        Wait.until("the high watermark advances", () -> partition.log().highWatermark() != 0);
         assertThat(partition.log().highWatermark()).isEqualTo(1);
         partition.log().advanceLogStart(1);
     }

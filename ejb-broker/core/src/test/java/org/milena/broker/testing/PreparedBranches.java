@@ -24,6 +24,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.milena.broker.transaction.BranchId;
 import org.milena.broker.transaction.BranchRequest;
 import org.milena.broker.transaction.XaAnswer;
+import org.milena.testing.Wait;
 
 /** Branches in doubt for tests of what an operator sees: records of Kafka's own producer, prepared as a transaction manager does. */
 public final class PreparedBranches {
@@ -67,12 +68,9 @@ public final class PreparedBranches {
 
     /** What its transaction manager is told when it wants to commit; waits while markers are on their way. */
     public static XaAnswer commit(EmbeddedBroker broker, BranchRequest branch) throws Exception {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-        XaAnswer answer;
-        do {
-            answer = broker.broker().transactions().branches().decide(branch, true).get(30, TimeUnit.SECONDS);
-        } while (answer == XaAnswer.UNAVAILABLE && System.nanoTime() < deadline);
-        return answer;
+        return Wait.forValue("the markers are written",
+                () -> broker.broker().transactions().branches().decide(branch, true).get(30, TimeUnit.SECONDS),
+                answer -> answer != XaAnswer.UNAVAILABLE);
     }
 
     /** What read_committed readers see of partition 0, once nothing there is undecided any more. */
@@ -88,13 +86,10 @@ public final class PreparedBranches {
             ListOffsetsResultInfo end = admin.listOffsets(Map.of(partition, OffsetSpec.latest())).partitionResult(partition).get(30, TimeUnit.SECONDS);
             consumer.assign(List.of(partition));
             consumer.seekToBeginning(List.of(partition));
-            long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-            while (consumer.position(partition) < end.offset()) {
-                if (System.nanoTime() > deadline) {
-                    throw new AssertionError("Readers are held back at " + consumer.position(partition) + " of " + end.offset());
-                }
+            Wait.forValue("a reader at offset " + end.offset(), () -> {
                 consumer.poll(Duration.ofMillis(100)).forEach(record -> values.add(record.value()));
-            }
+                return consumer.position(partition);
+            }, position -> position >= end.offset());
         }
         return values;
     }

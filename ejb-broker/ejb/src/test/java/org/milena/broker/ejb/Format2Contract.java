@@ -38,7 +38,7 @@ import org.milena.broker.api.access.User;
 import org.milena.broker.api.access.Users;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.TransactionOperations;
-import org.milena.broker.cluster.Brokers;
+import org.milena.testing.Wait;
 
 /** What must be found in data of format 2, which {@code src/test/scripts/write-release-data} wrote with release 700cb6f2. */
 abstract class Format2Contract {
@@ -154,7 +154,7 @@ abstract class Format2Contract {
     @Test
     void thePreparedBranchIsStillInDoubtAndCanBeCommitted() throws Exception {
         assertThat(read("doubted")).isEmpty();
-        Brokers.await("the branch is loaded", () -> !waitingBranches().isEmpty());
+        Wait.until("the branch is loaded", () -> !waitingBranches().isEmpty());
         List<WaitingBranch> waiting = waitingBranches();
         assertThat(waiting).extracting(WaitingBranch::xid, WaitingBranch::state)
                 .containsExactly(tuple("131077:010203:0405", WaitingBranch.State.IN_DOUBT));
@@ -206,22 +206,13 @@ abstract class Format2Contract {
         waitingBranches();
 
         ReleasedMetrics released = new ReleasedMetrics("700cb6f2");
-        long deadline = System.nanoTime() + SECONDS.toNanos(PATIENCE_S);
-        List<String> missing = released.missingIn(brokers().all());
-        while (!missing.isEmpty() && System.nanoTime() - deadline < 0) {
-            missing = released.missingIn(brokers().all());
-        }
-        assertThat(missing).as("metrics of the release that are gone").isEmpty();
+        Wait.untilAsserted("all metrics of the release", () -> assertThat(released.missingIn(brokers().all())).isEmpty());
     }
 
     /** Transaction markers are written after the commit has returned, so this waits for {@code count} values. */
     private List<String> awaitCommitted(String topic, int count) {
-        long deadline = System.nanoTime() + SECONDS.toNanos(PATIENCE_S);
-        List<ConsumerRecord<String, String>> records = read(topic);
-        while (records.size() < count && System.nanoTime() - deadline < 0) {
-            records = read(topic);
-        }
-        return records.stream().map(ConsumerRecord::value).toList();
+        return Wait.forValue(count + " records of " + topic, () -> read(topic), records -> records.size() >= count).stream()
+                .map(ConsumerRecord::value).toList();
     }
 
     /** Returns the committed records up to the current last stable offset. */
@@ -234,11 +225,13 @@ abstract class Format2Contract {
             consumer.assign(partitions);
             consumer.seekToBeginning(partitions);
             List<ConsumerRecord<String, String>> all = new ArrayList<>();
-            long deadline = System.nanoTime() + SECONDS.toNanos(PATIENCE_S);
-            while (partitions.stream().anyMatch(partition -> consumer.position(partition) < ends.get(partition))) {
-                assertThat(System.nanoTime() - deadline).as("time left after %d records of %s", all.size(), topic).isNegative();
+            Wait.until("the end offsets " + ends, () -> {
+                if (partitions.stream().allMatch(partition -> consumer.position(partition) >= ends.get(partition))) {
+                    return true;
+                }
                 consumer.poll(Duration.ofMillis(100)).forEach(all::add);
-            }
+                return false;
+            });
             return all;
         }
     }

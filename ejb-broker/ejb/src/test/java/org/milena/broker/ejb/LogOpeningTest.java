@@ -35,6 +35,7 @@ import org.milena.broker.metadata.MetadataStore;
 import org.milena.broker.testing.Logged;
 import org.milena.persistence.Database;
 import org.milena.persistence.testing.PostgreSql;
+import org.milena.testing.Wait;
 import org.postgresql.Driver;
 
 /** How a server becomes a broker: the beans' way, without the server around them. */
@@ -199,12 +200,8 @@ class LogOpeningTest {
             TopicPartition partition = new TopicPartition("t", 0);
             consumer.assign(List.of(partition));
             consumer.seekToBeginning(List.of(partition));
-            long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-            List<String> values = List.of();
-            while (values.isEmpty() && System.nanoTime() - deadline < 0) {
-                values = consumer.poll(Duration.ofMillis(100)).records(partition).stream().map(record -> record.value()).toList();
-            }
-            return values;
+            return Wait.forValue("a record", () -> consumer.poll(Duration.ofMillis(100)).records(partition), records -> !records.isEmpty()).stream()
+                    .map(record -> record.value()).toList();
         }
     }
 

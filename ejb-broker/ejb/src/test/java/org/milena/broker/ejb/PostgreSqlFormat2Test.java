@@ -16,9 +16,9 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.milena.broker.cluster.Brokers;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.persistence.testing.PostgreSql;
+import org.milena.testing.Wait;
 import org.postgresql.Driver;
 
 /** Opens the PostgreSQL and the data directories of a cluster of release 700cb6f2. Broker 3 was killed; then brokers 2 and 1 shut down cleanly. */
@@ -35,7 +35,7 @@ class PostgreSqlFormat2Test extends Format2Contract {
         for (int node : List.of(3, 2, 1)) { // the killed broker first, so that it replaces its old address before the others connect to it
             brokers.start(node, Map.of("milena.datasource.url", server.url(), "milena.datasource.user", server.user()));
         }
-        Brokers.await("all replicas are in sync", () -> partitions().stream().allMatch(each -> each.leader() >= 0 && each.isr().size() == 3));
+        Wait.until("all replicas are in sync", () -> partitions().stream().allMatch(each -> each.leader() >= 0 && each.isr().size() == 3));
     }
 
     private static void restore(Path dump) throws IOException, SQLException {

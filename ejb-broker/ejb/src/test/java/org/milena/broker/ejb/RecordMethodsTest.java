@@ -6,6 +6,7 @@ import java.lang.ref.WeakReference;
 import java.net.URL;
 import java.net.URLClassLoader;
 import org.junit.jupiter.api.Test;
+import org.milena.testing.Wait;
 
 class RecordMethodsTest {
 
@@ -17,11 +18,10 @@ class RecordMethodsTest {
     void aRecordThatWasComparedDoesNotHoldItsClassLoader() throws Exception {
         WeakReference<ClassLoader> loader = useRecordOfAnotherLoader();
         RecordMethods.forget();
-        long deadline = System.nanoTime() + 20_000_000_000L;
-        while (loader.get() != null && System.nanoTime() < deadline) {
+        Wait.until("the class loader of the record is collected", () -> {
             System.gc();
-        }
-        assertThat(loader.get()).as("class loader of the record").isNull();
+            return loader.get() == null;
+        });
     }
 
     private static WeakReference<ClassLoader> useRecordOfAnotherLoader() throws Exception {

@@ -22,6 +22,7 @@ import org.milena.broker.testing.Logged;
 import org.milena.connector.MilenaConnection;
 import org.milena.connector.MilenaConnectionFactory;
 import org.milena.connector.RecordListener;
+import org.milena.testing.Wait;
 
 /** Topics that an application declares, as a server hands them to the adapter. */
 @Timeout(60)
@@ -112,10 +113,10 @@ class DeclaredTopicTest {
         List<String> seen = new CopyOnWriteArrayList<>();
         try (InboundFixture server = new InboundFixture(broker, new RecordActivationSpec(), "later")) {
             server.deploy((RecordListener<String, String>) record -> seen.add(record.value()), false);
-            InboundFixture.await(() -> server.adapter.clients() != null && made("later"));
+            Wait.until("the topic is created", () -> server.adapter.clients() != null && made("later"));
             assertThat(partitions("later")).isEqualTo(5);
             InboundFixture.send(broker, "later", 4, "v");
-            InboundFixture.await(() -> seen.equals(List.of("v")));
+            Wait.until("the delivery", () -> seen.equals(List.of("v")));
         }
     }
 

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -21,6 +20,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.testing.Wait;
 
 /** A resource adapter that feeds a bean from a broker; the bean is deployed with {@link #deploy}. */
 final class InboundFixture implements AutoCloseable {
@@ -83,14 +83,6 @@ final class InboundFixture implements AutoCloseable {
         adapter.stop();
     }
 
-    static void await(BooleanSupplier condition) {
-        long deadline = System.nanoTime() + 30_000_000_000L;
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).as("in time").isLessThan(deadline);
-            Thread.onSpinWait();
-        }
-    }
-
     static void topic(EmbeddedBroker broker, String name, int partitions) throws Exception {
         try (Admin admin = Admin.create(broker.properties())) {
             admin.createTopics(List.of(new NewTopic(name, partitions, (short) 1))).all().get();
@@ -117,11 +109,10 @@ final class InboundFixture implements AutoCloseable {
             TopicPartition partition = new TopicPartition(topic, 0);
             consumer.assign(List.of(partition));
             consumer.seekToBeginning(List.of(partition));
-            long deadline = System.nanoTime() + 30_000_000_000L;
-            while (all.size() < count || consumer.position(partition) < consumer.endOffsets(List.of(partition)).get(partition)) {
+            Wait.forValue(count + " records and the log end", () -> {
                 consumer.poll(Duration.ofMillis(50)).forEach(all::add);
-                assertThat(System.nanoTime()).as("%s of %s records", all.size(), count).isLessThan(deadline);
-            }
+                return all.size();
+            }, size -> size >= count && consumer.position(partition) >= consumer.endOffsets(List.of(partition)).get(partition));
         }
         assertThat(all).hasSize(count);
         return all;

@@ -24,6 +24,7 @@ import org.milena.connector.MilenaConnection;
 import org.milena.connector.MilenaException;
 import org.milena.connector.OutboundRecord;
 import org.milena.connector.RecordListener;
+import org.milena.testing.Wait;
 
 /** What a bean sends while it is given a record is in the branch that has the group's offset. */
 @Timeout(120)
@@ -97,7 +98,7 @@ class InboundJoinTest {
         }
 
         private void awaitOffset(long offset) {
-            InboundFixture.await(() -> {
+            Wait.until("committed offset " + offset, () -> {
                 var committed = InboundFixture.committed(broker, topic, 0);
                 return committed != null && committed.offset() == offset;
             });

@@ -34,6 +34,7 @@ import org.milena.connector.BatchListener;
 import org.milena.connector.DeadLetter;
 import org.milena.connector.InboundRecord;
 import org.milena.connector.RecordListener;
+import org.milena.testing.Wait;
 
 /** Where the group is in a partition, when the log is not simply one record after the other. */
 @Timeout(120)
@@ -64,7 +65,7 @@ class InboundOffsetTest {
     }
 
     private static void awaitOffset(String topic, long offset) {
-        InboundFixture.await(() -> {
+        Wait.until("committed offset " + offset + " of " + topic, () -> {
             OffsetAndMetadata committed = InboundFixture.committed(broker, topic, 0);
             return committed != null && committed.offset() == offset;
         });
@@ -97,7 +98,7 @@ class InboundOffsetTest {
             admin.deleteTopics(List.of(topic)).all().get();
             InboundFixture.topic(broker, topic, 1);
             InboundFixture.send(broker, topic, 0, "d", "e", "f");
-            InboundFixture.await(() -> seen.contains("f#1"));
+            Wait.until("delivery f#1", () -> seen.contains("f#1"));
             assertThat(seen).containsExactly("a#1", "b#1", "c#1", "d#1", "e#1", "f#1");
         }
     }
@@ -124,20 +125,14 @@ class InboundOffsetTest {
             for (int p = 0; p < partitions; p++) {
                 InboundFixture.send(broker, "deleted", p, "v" + p);
             }
-            InboundFixture.await(() -> seen.size() == partitions);
+            Wait.until("a delivery from each partition", () -> seen.size() == partitions);
             InboundFixture.send(broker, "stays", 0, "one", "two");
             entered.await();
             admin.deleteTopics(List.of("deleted")).all().get();
             var management = ManagementFactory.getPlatformMBeanServer();
-            InboundFixture.await(() -> {
-                try {
-                    return management.getAttribute(name, "Partitions").equals(1);
-                } catch (Exception e) {
-                    throw new AssertionError(e);
-                }
-            });
+            Wait.until("one partition is left", () -> management.getAttribute(name, "Partitions").equals(1));
             go.countDown();
-            InboundFixture.await(() -> seen.contains("two#1"));
+            Wait.until("delivery two#1", () -> seen.contains("two#1"));
             assertThat(seen.subList(partitions, seen.size())).containsExactly("one#1", "two#1");
         }
     }
@@ -155,7 +150,7 @@ class InboundOffsetTest {
             server.undeploy();
             InboundFixture.send(broker, "gone", 0, "while it is away");
             server.deploy(bean, false);
-            InboundFixture.await(() -> !seen.isEmpty());
+            Wait.until("the first delivery", () -> !seen.isEmpty());
             assertThat(seen).as("nothing is known of this one").containsExactly("while it is away#1");
         }
     }
@@ -192,11 +187,11 @@ class InboundOffsetTest {
         };
         InboundFixture dead = batchFixture("sparse", 8);
         dead.deploy(batchBean, false);
-        InboundFixture.await(() -> !batches.isEmpty());
+        Wait.until("the first batch", () -> !batches.isEmpty());
         dead.crash();
         try (InboundFixture server = batchFixture("sparse", 8)) {
             server.deploy(batchBean, false);
-            InboundFixture.await(() -> batches.stream().mapToInt(List::size).sum() == 20);
+            Wait.until("all records are delivered", () -> batches.stream().mapToInt(List::size).sum() == 20);
             assertThat(batches).extracting(List::size).containsExactly(8, 1, 1, 1, 1, 1, 1, 1, 1, 4);
         }
         never.countDown();
@@ -221,7 +216,7 @@ class InboundOffsetTest {
                 InboundFixture.send(distant, "t", 0, "next");
                 try (InboundFixture server = new InboundFixture(distant, new RecordActivationSpec(), "t")) {
                     server.deploy(bean, false);
-                    InboundFixture.await(() -> seen.contains("next#1"));
+                    Wait.until("delivery next#1", () -> seen.contains("next#1"));
                     assertThat(seen).containsExactly("greedy#1", "next#1");
                 }
             }
@@ -240,7 +235,7 @@ class InboundOffsetTest {
                 InboundFixture.send(distant, "s", 0, "before", "strange", "behind");
                 try (InboundFixture server = new InboundFixture(distant, new RecordActivationSpec(), "s")) {
                     server.deploy(bean, false);
-                    InboundFixture.await(() -> seen.contains("behind#1"));
+                    Wait.until("delivery behind#1", () -> seen.contains("behind#1"));
                     assertThat(seen).containsExactly("before#1", "behind#1");
                 }
                 network.left(0);
@@ -280,7 +275,7 @@ class InboundOffsetTest {
                     server.undeploy();
                     network.mended = true;
                     server.deploy(refusing, false);
-                    InboundFixture.await(() -> seen.contains("good#1"));
+                    Wait.until("delivery good#1", () -> seen.contains("good#1"));
                     assertThat(seen).containsExactly("bad#1", "good#1");
                     assertThat(InboundFixture.read(distant, "unheard.DLT", 1).get(0).value()).isEqualTo("bad");
                 }

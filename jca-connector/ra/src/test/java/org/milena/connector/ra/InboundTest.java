@@ -34,6 +34,7 @@ import org.milena.connector.DeadLetter;
 import org.milena.connector.InboundRecord;
 import org.milena.connector.RecordDeserializer;
 import org.milena.connector.RecordListener;
+import org.milena.testing.Wait;
 
 /** Message-driven beans fed from a real broker, by a server that is not one. */
 @Timeout(120)
@@ -71,10 +72,10 @@ class InboundTest {
             InboundFixture.topic(broker, "refused", 1);
             server.deploy(bean, false);
             InboundFixture.send(broker, "refused", 0, "a");
-            InboundFixture.await(() -> bean.seen.contains("a#1"));
+            Wait.until("delivery a#1", () -> bean.seen.contains("a#1"));
             server.refusal.set(new OutOfMemoryError("unable to create native thread"));
             InboundFixture.send(broker, "refused", 0, "b");
-            InboundFixture.await(() -> bean.seen.contains("b#1"));
+            Wait.until("delivery b#1", () -> bean.seen.contains("b#1"));
             assertThat(server.refusal.get()).as("there was none").isNull();
         }
     }
@@ -100,7 +101,7 @@ class InboundTest {
         }
 
         void await(String... expected) {
-            InboundFixture.await(() -> seen.size() >= expected.length);
+            Wait.until(expected.length + " deliveries", () -> seen.size() >= expected.length);
             assertThat(seen).containsExactly(expected);
         }
     }
@@ -135,7 +136,7 @@ class InboundTest {
             server.spec.setAutoOffsetReset("latest");
             Bean bean = new Bean();
             server.deploy(bean, false);
-            InboundFixture.await(() -> InboundFixture.committed(broker, "latest", 0) != null);
+            Wait.until("a committed offset", () -> InboundFixture.committed(broker, "latest", 0) != null);
             server.undeploy();
             InboundFixture.send(broker, "latest", 0, "while it is away");
             server.deploy(bean, false);
@@ -154,7 +155,7 @@ class InboundTest {
             server.spec.setRedeliveryBackoffMaxMs("1500");
             Bean bean = new Bean().fail("bad", 2);
             server.deploy(bean, transacted);
-            InboundFixture.await(() -> bean.seen.contains("bad#1"));
+            Wait.until("delivery bad#1", () -> bean.seen.contains("bad#1"));
             InboundFixture.send(broker, topic, 1, "other"); // while the first partition waits
             bean.await("bad#1", "other#1", "bad#2", "bad#3", "after#1");
         }
@@ -219,13 +220,13 @@ class InboundTest {
             server.spec.setDeliveryCountLimit("3");
             server.deploy(bean, false);
             String last = "killer#" + life;
-            InboundFixture.await(() -> seen.contains(last));
+            Wait.until("delivery " + last, () -> seen.contains(last));
             server.crash();
         }
         try (InboundFixture server = fixture("killer")) {
             server.spec.setDeliveryCountLimit("3");
             server.deploy(bean, false);
-            InboundFixture.await(() -> seen.contains("next#1"));
+            Wait.until("delivery next#1", () -> seen.contains("next#1"));
             assertThat(seen).containsExactly("good#1", "killer#1", "killer#2", "killer#3", "next#1");
             ConsumerRecord<String, String> letter = InboundFixture.read(broker, "killer.DLT", 1).get(0);
             assertThat(letter.value()).isEqualTo("killer");
@@ -269,7 +270,7 @@ class InboundTest {
             server.spec.setValueType(Order.class.getName());
             List<Integer> ids = new CopyOnWriteArrayList<>();
             server.deploy((RecordListener<String, Order>) record -> ids.add(record.value().id), false);
-            InboundFixture.await(() -> ids.size() == 2);
+            Wait.until("two deliveries", () -> ids.size() == 2);
             assertThat(ids).containsExactly(1, 2);
             ConsumerRecord<String, String> letter = InboundFixture.read(broker, "types.DLT", 1).get(0);
             assertThat(letter.value()).isEqualTo("no json");
@@ -368,14 +369,14 @@ class InboundTest {
             server.spec.setDeliveryCountLimit("1");
             Bean bean = new Bean().fail("bad", Integer.MAX_VALUE);
             server.deploy(bean, false);
-            InboundFixture.await(() -> {
+            Wait.until("the dead letter is skipped", () -> {
                 OffsetAndMetadata passed = InboundFixture.committed(broker, letters, 0);
                 return passed != null && passed.offset() > 0;
             });
             bean.await("bad#1");
             assertThat(admin.listTopics().names().get()).contains(letters).doesNotContain(letters + ".DLT");
             InboundFixture.send(broker, letters, 0, "of another's");
-            InboundFixture.await(() -> bean.seen.contains("of another's#1"));
+            Wait.until("delivery of another's#1", () -> bean.seen.contains("of another's#1"));
         }
     }
 
@@ -417,7 +418,7 @@ class InboundTest {
         try (InboundFixture server = batchFixture(topic, 10)) {
             server.spec.setDeliveryCountLimit("2");
             server.deploy(bean, transacted);
-            InboundFixture.await(() -> done.size() == 19);
+            Wait.until("19 deliveries", () -> done.size() == 19);
             assertThat(done).containsExactly("v0#2", "v1#2", "v2#2", "v3#2", "v4#2", "v5#2", "v6#2", "v8#2", "v9#2",
                     "v10", "v11", "v12", "v13", "v14", "v15", "v16", "v17", "v18", "v19");
             assertThat(sizes).startsWith(10).endsWith(10);
@@ -446,7 +447,7 @@ class InboundTest {
                 seen.computeIfAbsent(record.partition(), p -> new CopyOnWriteArrayList<>()).add(record.value());
                 now.decrementAndGet();
             }, false);
-            InboundFixture.await(() -> seen.size() == 6 && seen.values().stream().allMatch(values -> values.size() == 30));
+            Wait.until("all records are delivered", () -> seen.size() == 6 && seen.values().stream().allMatch(values -> values.size() == 30));
         }
         assertThat(most).hasValue(3);
         assertThat(seen.values()).allSatisfy(values -> assertThat(values).containsExactly(InboundFixture.values(0, 30)));

@@ -37,6 +37,7 @@ import org.milena.connector.DeadLetter;
 import org.milena.connector.MilenaConnection;
 import org.milena.connector.OutboundRecord;
 import org.milena.connector.RecordListener;
+import org.milena.testing.Wait;
 
 /** Deliveries whose transactions end otherwise than they should. */
 @Timeout(120)
@@ -89,11 +90,11 @@ class InboundTransactionTest {
                 }
             };
             server.deploy(endpoints);
-            InboundFixture.await(once::get);
+            Wait.until("the first attempt", once::get);
             InboundFixture.send(broker, topic, 1, "other"); // flows
-            InboundFixture.await(() -> seen.contains("other#1"));
+            Wait.until("delivery other#1", () -> seen.contains("other#1"));
             assertThat(seen).containsExactly("a#1", "other#1");
-            InboundFixture.await(() -> endpoints.ends.contains("committed")); // until then that one's branch is prepared too, and recover lists it
+            Wait.until("a commit", () -> endpoints.ends.contains("committed")); // until then that one's branch is prepared too, and recover lists it
             XAResource recovery = server.adapter.getXAResources(new ActivationSpec[] {server.spec})[0];
             Xid[] found = recovery.recover(XAResource.TMSTARTRSCAN | XAResource.TMENDRSCAN);
             assertThat(found).hasSize(1);
@@ -102,9 +103,9 @@ class InboundTransactionTest {
             } else {
                 recovery.rollback(found[0]);
             }
-            InboundFixture.await(() -> seen.contains("b#1"));
+            Wait.until("delivery b#1", () -> seen.contains("b#1"));
             assertThat(seen).containsExactlyElementsOf(commits ? List.of("a#1", "other#1", "b#1") : List.of("a#1", "other#1", "a#2", "b#1"));
-            InboundFixture.await(() -> InboundFixture.committed(broker, topic, 0).offset() >= 2);
+            Wait.until("the committed offset", () -> InboundFixture.committed(broker, topic, 0).offset() >= 2);
         }
     }
 
@@ -127,9 +128,9 @@ class InboundTransactionTest {
                 FakeEndpoints.ROLLBACK_ONLY.set(!commits);
             };
             server.deploy(endpoints);
-            InboundFixture.await(() -> endpoints.ends.contains("XA " + XAException.XAER_RMFAIL));
+            Wait.until("the broker is unavailable", () -> endpoints.ends.contains("XA " + XAException.XAER_RMFAIL));
             try (EmbeddedBroker second = startAgain(address, own, store)) {
-                InboundFixture.await(() -> isCommitted(second, "away", 1));
+                Wait.until("the committed offset", () -> isCommitted(second, "away", 1));
                 assertThat(seen).containsExactlyElementsOf(commits ? List.of("a#1") : List.of("a#1", "a#2"));
                 server.undeploy();
             }
@@ -154,7 +155,7 @@ class InboundTransactionTest {
             };
             endpoints.afterSilence = () -> running.set(startAgain(address, own, store));
             server.deploy(endpoints);
-            InboundFixture.await(() -> endpoints.ends.size() > 1 && isCommitted(running.get(), "vote", 1));
+            Wait.until("a second attempt commits", () -> endpoints.ends.size() > 1 && isCommitted(running.get(), "vote", 1));
             assertThat(endpoints.ends).containsExactly("XA " + XAException.XAER_RMFAIL, "committed");
             assertThat(seen).containsExactly("a#1", "a#2");
             server.undeploy();
@@ -218,7 +219,7 @@ class InboundTransactionTest {
                 bean.onRecord(record);
                 Thread.currentThread().interrupt();
             }, transacted);
-            InboundFixture.await(() -> isCommitted(broker, topic, 2));
+            Wait.until("the committed offset", () -> isCommitted(broker, topic, 2));
             assertThat(seen).containsExactly("a#1", "b#1");
         }
     }
@@ -260,7 +261,7 @@ class InboundTransactionTest {
                 }
             }, true));
             server.deploy(endpoints.get());
-            InboundFixture.await(() -> seen.contains("a#2") && isCommitted(running.get(), "restart", 1));
+            Wait.until("a second attempt commits", () -> seen.contains("a#2") && isCommitted(running.get(), "restart", 1));
             assertThat(InboundFixture.read(running.get(), "out", 1).get(0).value()).isEqualTo("from 2");
             try (Admin admin = Admin.create(running.get().properties())) {
                 assertThat(admin.listTopics().names().get()).doesNotContain("restart.DLT");
@@ -280,7 +281,7 @@ class InboundTransactionTest {
                 FakeEndpoints.ROLLBACK_ONLY.set(record.value().equals("bad"));
             }, true);
             server.deploy(endpoints);
-            InboundFixture.await(() -> seen.contains("good#1"));
+            Wait.until("delivery good#1", () -> seen.contains("good#1"));
             assertThat(seen).containsExactly("bad#1", "bad#2", "good#1");
             assertThat(endpoints.ends).startsWith("rolled back", "rolled back");
             assertThat(InboundFixture.header(InboundFixture.read(broker, "marked.DLT", 1).get(0), DeadLetter.CAUSE_MESSAGE))
@@ -302,13 +303,15 @@ class InboundTransactionTest {
             }, true);
             slow.deploy(slowEndpoints);
             entered.await();
-            InboundFixture.await(() -> InboundFixture.committed(broker, "fenced", 0) != null && InboundFixture.committed(broker, "fenced", 1) != null);
+            Wait.until("offsets of both partitions",
+                    () -> InboundFixture.committed(broker, "fenced", 0) != null && InboundFixture.committed(broker, "fenced", 1) != null);
             other.spec.setMaxPollIntervalMs("1000");
             other.deploy(new FakeEndpoints(bean, true));
-            InboundFixture.await(() -> !seen.isEmpty());
+            Wait.until("the first delivery", () -> !seen.isEmpty());
             go.countDown();
-            InboundFixture.await(() -> slowEndpoints.ends.contains("XA 100"));
-            InboundFixture.await(() -> InboundFixture.committed(broker, "fenced", 0).offset() >= 1 && InboundFixture.committed(broker, "fenced", 1).offset() >= 1);
+            Wait.until("the rollback", () -> slowEndpoints.ends.contains("XA 100"));
+            Wait.until("both partitions are committed",
+                    () -> InboundFixture.committed(broker, "fenced", 0).offset() >= 1 && InboundFixture.committed(broker, "fenced", 1).offset() >= 1);
         }
     }
 
@@ -328,11 +331,11 @@ class InboundTransactionTest {
                         throw new IllegalStateException("no");
                     }
                 }, true));
-                InboundFixture.await(() -> seen.contains("bad#1"));
+                Wait.until("delivery bad#1", () -> seen.contains("bad#1"));
                 try (Admin admin = Admin.create(strict.properties())) {
                     admin.createTopics(List.of(new NewTopic("strict.DLT", 1, (short) 1))).all().get();
                 }
-                InboundFixture.await(() -> seen.contains("good#1"));
+                Wait.until("delivery good#1", () -> seen.contains("good#1"));
                 assertThat(seen).containsExactly("bad#1", "good#1");
                 assertThat(InboundFixture.read(strict, "strict.DLT", 1).get(0).value()).isEqualTo("bad");
             }
@@ -352,12 +355,12 @@ class InboundTransactionTest {
                     throw new IllegalStateException("no");
                 }
             }, true));
-            InboundFixture.await(() -> seen.contains("bad#1"));
+            Wait.until("delivery bad#1", () -> seen.contains("bad#1"));
             InboundFixture.send(broker, "letters", 1, "other");
-            InboundFixture.await(() -> seen.contains("other#1"));
+            Wait.until("delivery other#1", () -> seen.contains("other#1"));
             admin.incrementalAlterConfigs(Map.of(letters, List.of(new AlterConfigOp(new ConfigEntry("max.message.bytes", "1000000"),
                     AlterConfigOp.OpType.SET)))).all().get();
-            InboundFixture.await(() -> seen.contains("good#1"));
+            Wait.until("delivery good#1", () -> seen.contains("good#1"));
             assertThat(seen).containsExactly("bad#1", "other#1", "good#1");
             assertThat(InboundFixture.read(broker, letters.name(), 1).get(0).value()).isEqualTo("bad");
             assertThat(admin.listTransactions().all().get()).as("its next run finds it").extracting(TransactionListing::transactionalId)
@@ -381,7 +384,7 @@ class InboundTransactionTest {
             }, true));
             endpoints.get().saysSo = saysSo;
             server.deploy(endpoints.get());
-            InboundFixture.await(() -> endpoints.get().ends.contains("committed"));
+            Wait.until("a commit", () -> endpoints.get().ends.contains("committed"));
             assertThat(seen).containsExactly("a#1", "a#2");
             assertThat(endpoints.get().ends).containsExactly("rolled back", "empty", "empty", "empty", "committed");
         }

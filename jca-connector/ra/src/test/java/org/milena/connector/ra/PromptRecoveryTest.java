@@ -36,6 +36,7 @@ import org.milena.client.ResourceManager;
 import org.milena.client.ServerProcess;
 import org.milena.connector.OutboundRecord;
 import org.milena.connector.RecordListener;
+import org.milena.testing.Wait;
 
 /** What a former run of a server has left in doubt: who is asked to end it, when, and what the log says. */
 @Timeout(60)
@@ -155,7 +156,7 @@ class PromptRecoveryTest {
                 recovery.watch(manager, cluster);
                 recovery.watch(manager, cluster);
                 transactions.over.await();
-                InboundFixture.await(() -> log.contains("Nothing of asked is in doubt any more"));
+                Wait.until("the end of recovery is logged", () -> log.contains("Nothing of asked is in doubt any more"));
             }
             assertThat(transactions.passes).hasValue(2);
             assertThat(log).anySatisfy(line -> assertThat(line).contains("left XA branches of asked in doubt: 1", "asked to recover now"));
@@ -209,13 +210,13 @@ class PromptRecoveryTest {
         try (InboundFixture crashing = new InboundFixture(broker, theirs, "waits")) {
             theirs.setResourceManager("other-server");
             crashing.deploy(endpoints);
-            InboundFixture.await(() -> prepared.size() == 2);
+            Wait.until("two prepared branches", () -> prepared.size() == 2);
             crashing.crash();
         }
         List<String> seen = new CopyOnWriteArrayList<>();
         try (InboundFixture server = new InboundFixture(broker, new RecordActivationSpec(), "waits")) {
             server.deploy((RecordListener<String, String>) record -> seen.add(record.value()), true);
-            InboundFixture.await(() -> !lines(0).isEmpty() && !lines(1).isEmpty());
+            Wait.until("both partitions are logged", () -> !lines(0).isEmpty() && !lines(1).isEmpty());
             prepared.forEach((number, xid) -> assertThat(lines(number)).singleElement().satisfies(line -> assertThat(line).contains("group g-waits",
                     "XA branch " + BranchXid.of(xid) + " of other-server, prepared at ", "transactional id other-server#",
                     "The transaction manager of the server that it belongs to ends it", "milena-transactions.jar")));
@@ -223,7 +224,7 @@ class PromptRecoveryTest {
             for (Xid xid : recovery.recover(XAResource.TMSTARTRSCAN | XAResource.TMENDRSCAN)) {
                 recovery.rollback(xid);
             }
-            InboundFixture.await(() -> seen.size() == 2);
+            Wait.until("two deliveries", () -> seen.size() == 2);
             assertThat(seen).containsExactlyInAnyOrder("zero", "one");
             assertThat(lines(0)).hasSize(1);
             assertThat(lines(1)).hasSize(1);

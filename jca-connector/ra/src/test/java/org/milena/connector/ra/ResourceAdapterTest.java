@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
@@ -36,6 +35,7 @@ import org.milena.connector.MilenaConnection;
 import org.milena.connector.MilenaConnectionFactory;
 import org.milena.connector.MilenaException;
 import org.milena.connector.OutboundRecord;
+import org.milena.testing.Wait;
 
 /** The adapter's contract with a server, over a pool of one. */
 @Timeout(60)
@@ -76,14 +76,6 @@ class ResourceAdapterTest {
 
     private MilenaConnectionFactory injected() throws ResourceException {
         return (MilenaConnectionFactory) factory.createConnectionFactory(pool);
-    }
-
-    private static void await(BooleanSupplier condition) {
-        long deadline = System.nanoTime() + 20_000_000_000L;
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).isLessThan(deadline);
-            Thread.onSpinWait();
-        }
     }
 
     @Test
@@ -161,7 +153,7 @@ class ResourceAdapterTest {
     void aConnectionWithAnUnknownOutcomeIsReportedAndNotUsedAgain() throws Exception {
         factory.setDeliveryTimeoutMs(1);
         MilenaConnection connection = injected().getConnection();
-        await(() -> {
+        Wait.until("a send times out", () -> {
             try {
                 connection.send("unknown", "v");
                 return !pool.events.isEmpty();
@@ -175,7 +167,7 @@ class ResourceAdapterTest {
 
     @Test
     void connectionsOfOneConfigurationShareAClientThatGoesWithTheLast() throws Exception {
-        await(() -> broker.broker().server().connectionCount() == 0); // those of the tests before are closing
+        Wait.until("all connections are closed", () -> broker.broker().server().connectionCount() == 0); // those of the tests before are closing
         MilenaManagedConnection one = (MilenaManagedConnection) factory.createManagedConnection(null, null);
         MilenaManagedConnection two = (MilenaManagedConnection) factory.createManagedConnection(null, null);
         ((MilenaConnection) one.getConnection(null, null)).partitions("shared");
@@ -186,7 +178,7 @@ class ResourceAdapterTest {
         one.destroy();
         assertThat(((MilenaConnection) two.getConnection(null, null)).send("shared", "v").offset()).isZero();
         two.destroy();
-        await(() -> broker.broker().server().connectionCount() == 0);
+        Wait.until("all connections are closed", () -> broker.broker().server().connectionCount() == 0);
     }
 
     @Test
@@ -196,7 +188,7 @@ class ResourceAdapterTest {
         adapter.stop();
         assertThatThrownBy(() -> connection.send("stopped", "v")).isInstanceOf(MilenaException.class).hasMessageContaining("The client is closed");
         assertThatThrownBy(() -> factory.createManagedConnection(null, null)).isInstanceOf(ResourceAllocationException.class);
-        await(() -> FakeServer.threads() == 0);
+        Wait.until("all threads have ended", () -> FakeServer.threads() == 0);
     }
 
     @Test

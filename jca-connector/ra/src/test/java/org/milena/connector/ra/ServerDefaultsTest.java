@@ -19,6 +19,7 @@ import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.connector.MilenaConnection;
 import org.milena.connector.MilenaConnectionFactory;
 import org.milena.connector.RecordListener;
+import org.milena.testing.Wait;
 
 /** What a bean or a factory does not say, its server may: the application needs not be changed. */
 @Timeout(60)
@@ -68,7 +69,7 @@ class ServerDefaultsTest {
             server.spec.setGroupInstanceId("far-{server}");
             server.deploy((RecordListener<String, String>) record -> seen.add(record.value()), true);
             assertThat(send(server.adapter, null, "far")).isZero();
-            InboundFixture.await(() -> seen.equals(List.of("v")));
+            Wait.until("the delivery", () -> seen.equals(List.of("v")));
             assertThat(server.spec.config().resourceManager()).isEqualTo("shop-1");
             assertThat(server.spec.config().consumer().groupInstanceId()).isEqualTo("far-shop-1");
         }

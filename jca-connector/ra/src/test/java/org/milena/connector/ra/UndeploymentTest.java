@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.connector.RecordListener;
+import org.milena.testing.Wait;
 
 /** Deliveries that come to a server which is already stopping the bean, and has not told the adapter yet. */
 @Timeout(120)
@@ -71,12 +72,12 @@ class UndeploymentTest {
                 refused.incrementAndGet();
                 throw refusal.exception.get();
             }, transacted);
-            InboundFixture.await(() -> refused.get() > 4);
+            Wait.until("five refusals", () -> refused.get() > 4);
             server.undeploy();
             assertThat(InboundFixture.committed(broker, topic, 0).offset()).isZero();
             assertThat(InboundFixture.committed(broker, topic, 0).metadata()).as("attempts").isEmpty();
             server.deploy((RecordListener<String, String>) record -> seen.add(record.value() + "#" + record.deliveryCount()), transacted);
-            InboundFixture.await(() -> !seen.isEmpty());
+            Wait.until("the first delivery", () -> !seen.isEmpty());
             assertThat(seen).containsExactly("a#1");
         }
     }

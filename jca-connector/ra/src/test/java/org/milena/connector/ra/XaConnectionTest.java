@@ -35,6 +35,7 @@ import org.milena.connector.MilenaConnection;
 import org.milena.connector.MilenaConnectionFactory;
 import org.milena.connector.MilenaException;
 import org.milena.connector.OutboundRecord;
+import org.milena.testing.Wait;
 
 /** Connections in branches of a distributed transaction, as a transaction manager moves them. */
 @Timeout(60)
@@ -124,10 +125,7 @@ class XaConnectionTest {
 
     /** Once the markers of all transactions are written. */
     private static void assertCommitted(String topic, String... values) {
-        long deadline = System.nanoTime() + Duration.ofSeconds(20).toNanos();
-        while (committed(topic).size() < values.length) {
-            assertThat(System.nanoTime()).as("%s, not %s", committed(topic), List.of(values)).isLessThan(deadline);
-        }
+        Wait.forValue("the records " + List.of(values), () -> committed(topic), found -> found.size() >= values.length);
         assertThat(committed(topic)).containsExactly(values);
     }
 

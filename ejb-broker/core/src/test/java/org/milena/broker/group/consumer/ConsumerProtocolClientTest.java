@@ -2,7 +2,6 @@ package org.milena.broker.group.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.fail;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,7 +21,6 @@ import org.apache.kafka.clients.admin.ListGroupsOptions;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.Consumer;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.SubscriptionPattern;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -39,6 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.testing.Wait;
 
 /** The real Java client with {@code group.protocol=consumer} against the whole broker. */
 class ConsumerProtocolClientTest {
@@ -103,19 +102,15 @@ class ConsumerProtocolClientTest {
     /** Polls all in turn until it is so; what comes is added to {@code values}. */
     @SafeVarargs
     private void pollUntil(String what, Set<String> values, BooleanSupplier condition, Consumer<String, String>... consumers) {
-        long end = System.nanoTime() + DEADLINE.toNanos();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() > end) {
-                List<String> assignments = new ArrayList<>();
-                open.forEach(consumer -> assignments.add(consumer.assignment().toString()));
-                fail("not within " + DEADLINE + ": " + what + "; assignments " + assignments + ", " + values.size() + " values");
+        Wait.until(what, DEADLINE, () -> {
+            if (condition.getAsBoolean()) {
+                return true;
             }
             for (Consumer<String, String> consumer : consumers) {
-                for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofMillis(50))) {
-                    values.add(record.value());
-                }
+                consumer.poll(Duration.ofMillis(50)).forEach(record -> values.add(record.value()));
             }
-        }
+            return false;
+        }, () -> "assignments " + open.stream().map(Consumer::assignment).toList() + ", " + values.size() + " values");
     }
 
     @SafeVarargs

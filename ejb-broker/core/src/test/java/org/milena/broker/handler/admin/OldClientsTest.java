@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.testing.Wait;
 
 /** The versions that clients of 2017 still send (kafka-python, sarama, librdkafka), over a socket. */
 class OldClientsTest {
@@ -60,12 +61,9 @@ class OldClientsTest {
             for (int version : new int[] {0, 1, 5}) {
                 MetadataRequestData request = new MetadataRequestData();
                 request.topics().add(new MetadataRequestTopic().setName("t" + version));
-                long deadline = System.nanoTime() + 30_000_000_000L;
-                MetadataResponseData response;
-                do {
-                    response = (MetadataResponseData) call(broker, ApiKeys.METADATA, version, version, request);
-                } while (response.topics().find("t" + version).errorCode() == Errors.UNKNOWN_TOPIC_OR_PARTITION.code()
-                        && System.nanoTime() < deadline);
+                MetadataResponseData response = Wait.forValue("the topic is created",
+                        () -> (MetadataResponseData) call(broker, ApiKeys.METADATA, version, version, request),
+                        metadata -> metadata.topics().find("t" + version).errorCode() != Errors.UNKNOWN_TOPIC_OR_PARTITION.code());
                 assertThat(response.topics().find("t" + version).errorCode()).isZero();
                 assertThat(response.topics().find("t" + version).partitions()).hasSize(1);
                 assertThat(response.brokers()).singleElement().satisfies(b -> assertThat(b.port()).isEqualTo(broker.port()));

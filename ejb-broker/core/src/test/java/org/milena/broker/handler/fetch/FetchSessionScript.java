@@ -21,6 +21,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.milena.broker.network.WireClient;
+import org.milena.testing.Wait;
 
 /**
  * Lives through a fetch session request by request and writes down what is answered, as lines that can be compared between brokers:
@@ -172,15 +173,10 @@ final class FetchSessionScript implements AutoCloseable {
 
     /** Waits, with requests without a session, until a change has reached the broker. */
     private void awaitOutside(Uuid id, int index, Errors error) throws Exception {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-        short found;
-        do {
+        Wait.forValue("a fetch returns " + error, () -> {
             FetchResponseData answer = (FetchResponseData) client.call(ApiKeys.FETCH, version, request(0, -1, id, Map.of(index, 0L)));
-            found = answer.responses().get(0).partitions().get(0).errorCode();
-            if (System.nanoTime() > deadline) {
-                throw new AssertionError("Expected " + error + " but it stays " + Errors.forCode(found));
-            }
-        } while (found != error.code());
+            return Errors.forCode(answer.responses().get(0).partitions().get(0).errorCode());
+        }, error::equals);
     }
 
     private Uuid create(int partitions) throws Exception {

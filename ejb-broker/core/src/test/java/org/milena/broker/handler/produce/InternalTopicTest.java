@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData.AddPartitionsToTxnTopic;
@@ -24,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.network.WireClient;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.testing.Wait;
 
 /** Clients do not write to the coordinators' topics: what they wrote would be replayed as groups and offsets. */
 class InternalTopicTest {
@@ -81,12 +81,8 @@ class InternalTopicTest {
 
     /** The coordinator of a topic that was just made is still loading: nobody waits for that. */
     private static InitProducerIdResponseData producerId(WireClient client) throws Exception {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-        InitProducerIdResponseData producer;
-        do {
-            producer = (InitProducerIdResponseData) client.call(ApiKeys.INIT_PRODUCER_ID, 5,
-                    new InitProducerIdRequestData().setTransactionalId("tx").setTransactionTimeoutMs(60_000));
-        } while (producer.errorCode() == Errors.COORDINATOR_LOAD_IN_PROGRESS.code() && System.nanoTime() < deadline);
-        return producer;
+        InitProducerIdRequestData request = new InitProducerIdRequestData().setTransactionalId("tx").setTransactionTimeoutMs(60_000);
+        return Wait.forValue("the coordinator has loaded", () -> (InitProducerIdResponseData) client.call(ApiKeys.INIT_PRODUCER_ID, 5, request),
+                producer -> producer.errorCode() != Errors.COORDINATOR_LOAD_IN_PROGRESS.code());
     }
 }

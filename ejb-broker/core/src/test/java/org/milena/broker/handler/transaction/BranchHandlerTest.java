@@ -47,6 +47,7 @@ import org.milena.broker.transaction.BranchRequest;
 import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.schema.XaBranchSchemas;
 import org.milena.protocol.schema.XaBranchSchemas.Action;
+import org.milena.testing.Wait;
 
 /** The private request on the wire, beside Kafka's, against a whole broker. */
 class BranchHandlerTest {
@@ -98,7 +99,7 @@ class BranchHandlerTest {
     /** The schema is a contract with connectors of other versions. */
     @Test
     void theRequestIsTheseBytes() {
-        Struct request = BranchMessages.request(Action.PREPARE, "crm", List.of(new BranchRequest("id", 5, (short) 7, XID, "crm")),
+        Struct request = XaBranchSchemas.request(Action.PREPARE, "crm", List.of(new BranchRequest("id", 5, (short) 7, XID, "crm")),
                 Set.of(new BranchContent.Records(new Uuid(1, 2), 3, 4), new BranchContent.Offset("g", new TopicPartition("t", 6), 8)));
         ByteBuffer bytes = ByteBuffer.allocate(request.sizeOf());
         request.writeTo(bytes);
@@ -146,10 +147,7 @@ class BranchHandlerTest {
             assertThat(code(call(Action.PREPARE, branch))).isZero();
             assertThat(offsets(admin)).as("in doubt").isEmpty();
             assertThat(code(call(commit ? Action.COMMIT : Action.ROLLBACK, branch))).isZero();
-            long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-            while (!state().startsWith("Complete") && System.nanoTime() < deadline) {
-                Thread.onSpinWait(); // the markers follow the answer
-            }
+            Wait.until("the markers are written", () -> state().startsWith("Complete"));
             assertThat(offsets(admin)).isEqualTo(commit ? Map.of(new TopicPartition("t", 0), 5L) : Map.of());
         }
     }
@@ -157,19 +155,17 @@ class BranchHandlerTest {
     /** The connector in the broker's own server speaks the same frames, without a socket and without their size. */
     @Test
     void itIsServedInTheVmToo() throws Exception {
-        Struct request = BranchMessages.request(Action.COMMIT, "crm", new BranchRequest("id", 5, (short) 7, XID, "crm"));
+        Struct request = XaBranchSchemas.request(Action.COMMIT, "crm", new BranchRequest("id", 5, (short) 7, XID, "crm"));
         ByteBuffer body = ByteBuffer.allocate(request.sizeOf());
         request.writeTo(body);
         ByteBuffer frame = BranchWire.frame(PrivateApiKey.XA_BRANCHES, 0, body.flip()).position(4).slice();
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-        int code = XAException.XAER_RMFAIL;
-        while (code == XAException.XAER_RMFAIL && System.nanoTime() < deadline) { // there is no coordinator before the first transactional id
+        int code = Wait.forValue("a transaction coordinator", () -> { // there is none before the first transactional id
             ByteBuffer answer = broker.broker().inVmAccess().apply(null, () -> { }).apply(frame.duplicate()).toCompletableFuture()
                     .get(30, TimeUnit.SECONDS);
             assertThat(answer.getInt()).isEqualTo(42);
-            code = code(XaBranchSchemas.RESPONSE.read(answer));
             wire.call(ApiKeys.FIND_COORDINATOR, 2, new FindCoordinatorRequestData().setKeyType((byte) 1).setKey("id"));
-        }
+            return code(XaBranchSchemas.RESPONSE.read(answer));
+        }, returned -> returned != XAException.XAER_RMFAIL);
         assertThat(code).isEqualTo(XAException.XAER_NOTA);
     }
 
@@ -232,14 +228,11 @@ class BranchHandlerTest {
     }
 
     private static int taken(WireClient client, Action action, String name, String process) throws IOException {
-        return BranchWire.call(client, BranchMessages.request(action, name).set("process", process)).getInt("xa_code");
+        return BranchWire.call(client, XaBranchSchemas.request(action, name).set("process", process)).getInt("xa_code");
     }
 
     private static void awaitTaken(WireClient client, String process) throws IOException {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
-        while (taken(client, Action.TAKE_NAME, process) != 0) {
-            assertThat(System.nanoTime()).isLessThan(deadline);
-        }
+        Wait.until(process + " has the name", () -> taken(client, Action.TAKE_NAME, process) == 0);
     }
 
     @Test
@@ -252,8 +245,8 @@ class BranchHandlerTest {
         double recovered = count("recover", "XA_OK");
         call(Action.COMMIT, branch, branch);
         call(Action.RECOVER);
-        BranchWire.call(wire, BranchMessages.request(Action.RECOVER, ""));
-        BranchWire.call(wire, BranchMessages.request(Action.RECOVER, "crm").set("action", (byte) 77));
+        BranchWire.call(wire, XaBranchSchemas.request(Action.RECOVER, ""));
+        BranchWire.call(wire, XaBranchSchemas.request(Action.RECOVER, "crm").set("action", (byte) 77));
         assertThat(count("commit", "XAER_NOTA")).as("each branch").isEqualTo(asked + 2);
         assertThat(count("recover", "XA_OK")).isEqualTo(recovered + 1);
         assertThat(count("recover", "XAER_INVAL")).isEqualTo(1);
@@ -270,8 +263,8 @@ class BranchHandlerTest {
 
     @Test
     void nonsenseIsAnswered() throws Exception {
-        assertThat(BranchWire.call(wire, BranchMessages.request(Action.RECOVER, "")).getInt("xa_code")).isEqualTo(XAException.XAER_INVAL);
-        assertThat(BranchWire.call(wire, BranchMessages.request(Action.RECOVER, "crm").set("action", (byte) 77)).getInt("xa_code")).isEqualTo(XAException.XAER_INVAL);
+        assertThat(BranchWire.call(wire, XaBranchSchemas.request(Action.RECOVER, "")).getInt("xa_code")).isEqualTo(XAException.XAER_INVAL);
+        assertThat(BranchWire.call(wire, XaBranchSchemas.request(Action.RECOVER, "crm").set("action", (byte) 77)).getInt("xa_code")).isEqualTo(XAException.XAER_INVAL);
         assertThat(versions("milena-connector").errorCode()).as("the connection lives on").isZero();
     }
 

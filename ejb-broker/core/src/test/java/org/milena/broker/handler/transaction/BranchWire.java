@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.concurrent.TimeUnit;
 import javax.transaction.xa.XAException;
 import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.protocol.MessageUtil;
@@ -14,6 +13,7 @@ import org.milena.broker.transaction.BranchRequest;
 import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.schema.XaAdminSchemas;
 import org.milena.protocol.schema.XaBranchSchemas;
+import org.milena.testing.Wait;
 
 /** The private requests on a socket; that of transaction managers for resource manager {@code crm}. */
 final class BranchWire {
@@ -22,7 +22,7 @@ final class BranchWire {
     }
 
     static Struct call(WireClient wire, XaBranchSchemas.Action action, BranchRequest... branches) throws IOException {
-        return call(wire, BranchMessages.request(action, "crm", branches));
+        return call(wire, XaBranchSchemas.request(action, "crm", branches));
     }
 
     static Struct call(WireClient wire, Struct request) throws IOException {
@@ -58,21 +58,13 @@ final class BranchWire {
 
     /** Asks again while it is told to: coordinators are loading, or the markers of the branch are on their way. */
     static int settled(WireClient wire, XaBranchSchemas.Action action, BranchRequest branch) throws IOException {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-        int code;
-        do {
-            code = code(call(wire, action, branch));
-        } while (code == XAException.XAER_RMFAIL && System.nanoTime() < deadline);
-        return code;
+        return Wait.forValue("the coordinator is available", () -> code(call(wire, action, branch)), code -> code != XAException.XAER_RMFAIL);
     }
 
     /** What recover finds, once the coordinators can say. */
     static Object[] recover(WireClient wire) throws IOException {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-        Struct response;
-        do {
-            response = call(wire, XaBranchSchemas.Action.RECOVER);
-        } while (response.getInt("xa_code") == XAException.XAER_RMFAIL && System.nanoTime() < deadline);
+        Struct response = Wait.forValue("the coordinators have loaded", () -> call(wire, XaBranchSchemas.Action.RECOVER),
+                recovered -> recovered.getInt("xa_code") != XAException.XAER_RMFAIL);
         assertThat(response.getInt("xa_code")).isZero();
         return response.getArray("branches");
     }

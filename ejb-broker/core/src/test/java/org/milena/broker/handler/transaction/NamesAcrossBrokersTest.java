@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import javax.transaction.xa.XAException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -13,11 +12,10 @@ import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.network.WireClient;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.protocol.schema.XaBranchSchemas.Action;
+import org.milena.testing.Wait;
 
 /** Servers that have the same node identifier would roll back each other's branches, each through the broker that it has inside. */
 class NamesAcrossBrokersTest {
-
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     @TempDir
     Path dir;
@@ -29,24 +27,17 @@ class NamesAcrossBrokersTest {
     }
 
     private static int take(WireClient client, String process) throws IOException {
-        return BranchWire.call(client, BranchMessages.request(Action.TAKE_NAME, "crm").set("process", process)).getInt("xa_code");
+        return BranchWire.call(client, XaBranchSchemas.request(Action.TAKE_NAME, "crm").set("process", process)).getInt("xa_code");
     }
 
     private static void awaitTaken(WireClient client, String process) throws IOException {
-        long start = System.nanoTime();
-        while (take(client, process) != 0) {
-            assertThat(System.nanoTime() - start).isLessThan(PATIENCE_NANOS);
-        }
+        Wait.until(process + " has the name", () -> take(client, process) == 0);
     }
 
     @Test
     void oneProcessAtATimeHasAResourceManagersNameInTheWholeCluster() throws Exception {
         try (EmbeddedBroker one = start(1); EmbeddedBroker two = start(2); WireClient second = new WireClient(two.port())) {
-            long start = System.nanoTime();
-            while (two.broker().metadata().image().brokers().size() < 2) {
-                assertThat(System.nanoTime() - start).isLessThan(PATIENCE_NANOS);
-                TimeUnit.MILLISECONDS.sleep(10);
-            }
+            Wait.until("both brokers are registered", () -> two.broker().metadata().image().brokers().size() >= 2);
             try (WireClient first = new WireClient(one.port())) {
                 awaitTaken(first, "p1");
                 assertThat(take(second, "p2")).isEqualTo(XAException.XAER_DUPID);

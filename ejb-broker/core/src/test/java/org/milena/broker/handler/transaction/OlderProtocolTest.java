@@ -41,6 +41,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.milena.broker.network.WireClient;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.testing.Wait;
 
 /** Transactions on the wire as older clients write them (docs: what real clients send), and what each version is told. */
 class OlderProtocolTest {
@@ -74,17 +75,12 @@ class OlderProtocolTest {
 
     /** As clients do: again, while the coordinator loads or the last transaction ends. */
     private InitProducerIdResponseData init(int version) throws IOException {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-        while (true) {
-            InitProducerIdResponseData answer = call(ApiKeys.INIT_PRODUCER_ID, version,
-                    new InitProducerIdRequestData().setTransactionalId("id").setTransactionTimeoutMs(60_000));
-            Errors error = Errors.forCode(answer.errorCode());
-            if (error != Errors.COORDINATOR_LOAD_IN_PROGRESS && error != Errors.CONCURRENT_TRANSACTIONS) {
-                assertThat(error).isEqualTo(Errors.NONE);
-                return answer;
-            }
-            assertThat(System.nanoTime()).isLessThan(deadline);
-        }
+        InitProducerIdRequestData request = new InitProducerIdRequestData().setTransactionalId("id").setTransactionTimeoutMs(60_000);
+        InitProducerIdResponseData answer = Wait.forValue("a producer id", () -> call(ApiKeys.INIT_PRODUCER_ID, version, request),
+                response -> response.errorCode() != Errors.COORDINATOR_LOAD_IN_PROGRESS.code()
+                        && response.errorCode() != Errors.CONCURRENT_TRANSACTIONS.code());
+        assertThat(Errors.forCode(answer.errorCode())).isEqualTo(Errors.NONE);
+        return answer;
     }
 
     private static AddPartitionsToTxnTopicCollection topics(String name, Integer... partitions) {
@@ -105,15 +101,10 @@ class OlderProtocolTest {
         } else {
             request.transactions().add(batched(producer, false));
         }
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-        while (true) {
+        return Wait.forValue("the previous transaction has ended", () -> {
             AddPartitionsToTxnResponseData answer = call(ApiKeys.ADD_PARTITIONS_TO_TXN, version, request);
-            Errors error = only(version < 4 ? answer.resultsByTopicV3AndBelow() : answer.resultsByTransaction().find("id").topicResults());
-            if (error != Errors.CONCURRENT_TRANSACTIONS) {
-                return error;
-            }
-            assertThat(System.nanoTime()).isLessThan(deadline);
-        }
+            return only(version < 4 ? answer.resultsByTopicV3AndBelow() : answer.resultsByTransaction().find("id").topicResults());
+        }, error -> error != Errors.CONCURRENT_TRANSACTIONS);
     }
 
     private static AddPartitionsToTxnTransaction batched(InitProducerIdResponseData producer, boolean verifyOnly) {
@@ -144,26 +135,22 @@ class OlderProtocolTest {
 
     /** Values of the committed records, once the last transaction has ended. */
     private List<String> readCommitted(long end) throws IOException {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-        while (true) {
-            FetchRequestData request = new FetchRequestData().setMaxWaitMs(100).setMinBytes(1).setMaxBytes(1 << 20).setIsolationLevel((byte) 1)
-                    .setTopics(List.of(new FetchRequestData.FetchTopic().setTopic("t").setPartitions(List.of(
-                            new FetchRequestData.FetchPartition().setPartition(0).setPartitionMaxBytes(1 << 20)))));
+        FetchRequestData request = new FetchRequestData().setMaxWaitMs(100).setMinBytes(1).setMaxBytes(1 << 20).setIsolationLevel((byte) 1)
+                .setTopics(List.of(new FetchRequestData.FetchTopic().setTopic("t").setPartitions(List.of(
+                        new FetchRequestData.FetchPartition().setPartition(0).setPartitionMaxBytes(1 << 20)))));
+        FetchResponseData.PartitionData partition = Wait.forValue("last stable offset " + end, () -> {
             FetchResponseData answer = call(ApiKeys.FETCH, 11, request);
-            var partition = answer.responses().get(0).partitions().get(0);
-            if (partition.lastStableOffset() >= end) {
-                List<String> values = new ArrayList<>();
-                var aborted = partition.abortedTransactions() == null ? List.<FetchResponseData.AbortedTransaction>of() : partition.abortedTransactions();
-                ((MemoryRecords) partition.records()).batches().forEach(batch -> {
-                    boolean isAborted = aborted.stream().anyMatch(a -> a.producerId() == batch.producerId() && a.firstOffset() == batch.baseOffset());
-                    if (!batch.isControlBatch() && !isAborted) {
-                        batch.forEach(record -> values.add(java.nio.charset.StandardCharsets.UTF_8.decode(record.value()).toString()));
-                    }
-                });
-                return values;
+            return answer.responses().get(0).partitions().get(0);
+        }, fetched -> fetched.lastStableOffset() >= end);
+        List<String> values = new ArrayList<>();
+        var aborted = partition.abortedTransactions() == null ? List.<FetchResponseData.AbortedTransaction>of() : partition.abortedTransactions();
+        ((MemoryRecords) partition.records()).batches().forEach(batch -> {
+            boolean isAborted = aborted.stream().anyMatch(a -> a.producerId() == batch.producerId() && a.firstOffset() == batch.baseOffset());
+            if (!batch.isControlBatch() && !isAborted) {
+                batch.forEach(record -> values.add(java.nio.charset.StandardCharsets.UTF_8.decode(record.value()).toString()));
             }
-            assertThat(System.nanoTime()).isLessThan(deadline);
-        }
+        });
+        return values;
     }
 
     /** The versions of the oldest possible client, sarama, KafkaJS, librdkafka and Java 2.0, Java 2.8, and Java 3.9. */

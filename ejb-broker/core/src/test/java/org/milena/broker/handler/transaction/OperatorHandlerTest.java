@@ -9,7 +9,6 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import javax.transaction.xa.XAException;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
@@ -30,6 +29,7 @@ import org.milena.broker.transaction.BranchRequest;
 import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.schema.XaAdminSchemas.Action;
 import org.milena.protocol.schema.XaBranchSchemas;
+import org.milena.testing.Wait;
 
 /** An operator's private request on the wire, against a whole broker, before and after a restart. */
 class OperatorHandlerTest {
@@ -60,23 +60,16 @@ class OperatorHandlerTest {
     }
 
     private List<Struct> list() throws IOException {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-        Struct response;
-        do { // while coordinators are loading
-            response = BranchWire.operate(wire, Action.LIST);
-        } while (response.getInt("xa_code") == XAException.XAER_RMFAIL && System.nanoTime() < deadline);
+        Struct response = Wait.forValue("the coordinators have loaded", () -> BranchWire.operate(wire, Action.LIST),
+                listed -> listed.getInt("xa_code") != XAException.XAER_RMFAIL);
         assertThat(response.getInt("xa_code")).isZero();
         assertThat(response.getLong("time_ms")).isBetween(System.currentTimeMillis() - 60_000, System.currentTimeMillis());
         return Arrays.stream(response.getArray("branches")).map(Struct.class::cast).toList();
     }
 
     private int asked(Action action, BranchRequest branch) throws IOException {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-        int code;
-        do { // while the markers are on their way
-            code = BranchWire.code(BranchWire.operate(wire, action, branch));
-        } while (code == XAException.XAER_RMFAIL && System.nanoTime() < deadline);
-        return code;
+        return Wait.forValue("the markers are written", () -> BranchWire.code(BranchWire.operate(wire, action, branch)),
+                code -> code != XAException.XAER_RMFAIL);
     }
 
     private static String held(Struct listed) {

@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import javax.transaction.xa.XAException;
@@ -56,6 +55,7 @@ import org.milena.broker.transaction.BranchCoordinator;
 import org.milena.broker.transaction.BranchId;
 import org.milena.broker.transaction.BranchRequest;
 import org.milena.protocol.schema.XaBranchSchemas.Action;
+import org.milena.testing.Wait;
 
 /** What a whole broker lets clients and operators do beside a branch that is in doubt, before and after a restart. */
 class PreparedBranchTest {
@@ -125,14 +125,6 @@ class PreparedBranchTest {
         return BranchWire.settled(wire, action, branch);
     }
 
-    private static void await(Callable<Boolean> condition) throws Exception {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-        while (!condition.call()) {
-            assertThat(System.nanoTime()).as("gave up waiting").isLessThan(deadline);
-            Thread.onSpinWait();
-        }
-    }
-
     /** One more record of the branch, as a client that did not wait would send it. */
     private Errors lateSend() throws IOException {
         MemoryRecords records = MemoryRecords.withTransactionalRecords(Compression.NONE, branch.producerId(), branch.producerEpoch(), 1,
@@ -151,9 +143,8 @@ class PreparedBranchTest {
         assertThatThrownBy(() -> send("late")).isInstanceOf(ExecutionException.class).hasCauseInstanceOf(InvalidTxnStateException.class);
         assertThat(lateSend()).isEqualTo(Errors.INVALID_TXN_STATE);
         restart();
-        Errors[] refusal = new Errors[1];
-        await(() -> (refusal[0] = lateSend()) != Errors.NOT_ENOUGH_REPLICAS); // while the coordinators are loading
-        assertThat(refusal[0]).as("the seal is not on disk: the coordinator is asked").isEqualTo(Errors.CONCURRENT_TRANSACTIONS);
+        Errors refusal = Wait.forValue("the coordinators have loaded", this::lateSend, error -> error != Errors.NOT_ENOUGH_REPLICAS);
+        assertThat(refusal).as("the seal is not on disk: the coordinator is asked").isEqualTo(Errors.CONCURRENT_TRANSACTIONS);
         assertThat(decided(Action.COMMIT)).isZero();
         assertThat(broker.broker().replicas().partition("t", 0).log().logEndOffset()).as("the record and perhaps its marker").isLessThanOrEqualTo(2);
     }
@@ -166,9 +157,8 @@ class PreparedBranchTest {
         TransactionDescription description = description();
         branch = new BranchRequest("id", description.producerId(), (short) description.producerEpoch(), XID, "crm");
         restart();
-        Errors[] answer = new Errors[1];
-        await(() -> (answer[0] = lateSend()) != Errors.NOT_ENOUGH_REPLICAS); // while the coordinators are loading
-        assertThat(answer[0]).isEqualTo(Errors.NONE);
+        Errors answer = Wait.forValue("the coordinators have loaded", this::lateSend, error -> error != Errors.NOT_ENOUGH_REPLICAS);
+        assertThat(answer).isEqualTo(Errors.NONE);
     }
 
     /** Rules 18, against Kafka's own tools. */
@@ -191,7 +181,7 @@ class PreparedBranchTest {
         }
         assertThat(decided(Action.ROLLBACK)).isZero();
         try (Admin admin = admin()) {
-            await(() -> {
+            Wait.until("the offsets can be reset", () -> {
                 try {
                     reset(admin);
                     return true;
@@ -220,13 +210,14 @@ class PreparedBranchTest {
             assertThat(decided(Action.COMMIT)).isZero();
         }
         try (Admin admin = admin()) {
-            await(() -> admin.listConsumerGroupOffsets("g").partitionsToOffsetAndMetadata().get(30, TimeUnit.SECONDS).get(T).offset() == 20);
+            Wait.until("the offset is committed",
+                    () -> admin.listConsumerGroupOffsets("g").partitionsToOffsetAndMetadata().get(30, TimeUnit.SECONDS).get(T).offset() == 20);
         }
     }
 
     private long newProducerId(String transactionalId) throws Exception {
         InitProducerIdResponseData[] answer = new InitProducerIdResponseData[1];
-        await(() -> {
+        Wait.until("the coordinator has loaded", () -> {
             answer[0] = (InitProducerIdResponseData) wire.call(ApiKeys.INIT_PRODUCER_ID, 5,
                     new InitProducerIdRequestData().setTransactionalId(transactionalId).setTransactionTimeoutMs(60_000));
             return answer[0].errorCode() != Errors.COORDINATOR_LOAD_IN_PROGRESS.code();
@@ -251,13 +242,13 @@ class PreparedBranchTest {
         prepare();
         try (Admin admin = admin()) {
             assertThat(description().transactionTimeoutMs()).isEqualTo(Integer.MAX_VALUE);
-            await(() -> scrape().contains("milena_transaction_branches_in_doubt 1.0"));
+            Wait.until("one branch is in doubt", () -> scrape().contains("milena_transaction_branches_in_doubt 1.0"));
             admin.abortTransaction(new AbortTransactionSpec(T, branch.producerId(), branch.producerEpoch(), BranchCoordinator.OPERATOR_EPOCH)).all()
                     .get(30, TimeUnit.SECONDS);
             Struct found = (Struct) BranchWire.call(wire, Action.RECOVER).getArray("branches")[0];
             assertThat(found.get("outcome")).as("rolled back by an operator").isEqualTo((byte) 2);
             assertThat(decided(Action.COMMIT)).isEqualTo(XAException.XA_HEURRB);
-            await(() -> scrape().contains("milena_transaction_branches_in_doubt 0.0"));
+            Wait.until("no branch is in doubt", () -> scrape().contains("milena_transaction_branches_in_doubt 0.0"));
             assertThat(scrape()).contains("milena_transaction_oldest_branch_in_doubt_seconds");
             assertThat(decided(Action.FORGET)).isZero();
         }

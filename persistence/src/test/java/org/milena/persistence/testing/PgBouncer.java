@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Assumptions;
+import org.milena.testing.Ports;
 import org.milena.testing.Wait;
 
 /** Debian's PgBouncer before a {@link PostgreSql}, as its own user where the tests run as root. */
@@ -20,7 +21,7 @@ public final class PgBouncer implements AutoCloseable {
 
     private PgBouncer(int database, String poolMode) throws IOException, InterruptedException {
         dir = Files.createTempDirectory("milena-pgbouncer");
-        port = PostgreSql.freePort();
+        port = Ports.reserve();
         Path users = Files.writeString(dir.resolve("users"), "\"milena\" \"\"\n");
         Path settings = Files.writeString(dir.resolve("pgbouncer.ini"), String.join("\n", "[databases]", "* = host=127.0.0.1 port=" + database,
             "[pgbouncer]", "listen_addr = 127.0.0.1", "listen_port = " + port, "unix_socket_dir =", "auth_type = trust", "auth_file = " + users,

@@ -1,8 +1,6 @@
 package org.milena.persistence.testing;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,17 +10,17 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
+import org.milena.testing.Ports;
 
 /** Debian's PostgreSQL with a database of its own for one test class, as its own user where the tests run as root. */
 public final class PostgreSql implements AutoCloseable {
 
     private static final Path INSTALLED = Path.of("/usr/lib/postgresql");
 
-    private static final int PORT_ATTEMPTS = 5;
 
     private final Path bin;
     private final Path dir;
-    private final int port;
+    private final int port = Ports.reserve();
 
     /** @param primary null for a new database */
     private PostgreSql(Path bin, PostgreSql primary) throws IOException, InterruptedException {
@@ -37,25 +35,8 @@ public final class PostgreSql implements AutoCloseable {
             run(asOwner("pg_basebackup", "-D", data(), "-h", "127.0.0.1", "-p", String.valueOf(primary.port), "-U", "milena", "--write-recovery-conf",
                 "--checkpoint=fast", "--no-sync"));
         }
-        port = start();
-    }
-
-    /** Another process may take a free port before the server binds it, so the next free one is tried then. Returns the port. */
-    private int start() throws IOException, InterruptedException {
-        Path log = dir.resolve("log");
-        for (int attempt = 1; ; attempt++) {
-            int free = freePort();
-            try {
-                run(asOwner("pg_ctl", "-D", data(), "-w", "-l", log.toString(), "-o",
-                    "-p " + free + " -c max_prepared_transactions=64 -c listen_addresses=127.0.0.1 -c unix_socket_directories=" + dir, "start"));
-                return free;
-            } catch (IOException e) {
-                if (attempt == PORT_ATTEMPTS || !Files.exists(log) || !Files.readString(log).contains("could not bind")) {
-                    throw e;
-                }
-                Files.delete(log);
-            }
-        }
+        run(asOwner("pg_ctl", "-D", data(), "-w", "-l", dir.resolve("log").toString(), "-o",
+            "-p " + port + " -c max_prepared_transactions=64 -c listen_addresses=127.0.0.1 -c unix_socket_directories=" + dir, "start"));
     }
 
     private static Optional<Path> installed() {
@@ -135,18 +116,6 @@ public final class PostgreSql implements AutoCloseable {
 
     static boolean root() {
         return "root".equals(System.getProperty("user.name"));
-    }
-
-    static int freePort() throws IOException {
-        // Below 32768: from there on the system takes ports for outgoing connections.
-        for (int port = 20600; port < 20700; port++) {
-            try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-                return socket.getLocalPort();
-            } catch (IOException taken) {
-                continue;
-            }
-        }
-        throw new IOException("no free port from 20600 to 20699");
     }
 
     static void run(List<String> command) throws IOException, InterruptedException {

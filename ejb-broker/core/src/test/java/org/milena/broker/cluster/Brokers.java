@@ -1,15 +1,11 @@
 package org.milena.broker.cluster;
 
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -21,6 +17,7 @@ import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.testing.Ports;
 import org.milena.testing.Wait;
 
 /** Three whole brokers in this JVM, each with its own directory and port; all topics have three replicas, of which two are enough. */
@@ -55,23 +52,11 @@ public final class Brokers implements AutoCloseable {
 
     public void start(int id) {
         Map<String, String> all = new HashMap<>(Map.of("node.id", String.valueOf(id),
-                "listeners", "PLAINTEXT://127.0.0.1:" + ports.computeIfAbsent(id, any -> freePort()),
+                "listeners", "PLAINTEXT://127.0.0.1:" + ports.computeIfAbsent(id, any -> Ports.reserve()),
                 "default.replication.factor", "3", "min.insync.replicas", "2", "offsets.topic.replication.factor", "3",
                 "transaction.state.log.replication.factor", "3", "transaction.state.log.min.isr", "2"));
         all.putAll(settings.apply(id));
         running.put(id, EmbeddedBroker.startMember(dir.resolve("node-" + id), store.forAnother(), all, disk));
-    }
-
-    /** Below 32768: from there on the system takes ports for outgoing connections. */
-    static int freePort() {
-        while (true) {
-            int port = ThreadLocalRandom.current().nextInt(21_000, 32_000);
-            try (ServerSocket free = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-                return free.getLocalPort();
-            } catch (IOException taken) {
-                // another one is tried
-            }
-        }
     }
 
     public void stop(int id) {

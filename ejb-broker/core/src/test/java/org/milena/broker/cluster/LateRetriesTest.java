@@ -21,6 +21,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.milena.testing.Ports;
 import org.milena.testing.Wait;
 
 /** Kafka's producer writes on to a new leader while the old one still owes it five answers. */
@@ -31,7 +32,7 @@ class LateRetriesTest {
 
     @Test
     void whatItSendsAgainAfterLaterBatchesIsAcknowledgedWithItsOffsets(@TempDir Path dir) throws Exception {
-        int port = Brokers.freePort();
+        int port = Ports.reserve();
         try (AnswerLosingRelay relay = new AnswerLosingRelay(port, UNANSWERED);
                 Brokers brokers = new Brokers(dir, id -> id != 1 ? Map.of()
                         : Map.of("listeners", "PLAINTEXT://127.0.0.1:" + port, "advertised.listeners", "PLAINTEXT://127.0.0.1:" + relay.port()));

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +14,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.network.WireClient;
+import org.milena.testing.Ports;
 import org.milena.testing.Wait;
 
 /** Keys that say who this broker is, where it listens and where its data lies. */
@@ -58,10 +57,7 @@ class IdentityKeysTest {
     @Test
     @Proves("listeners")
     void theBrokerListensWhereItIsTold() throws Exception {
-        int free;
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            free = socket.getLocalPort();
-        }
+        int free = Ports.reserve();
         try (LiveBroker any = broker("any"); LiveBroker told = broker("told", "listeners", "PLAINTEXT://127.0.0.1:" + free)) {
             assertThat(told.embedded().port()).isEqualTo(free).isNotEqualTo(any.embedded().port());
             new WireClient(free).close();

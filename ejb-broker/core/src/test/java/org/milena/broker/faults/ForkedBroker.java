@@ -4,7 +4,6 @@ import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,14 +14,14 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.testing.Ports;
 import org.milena.testing.Wait;
 
 /** The whole broker in a JVM of its own, so that it can be killed, or be given little memory. */
 public final class ForkedBroker implements AutoCloseable {
 
     private final Path dir;
-    private final ServerSocket claim;
-    private final int port;
+    private final int port = Ports.reserve();
     private final List<String> command = new ArrayList<>();
     private final Path output;
     private Process process;
@@ -30,8 +29,6 @@ public final class ForkedBroker implements AutoCloseable {
     /** @param settings Kafka's keys */
     public ForkedBroker(Path dir, List<String> jvmOptions, Map<String, String> settings) throws IOException {
         this.dir = dir;
-        this.claim = reserve();
-        this.port = claim.getLocalPort() - 100;
         this.output = dir.resolve("output.txt");
         Files.createDirectories(dir);
         Map<String, String> all = new HashMap<>(settings);
@@ -69,25 +66,6 @@ public final class ForkedBroker implements AutoCloseable {
     int descriptors() {
         String[] open = new File("/proc/" + pid() + "/fd").list();
         return open == null ? -1 : open.length;
-    }
-
-    /**
-     * A port that is this broker's until {@link #close}, between its kills too: whoever holds the port 100 above has it, so that suites
-     * running side by side on one machine do not answer each other's clients. Below 32768: from there on the kernel hands them out.
-     */
-    private static ServerSocket reserve() throws IOException {
-        for (int port = 22500; port < 22600; port++) {
-            ServerSocket claim = new ServerSocket();
-            try (ServerSocket tried = new ServerSocket()) {
-                claim.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port + 100));
-                tried.setReuseAddress(true);
-                tried.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-                return claim;
-            } catch (IOException taken) {
-                claim.close();
-            }
-        }
-        throw new IOException("no free port from 22500 to 22599");
     }
 
     public int port() {
@@ -149,6 +127,5 @@ public final class ForkedBroker implements AutoCloseable {
         if (process != null) {
             kill();
         }
-        claim.close();
     }
 }

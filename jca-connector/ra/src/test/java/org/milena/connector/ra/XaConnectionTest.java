@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import jakarta.resource.NotSupportedException;
 import jakarta.resource.spi.InvalidPropertyException;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,6 +34,7 @@ import org.milena.connector.MilenaConnection;
 import org.milena.connector.MilenaConnectionFactory;
 import org.milena.connector.MilenaException;
 import org.milena.connector.OutboundRecord;
+import org.milena.testing.Ports;
 import org.milena.testing.Wait;
 
 /** Connections in branches of a distributed transaction, as a transaction manager moves them. */
@@ -347,10 +347,7 @@ class XaConnectionTest {
     @ParameterizedTest
     @ValueSource(strings = {"crm", ""})
     void apacheKafkaIsRefused(String name) throws Exception {
-        int nobody;
-        try (ServerSocket closed = new ServerSocket(0)) {
-            nobody = closed.getLocalPort();
-        }
+        int nobody = Ports.reserve();
         try (FakeKafka kafka = new FakeKafka()) {
             factory.setBootstrapServers(kafka.bootstrap());
             factory.setResourceManager(name);

@@ -12,6 +12,7 @@ import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.milena.testing.Seeds;
 
 /** A burst of changes: what each costs must not grow with those before it, and space is used again only where that is safe. */
 class H2GrowthTest {
@@ -51,8 +52,7 @@ class H2GrowthTest {
 
     @Test
     void noPowerCutTakesAChangeThatWasMade() throws Exception {
-        long seed = Long.getLong("seed", System.nanoTime());
-        System.out.println("H2GrowthTest: -Dseed=" + seed);
+        long seed = Seeds.one();
         Random random = new Random(seed);
         powerCuts("seed " + seed, blocks -> random.nextInt(CHANGES / 8) == 0, () -> PowerCutFile.afterPowerCut(random));
     }

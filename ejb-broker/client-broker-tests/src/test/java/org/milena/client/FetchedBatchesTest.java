@@ -31,12 +31,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.testing.Seeds;
 
 /** What Kafka's producers write, compressed and in transactions, as a member of a group reads it. */
 @Timeout(120)
 class FetchedBatchesTest {
 
-    private static final long SEED = Long.getLong("seed", System.nanoTime());
+    private static final long SEED = Seeds.one();
 
     /** Where a batch has them; its checksum is before them, and for all from here on. */
     private static final int ATTRIBUTES = 21;
@@ -70,7 +71,6 @@ class FetchedBatchesTest {
     @ParameterizedTest
     @EnumSource
     void everyCompressionOfKafkasProducerIsRead(CompressionType type) throws Exception {
-        System.out.println("-Dseed=" + SEED);
         Random random = new Random(SEED);
         String topic = "compressed-" + type.name;
         List<String> sent = new ArrayList<>();

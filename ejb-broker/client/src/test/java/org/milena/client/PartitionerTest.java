@@ -10,10 +10,11 @@ import org.apache.kafka.clients.producer.internals.BuiltInPartitioner;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
 import org.milena.connector.OutboundRecord;
+import org.milena.testing.Seeds;
 
 class PartitionerTest {
 
-    private static final long SEED = Long.getLong("seed", System.nanoTime());
+    private static final long SEED = Seeds.one();
 
     private final Partitioner partitioner = new Partitioner();
 
@@ -23,7 +24,6 @@ class PartitionerTest {
 
     @Test
     void keysGoWhereKafkasProducerSendsThem() {
-        System.out.println("-Dseed=" + SEED);
         Random random = new Random(SEED);
         Topic topic = topic(new int[17]);
         for (int i = 0; i < 5_000; i++) {

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.testing.Seeds;
 import org.milena.testing.Wait;
 
 /** Invariant 3 with real clients: read_committed never sees an open or an aborted transaction, and all of every committed one. */
@@ -95,7 +96,7 @@ class ReadCommittedTest {
     }
 
     private void run(Map<String, String> topicConfigs) throws Exception {
-        long seed = Long.getLong("seed", new Random().nextLong());
+        long seed = Seeds.one();
         ExecutorService threads = Executors.newCachedThreadPool();
         try (EmbeddedBroker broker = EmbeddedBroker.start(dir, new InMemoryMetadataStore(), Map.of());
              Admin admin = Admin.create(broker.properties())) {

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.cluster.Brokers;
 import org.milena.persistence.testing.PostgreSql;
+import org.milena.testing.Seeds;
 import org.milena.testing.Wait;
 import org.postgresql.xa.PGXADataSource;
 
@@ -25,7 +26,7 @@ class XaLoadTest {
             database.setUser(server.user());
             brokers.create("booked");
             try (XaLoad load = new XaLoad(brokers.properties().getProperty("bootstrap.servers"), "booked", 3, database,
-                    Scene.seed("tableAndTopicAgree"))) {
+                    Seeds.one())) {
                 load.awaitProgress();
                 brokers.stop(2);
                 load.awaitProgress();

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.milena.broker.log.AppendOrigin;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.replication.Partition;
-import org.milena.broker.testing.Seeds;
+import org.milena.testing.Seeds;
 
 /** What a vote or decision rests on is on the disks of all replicas that can be elected: it survives when the power fails everywhere at once. */
 class DurableReplicasTest {
@@ -67,7 +67,7 @@ class DurableReplicasTest {
 
     @Test
     void whatIsFlushedSurvivesAPowerCutEverywhere() throws Exception {
-        Seeds.each(10, 300, random -> {
+        Seeds.forEach(10, 300, random -> {
             create(random);
             send("a");
             assertThat(flush()).isCompleted();

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.network.WireClient;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.testing.Seeds;
 import org.milena.testing.Wait;
 
 /** Frames of every advertised API and version with some bytes wrong: an error or a closed connection, and nothing else. */
@@ -68,7 +69,7 @@ class FuzzTest {
 
     @Test
     void mutatedFramesOfEveryApiAndVersionHarmNobody() throws Exception {
-        Random random = new Random(Scene.seed("FuzzTest"));
+        Random random = Seeds.random();
         Logger.getLogger("").addHandler(handler);
         try (EmbeddedBroker broker = EmbeddedBroker.start(dir, new InMemoryMetadataStore(), Map.of("num.partitions", "1"))) {
             int port = broker.port();

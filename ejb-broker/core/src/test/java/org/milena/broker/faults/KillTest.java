@@ -11,6 +11,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.milena.testing.Seeds;
 
 /** {@code kill -9} of the broker at random moments, while idempotent producers send and a group commits. */
 class KillTest {
@@ -22,7 +23,7 @@ class KillTest {
 
     @Test
     void whatWasAcknowledgedIsThereOnceInOrderAtItsOffsetAfterKills() throws Exception {
-        Random random = new Random(Scene.seed("KillTest"));
+        Random random = Seeds.random();
         int kills = Scene.count(6, 60);
         // small segments, so that kills also meet rolls, index files and snapshots
         try (ForkedBroker broker = new ForkedBroker(dir, List.of("-Xmx256m"), Map.of("log.segment.bytes", "1048576", "log.cleaner.threads", "0")).start()) {

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.cluster.Brokers;
 import org.milena.broker.history.History;
 import org.milena.broker.history.Read;
+import org.milena.testing.Seeds;
 
 /** What runs in a cluster while faults strike: each goes on when a broker stops, finds all in order, and sees what is wrong. */
 class LoadsTest {
@@ -45,7 +46,7 @@ class LoadsTest {
         for (String topic : topics) {
             brokers.create(topic);
         }
-        long seed = Scene.seed("LoadsTest");
+        long seed = Seeds.one();
         try (TransactionalLoad transactions = new TransactionalLoad(bootstrap(), "left", "right", 3, 2, "consumer", seed);
              GroupLoad classic = new GroupLoad(bootstrap(), "classic", 3, 2, "classic", seed);
              GroupLoad consumer = new GroupLoad(bootstrap(), "consumer", 3, 2, "consumer", seed)) {

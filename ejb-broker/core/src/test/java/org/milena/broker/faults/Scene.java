@@ -20,11 +20,12 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.testing.Seeds;
 
-/** What the fault tests have in common: real clients, deadlines that no healthy run reaches, and the seed of a random run. */
+/** What the fault tests have in common: real clients, and deadlines that no healthy run reaches. */
 public final class Scene {
 
-    static final boolean LONG = Boolean.getBoolean("milena.long");
+    static final boolean LONG = Seeds.isLongRun();
     static final long PATIENCE_S = 120;
 
     static final int SESSION_MS = 2000;
@@ -34,13 +35,6 @@ public final class Scene {
             "group.consumer.min.heartbeat.interval.ms", "100", "group.consumer.heartbeat.interval.ms", "300");
 
     private Scene() {
-    }
-
-    /** {@code -Dseed=} repeats a run. Printed, so that a failed one can be repeated. */
-    static long seed(String test) {
-        long seed = Long.getLong("seed", System.nanoTime());
-        System.out.println(test + ": -Dseed=" + seed);
-        return seed;
     }
 
     static int count(int reduced, int full) {

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.milena.broker.history.Checker;
 import org.milena.broker.history.LateEndTxn;
 import org.milena.broker.history.Workload;
+import org.milena.testing.Seeds;
 import org.milena.testing.Wait;
 
 /**
@@ -40,7 +41,7 @@ class TransactionHistoryTest {
     @ParameterizedTest
     @ValueSource(strings = {"classic", "consumer"})
     void noAnomaly(String protocol) throws Exception {
-        long seed = Scene.seed("TransactionHistoryTest(" + protocol + ")");
+        long seed = Seeds.one();
         Random random = new Random(seed);
         int kills = Integer.getInteger("kills", Scene.count(2, 30));
         try (LateEndTxn network = new LateEndTxn(seed);
@@ -86,9 +87,9 @@ class TransactionHistoryTest {
     @Test
     @EnabledIfSystemProperty(named = "bootstrap", matches = ".+")
     void noAnomalyInARunningCluster() throws Exception {
-        long seed = Scene.seed("TransactionHistoryTest");
+        long seed = Seeds.one();
         String bootstrap = System.getProperty("bootstrap");
-        String topic = "check-transactions-" + seed;
+        String topic = "check-transactions-" + System.currentTimeMillis();
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap))) {
             admin.createTopics(List.of(new NewTopic(topic, Optional.of(PARTITIONS), Optional.empty()))).all().get(Scene.PATIENCE_S, TimeUnit.SECONDS);
         }

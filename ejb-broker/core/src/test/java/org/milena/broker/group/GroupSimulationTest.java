@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.milena.broker.group.classic.ClassicGroup;
 import org.milena.broker.group.record.GroupMetadataValue;
 import org.milena.broker.group.record.GroupValue;
-import org.milena.broker.testing.Seeds;
+import org.milena.testing.Seeds;
 
 /**
  * Random clients against one coordinator whose disk is slow, stalls and fails, whose wall clock is set, and which restarts: invariant 7 of the design (no
@@ -26,7 +26,7 @@ class GroupSimulationTest {
 
     @Test
     void randomClients() throws Exception {
-        Seeds.each(40, 400, this::simulate);
+        Seeds.forEach(40, 400, this::simulate);
     }
 
     private void simulate(Random random) {

@@ -12,7 +12,6 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.milena.broker.testing.Seeds;
 import org.milena.broker.transaction.BranchContent;
 import org.milena.broker.transaction.BranchContent.Offset;
 import org.milena.broker.transaction.BranchContent.Records;
@@ -20,6 +19,7 @@ import org.milena.broker.transaction.BranchId;
 import org.milena.broker.transaction.BranchRequest;
 import org.milena.broker.transaction.RecoveredBranch;
 import org.milena.broker.transaction.XaAnswer;
+import org.milena.testing.Seeds;
 
 /**
  * The power fails before each single write and fsync of prepare, commit and recover, and every unsynced byte is gone; or some. A transaction
@@ -175,14 +175,14 @@ class PrepareCrashTest {
      */
     @Test
     void whateverElseTheDiskKept() throws Exception {
-        Seeds.each(150, 5_000, random ->
+        Seeds.forEach(150, 5_000, random ->
                 run(Way.values()[random.nextInt(3)], random.nextInt(60), random.nextBoolean() ? Long.MAX_VALUE : random.nextInt(30), random, true));
     }
 
     /** What a partition kept and its coordinator lost is ended: nothing hangs. */
     @Test
     void whateverElseTheDiskKeptNothingHangs() throws Exception {
-        Seeds.each(150, 5_000, random ->
+        Seeds.forEach(150, 5_000, random ->
                 run(Way.values()[random.nextInt(3)], random.nextInt(60), random.nextBoolean() ? Long.MAX_VALUE : random.nextInt(30), random, false));
     }
 }

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.milena.broker.cache.CachedBytes;
 import org.milena.broker.cache.MapStore;
 import org.milena.broker.log.LogCache.Use;
+import org.milena.testing.Seeds;
 
 /** The segment cache under a real log: whom it spares the file, and rules 5 and 6. */
 class SegmentCacheTest {
@@ -252,14 +253,7 @@ class SegmentCacheTest {
 
     @Test
     void cacheAndFilesAgreeWhateverHappens() {
-        long first = Long.getLong("seed", Boolean.getBoolean("milena.long") ? System.nanoTime() : 0);
-        for (long seed = first; seed < first + (Boolean.getBoolean("milena.long") ? 500 : 20); seed++) {
-            try {
-                history(new Random(seed));
-            } catch (RuntimeException | AssertionError e) {
-                throw new AssertionError("-Dseed=" + seed + ": " + e.getMessage(), e);
-            }
-        }
+        Seeds.forEach(20, 500, SegmentCacheTest::history);
     }
 
     private static void history(Random random) {

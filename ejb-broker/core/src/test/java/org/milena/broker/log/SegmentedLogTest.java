@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.milena.broker.log.PartitionLog.EpochEnd;
-import org.milena.broker.testing.Seeds;
+import org.milena.testing.Seeds;
 
 /** One partition's log: what appends, reads, retention and truncation promise. */
 class SegmentedLogTest {
@@ -63,7 +63,7 @@ class SegmentedLogTest {
 
     @Test
     void theSameIsReadWithAndWithoutTheCacheOfTheTail() throws Exception {
-        Seeds.each(5, 100, random -> {
+        Seeds.forEach(5, 100, random -> {
             SimulatedDisk other = new SimulatedDisk();
             LogFixture logs = new LogFixture(other, Path.of("/logs"));
             logs.config = LogFixture.config(40_000);

@@ -14,11 +14,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
-import org.milena.broker.testing.Seeds;
 import org.milena.broker.transaction.BranchContent;
 import org.milena.broker.transaction.BranchId;
 import org.milena.broker.transaction.BranchRequest;
 import org.milena.broker.transaction.XaAnswer;
+import org.milena.testing.Seeds;
 
 /**
  * A client on another machine has a branch open while the broker's power fails, once or again, and goes on with it: what it is voted on is all that it
@@ -105,6 +105,6 @@ class TornBranchTest {
 
     @Test
     void whatIsVotedOnIsAllOrNothing() throws Exception {
-        Seeds.each(400, 20_000, random -> run(random, random.nextBoolean()));
+        Seeds.forEach(400, 20_000, random -> run(random, random.nextBoolean()));
     }
 }

@@ -17,7 +17,7 @@ import org.apache.kafka.common.errors.KafkaStorageException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.milena.broker.testing.Seeds;
+import org.milena.testing.Seeds;
 
 /** A power cut without flush.messages: what it took, how far the log goes back, and what is left alone (docs/decisions/0004). */
 class TornTailTest {
@@ -68,7 +68,7 @@ class TornTailTest {
 
     @Test
     void aRandomPowerCutLeavesAPrefixNotBelowTheRecoveryPointAndNeverAnOfflinePartition() throws Exception {
-        Seeds.each(60, 5000, random -> {
+        Seeds.forEach(60, 5000, random -> {
             disk = new SimulatedDisk();
             fixture = new LogFixture(disk, DIR);
             appended.clear();

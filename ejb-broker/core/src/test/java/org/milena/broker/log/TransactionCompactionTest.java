@@ -23,7 +23,7 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.log.clean.CleanerSettings;
-import org.milena.broker.testing.Seeds;
+import org.milena.testing.Seeds;
 
 /** A compacted topic that producers write in transactions: at read_committed its last values are those of committed transactions only. */
 class TransactionCompactionTest {
@@ -38,7 +38,7 @@ class TransactionCompactionTest {
 
     @Test
     void lastValuesAreThoseOfCommittedTransactions() throws Exception {
-        Seeds.each(30, 2000, random -> {
+        Seeds.forEach(30, 2000, random -> {
             committed.clear();
             open.clear();
             sequences.clear();

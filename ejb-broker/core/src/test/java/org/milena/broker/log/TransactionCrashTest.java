@@ -22,7 +22,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.junit.jupiter.api.Test;
-import org.milena.broker.testing.Seeds;
+import org.milena.testing.Seeds;
 
 /** Invariant 3, and 5 within one log: whatever crashes, transactions in the log are what a model makes of the batches that survived. */
 class TransactionCrashTest {
@@ -58,7 +58,7 @@ class TransactionCrashTest {
     }
 
     private void run(boolean power) throws Exception {
-        Seeds.each(60, 5000, random -> {
+        Seeds.forEach(60, 5000, random -> {
             SimulatedDisk disk = new SimulatedDisk();
             events.clear();
             for (int life = 0; life < 5; life++) {

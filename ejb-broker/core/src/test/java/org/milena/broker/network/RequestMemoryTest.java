@@ -11,6 +11,7 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.milena.testing.Seeds;
 
 /** Honest clients among very many that stall, in simulated time. {@code -Dseed=} repeats a run. */
 class RequestMemoryTest {
@@ -27,14 +28,8 @@ class RequestMemoryTest {
     private final List<SimulatedClient> clients = new ArrayList<>();
     /** What a stalled one has yet to send until it stalls. */
     private final Map<SimulatedClient, Integer> left = new HashMap<>();
-    private final Random random;
+    private final Random random = Seeds.random();
     private long nowMs;
-
-    RequestMemoryTest() {
-        long seed = Long.getLong("seed", System.nanoTime());
-        System.out.println("RequestMemoryTest: -Dseed=" + seed);
-        random = new Random(seed);
-    }
 
     @AfterEach
     void everythingIsGivenBack() {

@@ -11,8 +11,8 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
-import org.milena.broker.testing.Seeds;
 import org.milena.broker.transaction.SimPartitions.Outcome;
+import org.milena.testing.Seeds;
 
 /**
  * Random producers of both protocols, and transaction managers with prepared branches, with zombies, lost and late requests and answers,
@@ -28,7 +28,7 @@ class TransactionSimulationTest {
 
     @Test
     void randomProducers() throws Exception {
-        Seeds.each(40, 400, TransactionSimulationTest::simulate);
+        Seeds.forEach(40, 400, TransactionSimulationTest::simulate);
     }
 
     private static void simulate(Random random) {

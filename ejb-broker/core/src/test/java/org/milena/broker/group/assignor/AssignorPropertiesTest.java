@@ -17,13 +17,14 @@ import java.util.TreeSet;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigException;
 import org.junit.jupiter.api.Test;
+import org.milena.testing.Seeds;
 
 /** What the assignors promise, over random groups. A failure names its seed: {@code -Dseed=} repeats it. */
 class AssignorPropertiesTest {
 
     private static final int ROUNDS = 400;
 
-    private final long seed = Long.getLong("seed", System.nanoTime());
+    private final long seed = Seeds.one();
     private final Random random = new Random(seed);
 
     private static Uuid topic(int i) {

@@ -20,6 +20,7 @@ import org.apache.kafka.common.errors.UnknownMemberIdException;
 import org.apache.kafka.common.errors.UnreleasedInstanceIdException;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.milena.testing.Seeds;
 
 /**
  * Many members that join, leave, crash, lose answers and revoke late, topics that grow, clocks that are set, and brokers that die: no partition ever has
@@ -39,13 +40,8 @@ class GroupSimulationTest {
     private long seed;
     private int ids;
 
-    /** Five that stay the same and a new one; {@code -Dmilena.long=true} tries 500 new ones. */
     static LongStream seeds() {
-        Long given = Long.getLong("seed");
-        if (given != null) {
-            return LongStream.of(given);
-        }
-        return LongStream.concat(LongStream.rangeClosed(1, 5), new Random().longs(Boolean.getBoolean("milena.long") ? 500 : 1));
+        return Seeds.many(6, 505);
     }
 
     @ParameterizedTest

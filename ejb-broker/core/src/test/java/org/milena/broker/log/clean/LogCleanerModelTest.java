@@ -23,13 +23,14 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.log.LogConfig;
+import org.milena.testing.Seeds;
 
 /**
  * Random logs (all codecs, tombstones, idempotent and transactional producers), compacted again and again, crashed at
  * random changes of the disk, checked against a model that forgets nothing. Repeat with {@code -Dseed=}.
  */
 class LogCleanerModelTest {
-    private static final long SEED = Long.getLong("seed", System.nanoTime());
+    private static final long SEED = Seeds.one();
     private static final int RUNS = Integer.getInteger("cleaner.runs", 60);
     private static final long DELETE_RETENTION_MS = 5_000;
     private static final int KEYS = 12;
@@ -51,7 +52,6 @@ class LogCleanerModelTest {
 
     @Test
     void everyKeyKeepsItsLastValueThroughCleaningsAndCrashes() throws Exception {
-        System.out.println("LogCleanerModelTest -Dseed=" + SEED);
         for (int run = 0; run < RUNS; run++) {
             LogCleanerModelTest one = new LogCleanerModelTest();
             try {

@@ -8,14 +8,13 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.milena.testing.Seeds;
 
 class OffsetMapTest {
 
     @Test
     void answersWhatAHashMapAnswers() {
-        long seed = Long.getLong("seed", System.nanoTime());
-        System.out.println("OffsetMapTest -Dseed=" + seed);
-        Random random = new Random(seed);
+        Random random = Seeds.random();
         OffsetMap map = new OffsetMap(24 * 20_000, 0.9);
         Map<Integer, Long> model = new HashMap<>();
         for (long offset = 0; offset < 60_000 && !map.isFull(); offset++) {

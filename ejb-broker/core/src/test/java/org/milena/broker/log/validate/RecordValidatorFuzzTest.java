@@ -19,6 +19,7 @@ import org.apache.kafka.common.utils.internals.CloseableIterator;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.milena.broker.log.LogConfig;
+import org.milena.testing.Seeds;
 
 /**
  * Valid batches with random bytes changed and the CRC made right again: what passes must be readable to the last record
@@ -26,7 +27,7 @@ import org.milena.broker.log.LogConfig;
  * {@code -Dseed=}, more with {@code -Dfuzz.rounds=}.
  */
 class RecordValidatorFuzzTest {
-    private static final long SEED = Long.getLong("seed", System.nanoTime());
+    private static final long SEED = Seeds.one();
     private static final int ROUNDS = Integer.getInteger("fuzz.rounds", 2000);
     /** A gzip or snappy stream allocates tens of kilobytes per batch, a snappy block what it honestly holds. */
     private static final long MAX_ALLOCATION = 2 << 20;
@@ -37,7 +38,6 @@ class RecordValidatorFuzzTest {
     @ParameterizedTest
     @EnumSource(CompressionType.class)
     void mutations(CompressionType codec) {
-        System.out.println("RecordValidatorFuzzTest " + codec + " -Dseed=" + SEED);
         Random random = new Random(SEED + codec.ordinal());
         LogConfig[] configs = {config(), config("uncompressed"), config("lz4")};
         int passed = 0;

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.milena.testing.CheapJvm;
 
 class H2Test extends DatabaseContract {
 
@@ -51,8 +52,8 @@ class H2Test extends DatabaseContract {
 
     private Process crash(int topics) throws Exception {
         String path = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
-        return new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp", path, Crash.class.getName(),
-            dir.resolve("milena").toString(), String.valueOf(topics)).start();
+        return new ProcessBuilder(CheapJvm.command("-cp", path, Crash.class.getName(),
+            dir.resolve("milena").toString(), String.valueOf(topics))).start();
     }
 
     @Test

@@ -30,7 +30,7 @@ public final class PostgreSql implements AutoCloseable {
             run(List.of("chown", "postgres", dir.toString()));
         }
         if (primary == null) {
-            run(asOwner("initdb", "-D", data(), "-U", "milena", "-A", "trust", "-E", "UTF8", "--locale=C"));
+            run(asOwner("initdb", "-D", data(), "-U", "milena", "-A", "trust", "-E", "UTF8", "--locale=C", "--no-sync"));
         } else {
             run(asOwner("pg_basebackup", "-D", data(), "-h", "127.0.0.1", "-p", String.valueOf(primary.port), "-U", "milena", "--write-recovery-conf",
                 "--checkpoint=fast", "--no-sync"));

@@ -7,13 +7,13 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.testing.CheapJvm;
 import org.milena.testing.Ports;
 import org.milena.testing.Wait;
 
@@ -22,7 +22,7 @@ public final class ForkedBroker implements AutoCloseable {
 
     private final Path dir;
     private final int port = Ports.reserve();
-    private final List<String> command = new ArrayList<>();
+    private final List<String> command = CheapJvm.command();
     private final Path output;
     private Process process;
 
@@ -33,7 +33,6 @@ public final class ForkedBroker implements AutoCloseable {
         Files.createDirectories(dir);
         Map<String, String> all = new HashMap<>(settings);
         all.put("listeners", "PLAINTEXT://127.0.0.1:" + port);
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(jvmOptions);
         command.addAll(List.of("-cp", System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
                 ForkedBroker.class.getName(), dir.toString()));

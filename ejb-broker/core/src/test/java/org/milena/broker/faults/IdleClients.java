@@ -8,13 +8,13 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.milena.broker.network.WireClient;
+import org.milena.testing.CheapJvm;
 
 /** A process of its own with many connections, each of which asks once for the broker's versions and then says nothing more. */
 final class IdleClients implements AutoCloseable {
@@ -24,8 +24,8 @@ final class IdleClients implements AutoCloseable {
     private final PrintStream in;
 
     IdleClients() throws IOException {
-        process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx128m", "-cp",
-                System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")), IdleClients.class.getName())
+        process = new ProcessBuilder(CheapJvm.command("-Xmx128m", "-cp",
+                System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")), IdleClients.class.getName()))
                 .redirectError(ProcessBuilder.Redirect.INHERIT).start();
         out = process.inputReader();
         in = new PrintStream(process.getOutputStream(), true);

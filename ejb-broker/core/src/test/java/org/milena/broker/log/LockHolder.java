@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import org.milena.testing.CheapJvm;
 
 /** Another process that takes a lock. */
 final class LockHolder {
@@ -26,8 +27,8 @@ final class LockHolder {
     }
 
     private static Process process(Path file, boolean hold) throws IOException {
-        return new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp", System.getProperty("java.class.path"),
-                LockHolder.class.getName(), file.toString(), String.valueOf(hold)).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+        return new ProcessBuilder(CheapJvm.command("-cp", System.getProperty("java.class.path"),
+                LockHolder.class.getName(), file.toString(), String.valueOf(hold))).redirectError(ProcessBuilder.Redirect.INHERIT).start();
     }
 
     public static void main(String[] arguments) throws Exception {

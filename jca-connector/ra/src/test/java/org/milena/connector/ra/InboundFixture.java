@@ -25,9 +25,10 @@ import org.milena.testing.Wait;
 /** A resource adapter that feeds a bean from a broker; the bean is deployed with {@link #deploy}. */
 final class InboundFixture implements AutoCloseable {
 
-    /** Sessions are short, so that a death is noticed soon. */
+    /** Short timers, so that a dead member or an expired transaction is noticed soon. */
     static final Map<String, String> BROKER = Map.of("group.consumer.min.session.timeout.ms", "500", "group.consumer.session.timeout.ms", "1000",
-            "group.consumer.min.heartbeat.interval.ms", "50", "group.consumer.heartbeat.interval.ms", "100", "num.partitions", "1");
+            "group.consumer.min.heartbeat.interval.ms", "50", "group.consumer.heartbeat.interval.ms", "100", "num.partitions", "1",
+            "transaction.abort.timed.out.transaction.cleanup.interval.ms", "100");
 
     /** Thrown once in place of a thread. */
     final AtomicReference<Error> refusal = new AtomicReference<>();

@@ -191,11 +191,8 @@ class InboundTransactionTest {
     }
 
     private static void untilNothingIsOpen(Admin admin, String resourceManager) {
-        boolean open = true;
-        while (open) {
-            open = admin.listTransactions().all().toCompletionStage().toCompletableFuture().join().stream()
-                    .anyMatch(each -> each.transactionalId().startsWith(resourceManager + "#") && each.state() == TransactionState.ONGOING);
-        }
+        Wait.until("no transaction is open", () -> admin.listTransactions().all().get().stream()
+                .noneMatch(each -> each.transactionalId().startsWith(resourceManager + "#") && each.state() == TransactionState.ONGOING));
     }
 
     private static EmbeddedBroker startAgain(String address, Path directory, InMemoryMetadataStore store) {

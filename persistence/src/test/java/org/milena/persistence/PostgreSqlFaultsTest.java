@@ -25,10 +25,14 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.milena.persistence.testing.PostgreSql;
+import org.milena.testing.NeedsMachine;
+import org.milena.testing.SecondTier;
 import org.milena.testing.Wait;
 
 /** A real PostgreSQL that fails over, becomes read-only or goes silent. The timeout only ends a test whose call has no deadline. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@SecondTier
+@NeedsMachine
 class PostgreSqlFaultsTest {
 
     private static final Deadlines SHORT = new Deadlines(150, 60_000, 700, 60_000);

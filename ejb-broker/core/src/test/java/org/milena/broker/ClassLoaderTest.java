@@ -22,6 +22,7 @@ import org.milena.broker.network.WireClient;
 import org.milena.broker.testing.Bystanders;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.testing.OtherClassLoader;
+import org.milena.testing.SecondTier;
 
 /** A stopped broker leaves nothing in the JVM that keeps its classes: neither in the JDK, nor in the thread that started and stopped it. */
 class ClassLoaderTest {
@@ -86,6 +87,7 @@ class ClassLoaderTest {
 
     /** What a thread has on its stack is kept, and no heap dump tells: compiled code of the JDK that ours was inlined into is such a thing. */
     @Test
+    @SecondTier // which also has the optimizing compiler
     void isReleasedThoughThreadsOfOthersWaitInWhatItsLoadMadeHot() throws Exception {
         try (Bystanders bystanders = new Bystanders()) {
             OtherClassLoader loader = OtherClassLoader.live(HotLife.class, data);

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.cluster.Brokers;
 import org.milena.persistence.testing.PostgreSql;
+import org.milena.testing.SecondTier;
 import org.milena.testing.Seeds;
 import org.milena.testing.Wait;
 import org.postgresql.xa.PGXADataSource;
@@ -19,6 +20,7 @@ class XaLoadTest {
     Path dir;
 
     @Test
+    @SecondTier
     void tableAndTopicAgree() throws Exception {
         try (PostgreSql server = PostgreSql.startOrSkip(); Brokers brokers = new Brokers(dir)) {
             PGXADataSource database = new PGXADataSource();

@@ -35,9 +35,11 @@ import org.milena.broker.testing.PreparedBranches;
 import org.milena.broker.transaction.BranchId;
 import org.milena.broker.transaction.BranchRequest;
 import org.milena.broker.transaction.XaAnswer;
+import org.milena.testing.SecondTier;
 import org.milena.testing.Wait;
 
 /** Below {@code milena.log.dir.min.free}: producers wait, everything else goes on, and nobody has to help once there is space. */
+@SecondTier
 class AlmostFullDiskTest {
 
     private static final int DISK_MB = 96;

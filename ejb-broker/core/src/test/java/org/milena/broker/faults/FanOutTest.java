@@ -20,12 +20,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.network.WireClient;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.testing.SecondTier;
 import org.milena.testing.Wait;
 
 /**
  * Many long polls on one partition while a producer writes. Every poll waits for up to ten minutes and the client for twenty
  * seconds only: one missed wake-up fails the test, whatever the machine's speed.
  */
+@SecondTier
 class FanOutTest {
 
     private static final short VERSION = 12;

@@ -27,12 +27,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.milena.broker.log.LogDirectory;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.testing.SecondTier;
 import org.milena.testing.Wait;
 
 /**
  * The file system says "No space left on device", because somebody else filled it faster than the guard looks or the guard is switched off:
  * what needs space is refused, reading and deleting go on, and so does all else by itself once there is space.
  */
+@SecondTier
 class FullDiskTest {
 
     private static final int DISK_MB = 32;

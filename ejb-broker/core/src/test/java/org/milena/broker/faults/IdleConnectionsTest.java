@@ -20,9 +20,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.resource.FileDescriptors;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.testing.SecondTier;
 import org.milena.testing.Wait;
 
 /** Thousands of connections that do nothing, from another process: cheap, bounded, and nobody else's concern. */
+@SecondTier
 class IdleConnectionsTest {
 
     private static final TopicPartition T = new TopicPartition("t", 0);

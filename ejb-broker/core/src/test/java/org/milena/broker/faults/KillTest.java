@@ -11,9 +11,11 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.milena.testing.SecondTier;
 import org.milena.testing.Seeds;
 
 /** {@code kill -9} of the broker at random moments, while idempotent producers send and a group commits. */
+@SecondTier
 class KillTest {
 
     private static final int PARTITIONS = 4;

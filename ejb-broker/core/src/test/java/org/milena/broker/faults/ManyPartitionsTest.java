@@ -24,9 +24,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.testing.SecondTier;
 import org.milena.testing.Wait;
 
 /** Thousands of partitions: 10,000 in the long tests. Times are printed, for people; nothing depends on them. */
+@SecondTier
 class ManyPartitionsTest {
 
     private static final int PARTITIONS = Scene.count(1_500, 10_000);

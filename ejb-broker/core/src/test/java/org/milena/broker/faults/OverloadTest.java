@@ -26,8 +26,10 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.network.WireClient;
+import org.milena.testing.SecondTier;
 
 /** Clients that ask for more than there is, against a broker with little memory: they are slowed, nobody else is, and nothing is lost. */
+@SecondTier
 class OverloadTest {
 
     private static final int CONNECTIONS = 200;

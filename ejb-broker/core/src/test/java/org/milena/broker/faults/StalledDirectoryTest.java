@@ -36,9 +36,11 @@ import org.milena.broker.api.operation.TopicOperations.Topic;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.operation.BrokerReport;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.testing.SecondTier;
 import org.milena.testing.Wait;
 
 /** A log directory whose writes block for longer than any session: nothing but its own partitions may notice. */
+@SecondTier
 class StalledDirectoryTest {
 
     private static final long STALL_MS = Scene.LONG ? 30_000 : 5_000;

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.milena.broker.history.Checker;
 import org.milena.broker.history.LateEndTxn;
 import org.milena.broker.history.Workload;
+import org.milena.testing.SecondTier;
 import org.milena.testing.Seeds;
 import org.milena.testing.Wait;
 
@@ -31,6 +32,7 @@ import org.milena.testing.Wait;
  * the group rebalances and EndTxn requests come late. {@link Checker} says what must not be seen. {@code -Dkills=} for as long as you
  * like; docs/transactions-and-xa.md has the commands.
  */
+@SecondTier
 class TransactionHistoryTest {
 
     private static final int PARTITIONS = 4;

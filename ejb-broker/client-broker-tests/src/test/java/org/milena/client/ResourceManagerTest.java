@@ -138,7 +138,7 @@ class ResourceManagerTest {
     @ParameterizedTest
     @EnumSource
     void aBranchThatLostSomethingIsRolledBack(Way way) throws Exception {
-        String topic = "lost-" + way;
+        String topic = "incomplete-" + way;
         ResourceManager manager = manager("lost", way, "p");
         try (Cluster cluster = cluster(way); Admin admin = Admin.create(broker.properties())) {
             for (boolean onePhase : new boolean[] {true, false}) {

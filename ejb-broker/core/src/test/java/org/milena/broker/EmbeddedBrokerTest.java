@@ -80,7 +80,8 @@ class EmbeddedBrokerTest {
     @ParameterizedTest
     @CsvSource({"classic,none", "classic,lz4", "consumer,none", "consumer,zstd"})
     void producesAndConsumesInAGroupAndResumes(String protocol, String compression) throws Exception {
-        try (EmbeddedBroker broker = EmbeddedBroker.start(dir)) {
+        Map<String, String> configs = Map.of("group.consumer.min.heartbeat.interval.ms", "100", "group.consumer.heartbeat.interval.ms", "100");
+        try (EmbeddedBroker broker = EmbeddedBroker.start(dir, new InMemoryMetadataStore(), configs)) {
             try (Admin admin = Admin.create(broker.properties())) {
                 admin.createTopics(List.of(new NewTopic("t", 3, (short) 1))).all().get(30, TimeUnit.SECONDS);
             }

@@ -10,6 +10,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -19,6 +21,7 @@ import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
@@ -40,6 +43,11 @@ class ManyLogDirsTest {
     private static KafkaProducer<String, String> producer(EmbeddedBroker broker) {
         return new KafkaProducer<>(broker.properties("delivery.timeout.ms", "3000", "request.timeout.ms", "1000", "linger.ms", "0",
                 "max.block.ms", "3000"), new StringSerializer(), new StringSerializer());
+    }
+
+    /** Sends a record to each partition of "orders" at once, so that the delivery timeouts of offline partitions overlap. */
+    private static List<Future<RecordMetadata>> sendToEachPartition(KafkaProducer<String, String> producer) {
+        return IntStream.range(0, 6).mapToObj(partition -> producer.send(new ProducerRecord<>("orders", partition, null, "more"))).toList();
     }
 
     private static void create(EmbeddedBroker broker, String topic, int partitions) throws Exception {
@@ -66,13 +74,12 @@ class ManyLogDirsTest {
         Files.move(dir.resolve("b"), dir.resolve("away"));
         Files.writeString(dir.resolve("b"), "a file where a directory should be");
         try (EmbeddedBroker broker = start(); KafkaProducer<String, String> producer = producer(broker)) {
+            List<Future<RecordMetadata>> sent = sendToEachPartition(producer);
             for (int i = 0; i < 6; i++) {
-                int partition = i;
                 if (inA.contains(i)) {
-                    assertThat(producer.send(new ProducerRecord<>("orders", partition, null, "more")).get().offset()).isEqualTo(1);
+                    assertThat(sent.get(i).get().offset()).isEqualTo(1);
                 } else {
-                    assertThatThrownBy(() -> producer.send(new ProducerRecord<>("orders", partition, null, "more")).get())
-                            .isInstanceOf(ExecutionException.class);
+                    assertThatThrownBy(sent.get(i)::get).isInstanceOf(ExecutionException.class);
                 }
             }
             create(broker, "new", 2);
@@ -101,9 +108,9 @@ class ManyLogDirsTest {
         for (int start = 0; start < 2; start++) {
             try (EmbeddedBroker broker = start(); KafkaProducer<String, String> producer = producer(broker)) {
                 refused = 0;
-                for (int i = 0; i < 6; i++) {
+                for (Future<RecordMetadata> sent : sendToEachPartition(producer)) {
                     try {
-                        assertThat(producer.send(new ProducerRecord<>("orders", i, null, "more")).get().offset()).isEqualTo(start + 1);
+                        assertThat(sent.get().offset()).isEqualTo(start + 1);
                     } catch (ExecutionException e) {
                         refused++;
                     }

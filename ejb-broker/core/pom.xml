@@ -7,7 +7,7 @@
   <name>Milena: broker, plain Java</name>
   <description>Everything the broker does, without a server: no Jakarta type is on this module's class path.</description>
   <!-- Many tests wait more than they compute, and the EAR cannot be built until they end. -->
-  <properties><forkCount>3</forkCount></properties>
+  <properties><forkCount>4</forkCount></properties>
   <dependencies>
     <dependency><groupId>org.milena</groupId><artifactId>milena-broker-api</artifactId></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-protocol</artifactId></dependency>
@@ -53,7 +53,7 @@
   <profiles>
     <profile><!-- fault tests start further JVMs, and ClassLoaderTest needs the optimizing compiler -->
       <id>second-tier</id>
-      <properties><forkCount>2</forkCount><milena.test.jit.level>4</milena.test.jit.level></properties>
+      <properties><forkCount>3</forkCount><milena.test.jit.level>4</milena.test.jit.level></properties>
     </profile>
     <profile>
       <id>long</id>

@@ -24,7 +24,7 @@
     <plugins>
       <plugin><!-- these tests wait more than they compute -->
         <artifactId>maven-surefire-plugin</artifactId>
-        <configuration><forkCount>2</forkCount></configuration>
+        <configuration><forkCount>3</forkCount></configuration>
       </plugin>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>

@@ -99,7 +99,7 @@ class BranchHandlerTest {
     /** The schema is a contract with connectors of other versions. */
     @Test
     void theRequestIsTheseBytes() {
-        Struct request = XaBranchSchemas.request(Action.PREPARE, "crm", List.of(new BranchRequest("id", 5, (short) 7, XID, "crm")),
+        Struct request = BranchMessages.request(Action.PREPARE, "crm", List.of(new BranchRequest("id", 5, (short) 7, XID, "crm")),
                 Set.of(new BranchContent.Records(new Uuid(1, 2), 3, 4), new BranchContent.Offset("g", new TopicPartition("t", 6), 8)));
         ByteBuffer bytes = ByteBuffer.allocate(request.sizeOf());
         request.writeTo(bytes);
@@ -155,7 +155,7 @@ class BranchHandlerTest {
     /** The connector in the broker's own server speaks the same frames, without a socket and without their size. */
     @Test
     void itIsServedInTheVmToo() throws Exception {
-        Struct request = XaBranchSchemas.request(Action.COMMIT, "crm", new BranchRequest("id", 5, (short) 7, XID, "crm"));
+        Struct request = BranchMessages.request(Action.COMMIT, "crm", new BranchRequest("id", 5, (short) 7, XID, "crm"));
         ByteBuffer body = ByteBuffer.allocate(request.sizeOf());
         request.writeTo(body);
         ByteBuffer frame = BranchWire.frame(PrivateApiKey.XA_BRANCHES, 0, body.flip()).position(4).slice();
@@ -228,7 +228,7 @@ class BranchHandlerTest {
     }
 
     private static int taken(WireClient client, Action action, String name, String process) throws IOException {
-        return BranchWire.call(client, XaBranchSchemas.request(action, name).set("process", process)).getInt("xa_code");
+        return BranchWire.call(client, BranchMessages.request(action, name).set("process", process)).getInt("xa_code");
     }
 
     private static void awaitTaken(WireClient client, String process) throws IOException {
@@ -245,8 +245,8 @@ class BranchHandlerTest {
         double recovered = count("recover", "XA_OK");
         call(Action.COMMIT, branch, branch);
         call(Action.RECOVER);
-        BranchWire.call(wire, XaBranchSchemas.request(Action.RECOVER, ""));
-        BranchWire.call(wire, XaBranchSchemas.request(Action.RECOVER, "crm").set("action", (byte) 77));
+        BranchWire.call(wire, BranchMessages.request(Action.RECOVER, ""));
+        BranchWire.call(wire, BranchMessages.request(Action.RECOVER, "crm").set("action", (byte) 77));
         assertThat(count("commit", "XAER_NOTA")).as("each branch").isEqualTo(asked + 2);
         assertThat(count("recover", "XA_OK")).isEqualTo(recovered + 1);
         assertThat(count("recover", "XAER_INVAL")).isEqualTo(1);
@@ -263,8 +263,8 @@ class BranchHandlerTest {
 
     @Test
     void nonsenseIsAnswered() throws Exception {
-        assertThat(BranchWire.call(wire, XaBranchSchemas.request(Action.RECOVER, "")).getInt("xa_code")).isEqualTo(XAException.XAER_INVAL);
-        assertThat(BranchWire.call(wire, XaBranchSchemas.request(Action.RECOVER, "crm").set("action", (byte) 77)).getInt("xa_code")).isEqualTo(XAException.XAER_INVAL);
+        assertThat(BranchWire.call(wire, BranchMessages.request(Action.RECOVER, "")).getInt("xa_code")).isEqualTo(XAException.XAER_INVAL);
+        assertThat(BranchWire.call(wire, BranchMessages.request(Action.RECOVER, "crm").set("action", (byte) 77)).getInt("xa_code")).isEqualTo(XAException.XAER_INVAL);
         assertThat(versions("milena-connector").errorCode()).as("the connection lives on").isZero();
     }
 

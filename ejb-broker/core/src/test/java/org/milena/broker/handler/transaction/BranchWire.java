@@ -22,7 +22,7 @@ final class BranchWire {
     }
 
     static Struct call(WireClient wire, XaBranchSchemas.Action action, BranchRequest... branches) throws IOException {
-        return call(wire, XaBranchSchemas.request(action, "crm", branches));
+        return call(wire, BranchMessages.request(action, "crm", branches));
     }
 
     static Struct call(WireClient wire, Struct request) throws IOException {

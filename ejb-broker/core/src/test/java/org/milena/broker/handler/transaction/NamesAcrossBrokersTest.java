@@ -27,7 +27,7 @@ class NamesAcrossBrokersTest {
     }
 
     private static int take(WireClient client, String process) throws IOException {
-        return BranchWire.call(client, XaBranchSchemas.request(Action.TAKE_NAME, "crm").set("process", process)).getInt("xa_code");
+        return BranchWire.call(client, BranchMessages.request(Action.TAKE_NAME, "crm").set("process", process)).getInt("xa_code");
     }
 
     private static void awaitTaken(WireClient client, String process) throws IOException {

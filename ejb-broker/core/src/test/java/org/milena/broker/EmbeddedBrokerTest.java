@@ -30,6 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.testing.Wait;
 
 /** The newest Java client against the whole broker. */
 class EmbeddedBrokerTest {
@@ -65,10 +66,10 @@ class EmbeddedBrokerTest {
 
     private static List<ConsumerRecord<String, String>> poll(KafkaConsumer<String, String> consumer, int count) {
         List<ConsumerRecord<String, String>> records = new ArrayList<>();
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-        while (records.size() < count && System.nanoTime() < deadline) {
+        Wait.forValue(count + " records", () -> {
             consumer.poll(POLL).forEach(records::add);
-        }
+            return records.size();
+        }, size -> size >= count);
         return records;
     }
 
@@ -79,7 +80,8 @@ class EmbeddedBrokerTest {
     @ParameterizedTest
     @CsvSource({"classic,none", "classic,lz4", "consumer,none", "consumer,zstd"})
     void producesAndConsumesInAGroupAndResumes(String protocol, String compression) throws Exception {
-        try (EmbeddedBroker broker = EmbeddedBroker.start(dir)) {
+        Map<String, String> configs = Map.of("group.consumer.min.heartbeat.interval.ms", "100", "group.consumer.heartbeat.interval.ms", "100");
+        try (EmbeddedBroker broker = EmbeddedBroker.start(dir, new InMemoryMetadataStore(), configs)) {
             try (Admin admin = Admin.create(broker.properties())) {
                 admin.createTopics(List.of(new NewTopic("t", 3, (short) 1))).all().get(30, TimeUnit.SECONDS);
             }

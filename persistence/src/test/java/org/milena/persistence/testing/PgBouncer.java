@@ -6,8 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assumptions;
+import org.milena.testing.Ports;
+import org.milena.testing.Wait;
 
 /** Debian's PgBouncer before a {@link PostgreSql}, as its own user where the tests run as root. */
 public final class PgBouncer implements AutoCloseable {
@@ -20,7 +21,7 @@ public final class PgBouncer implements AutoCloseable {
 
     private PgBouncer(int database, String poolMode) throws IOException, InterruptedException {
         dir = Files.createTempDirectory("milena-pgbouncer");
-        port = PostgreSql.freePort();
+        port = Ports.reserve();
         Path users = Files.writeString(dir.resolve("users"), "\"milena\" \"\"\n");
         Path settings = Files.writeString(dir.resolve("pgbouncer.ini"), String.join("\n", "[databases]", "* = host=127.0.0.1 port=" + database,
             "[pgbouncer]", "listen_addr = 127.0.0.1", "listen_port = " + port, "unix_socket_dir =", "auth_type = trust", "auth_file = " + users,
@@ -50,22 +51,24 @@ public final class PgBouncer implements AutoCloseable {
         return new PgBouncer(database, poolMode);
     }
 
-    private void awaitPort() throws IOException, InterruptedException {
-        while (process.isAlive()) {
-            try (Socket socket = new Socket("127.0.0.1", port)) {
-                return;
-            } catch (IOException notYet) {
-                TimeUnit.MILLISECONDS.sleep(20);
-            }
+    private void awaitPort() throws IOException {
+        Wait.until("PgBouncer listens", () -> !process.isAlive() || accepts());
+        if (!process.isAlive()) {
+            throw new IOException(Files.readString(dir.resolve("log")));
         }
-        throw new IOException(Files.readString(dir.resolve("log")));
+    }
+
+    private boolean accepts() {
+        try (Socket socket = new Socket("127.0.0.1", port)) {
+            return true;
+        } catch (IOException notYet) {
+            return false;
+        }
     }
 
     /** Returns when it has written this. */
     public void awaitInLog(String text) throws IOException, InterruptedException {
-        while (process.isAlive() && !Files.readString(dir.resolve("log")).contains(text)) {
-            TimeUnit.MILLISECONDS.sleep(20);
-        }
+        Wait.until("PgBouncer logs " + text, () -> !process.isAlive() || Files.readString(dir.resolve("log")).contains(text));
     }
 
     public String url() {

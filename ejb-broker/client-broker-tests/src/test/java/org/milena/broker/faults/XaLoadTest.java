@@ -8,6 +8,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.cluster.Brokers;
 import org.milena.persistence.testing.PostgreSql;
+import org.milena.testing.SecondTier;
+import org.milena.testing.Seeds;
+import org.milena.testing.Wait;
 import org.postgresql.xa.PGXADataSource;
 
 /** Distributed transactions over PostgreSQL and a cluster: they go on when a broker stops, and what is wrong is seen. */
@@ -17,6 +20,7 @@ class XaLoadTest {
     Path dir;
 
     @Test
+    @SecondTier
     void tableAndTopicAgree() throws Exception {
         try (PostgreSql server = PostgreSql.startOrSkip(); Brokers brokers = new Brokers(dir)) {
             PGXADataSource database = new PGXADataSource();
@@ -24,13 +28,13 @@ class XaLoadTest {
             database.setUser(server.user());
             brokers.create("booked");
             try (XaLoad load = new XaLoad(brokers.properties().getProperty("bootstrap.servers"), "booked", 3, database,
-                    Scene.seed("tableAndTopicAgree"))) {
+                    Seeds.one())) {
                 load.awaitProgress();
                 brokers.stop(2);
                 load.awaitProgress();
                 server.restart();
                 load.awaitProgress();
-                Scene.await("it was cut off", () -> load.lives() > 1);
+                Wait.until("it was cut off", () -> load.lives() > 1);
                 load.finish();
                 load.verify();
                 System.out.println("XaLoadTest: " + load.committed() + " transactions, begun " + load.lives() + " times");

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +14,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.network.WireClient;
+import org.milena.testing.Ports;
+import org.milena.testing.Wait;
 
 /** Keys that say who this broker is, where it listens and where its data lies. */
 class IdentityKeysTest {
@@ -57,10 +57,7 @@ class IdentityKeysTest {
     @Test
     @Proves("listeners")
     void theBrokerListensWhereItIsTold() throws Exception {
-        int free;
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            free = socket.getLocalPort();
-        }
+        int free = Ports.reserve();
         try (LiveBroker any = broker("any"); LiveBroker told = broker("told", "listeners", "PLAINTEXT://127.0.0.1:" + free)) {
             assertThat(told.embedded().port()).isEqualTo(free).isNotEqualTo(any.embedded().port());
             new WireClient(free).close();
@@ -108,9 +105,9 @@ class IdentityKeysTest {
         try (LiveBroker full = broker("full", "milena.log.dir.min.free", String.valueOf(Long.MAX_VALUE));
                 LiveBroker free = broker("free", "milena.log.dir.min.free", "0")) {
             String refused = full.topic(Map.of());
-            LiveBroker.await("the free space is known", () -> full.produce(refused, full.record("k", "v")) == Errors.NOT_ENOUGH_REPLICAS);
+            Wait.until("the free space is known", () -> full.produce(refused, full.record("k", "v")) == Errors.NOT_ENOUGH_REPLICAS);
             String accepted = free.topic(Map.of());
-            LiveBroker.await("the free space is known", () -> free.embedded().broker().diskSpace().states().get(0).usableBytes() >= 0);
+            Wait.until("the free space is known", () -> free.embedded().broker().diskSpace().states().get(0).usableBytes() >= 0);
             assertThat(free.produce(accepted, free.record("k", "v"))).isEqualTo(Errors.NONE);
         }
     }

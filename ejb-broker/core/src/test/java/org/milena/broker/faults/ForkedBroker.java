@@ -4,38 +4,35 @@ import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.testing.CheapJvm;
+import org.milena.testing.Ports;
+import org.milena.testing.Wait;
 
 /** The whole broker in a JVM of its own, so that it can be killed, or be given little memory. */
 public final class ForkedBroker implements AutoCloseable {
 
     private final Path dir;
-    private final ServerSocket claim;
-    private final int port;
-    private final List<String> command = new ArrayList<>();
+    private final int port = Ports.reserve();
+    private final List<String> command = CheapJvm.command();
     private final Path output;
     private Process process;
 
     /** @param settings Kafka's keys */
     public ForkedBroker(Path dir, List<String> jvmOptions, Map<String, String> settings) throws IOException {
         this.dir = dir;
-        this.claim = reserve();
-        this.port = claim.getLocalPort() - 100;
         this.output = dir.resolve("output.txt");
         Files.createDirectories(dir);
         Map<String, String> all = new HashMap<>(settings);
         all.put("listeners", "PLAINTEXT://127.0.0.1:" + port);
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(jvmOptions);
         command.addAll(List.of("-cp", System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
                 ForkedBroker.class.getName(), dir.toString()));
@@ -70,25 +67,6 @@ public final class ForkedBroker implements AutoCloseable {
         return open == null ? -1 : open.length;
     }
 
-    /**
-     * A port that is this broker's until {@link #close}, between its kills too: whoever holds the port 100 above has it, so that suites
-     * running side by side on one machine do not answer each other's clients. Below 32768: from there on the kernel hands them out.
-     */
-    private static ServerSocket reserve() throws IOException {
-        for (int port = 22500; port < 22600; port++) {
-            ServerSocket claim = new ServerSocket();
-            try (ServerSocket tried = new ServerSocket()) {
-                claim.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port + 100));
-                tried.setReuseAddress(true);
-                tried.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-                return claim;
-            } catch (IOException taken) {
-                claim.close();
-            }
-        }
-        throw new IOException("no free port from 22500 to 22599");
-    }
-
     public int port() {
         return port;
     }
@@ -110,7 +88,7 @@ public final class ForkedBroker implements AutoCloseable {
 
     /** Waits until it serves; fails at once, with its output, if it ended instead. */
     public void awaitServing() throws Exception {
-        Scene.await("the forked broker serves", () -> {
+        Wait.until("the forked broker serves", () -> {
             if (!alive()) {
                 throw new AssertionError("The broker ended:\n" + String.join("\n", output()));
             }
@@ -148,6 +126,5 @@ public final class ForkedBroker implements AutoCloseable {
         if (process != null) {
             kill();
         }
-        claim.close();
     }
 }

@@ -35,6 +35,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.network.WireClient;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.testing.Seeds;
+import org.milena.testing.Wait;
 
 /** Frames of every advertised API and version with some bytes wrong: an error or a closed connection, and nothing else. */
 class FuzzTest {
@@ -67,7 +69,7 @@ class FuzzTest {
 
     @Test
     void mutatedFramesOfEveryApiAndVersionHarmNobody() throws Exception {
-        Random random = new Random(Scene.seed("FuzzTest"));
+        Random random = Seeds.random();
         Logger.getLogger("").addHandler(handler);
         try (EmbeddedBroker broker = EmbeddedBroker.start(dir, new InMemoryMetadataStore(), Map.of("num.partitions", "1"))) {
             int port = broker.port();
@@ -88,9 +90,9 @@ class FuzzTest {
             assertThat(Scene.readAll(port, partition)).hasSize(rounds);
             System.out.println("FuzzTest: " + frames.size() * rounds + " connections");
             assertThat(threads()).as("no thread died").containsAll(threads);
-            Scene.await("no connection is left", () -> broker.broker().server().connectionCount() == 0);
-            Scene.await("no request is left in memory", () -> broker.broker().server().requestMemoryInUse() == 0);
-            Scene.await("every buffer has been given back", () -> broker.broker().server().directMemoryInUse() == 0);
+            Wait.until("no connection is left", () -> broker.broker().server().connectionCount() == 0);
+            Wait.until("no request is left in memory", () -> broker.broker().server().requestMemoryInUse() == 0);
+            Wait.until("every buffer has been given back", () -> broker.broker().server().directMemoryInUse() == 0);
         } finally {
             Logger.getLogger("").removeHandler(handler);
         }

@@ -11,8 +11,11 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.milena.testing.SecondTier;
+import org.milena.testing.Seeds;
 
 /** {@code kill -9} of the broker at random moments, while idempotent producers send and a group commits. */
+@SecondTier
 class KillTest {
 
     private static final int PARTITIONS = 4;
@@ -22,7 +25,7 @@ class KillTest {
 
     @Test
     void whatWasAcknowledgedIsThereOnceInOrderAtItsOffsetAfterKills() throws Exception {
-        Random random = new Random(Scene.seed("KillTest"));
+        Random random = Seeds.random();
         int kills = Scene.count(6, 60);
         // small segments, so that kills also meet rolls, index files and snapshots
         try (ForkedBroker broker = new ForkedBroker(dir, List.of("-Xmx256m"), Map.of("log.segment.bytes", "1048576", "log.cleaner.threads", "0")).start()) {

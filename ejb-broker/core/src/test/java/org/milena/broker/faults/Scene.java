@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -21,11 +20,12 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.testing.Seeds;
 
-/** What the fault tests have in common: real clients, deadlines that no healthy run reaches, and the seed of a random run. */
+/** What the fault tests have in common: real clients, and deadlines that no healthy run reaches. */
 public final class Scene {
 
-    static final boolean LONG = Boolean.getBoolean("milena.long");
+    static final boolean LONG = Seeds.isLongRun();
     static final long PATIENCE_S = 120;
 
     static final int SESSION_MS = 2000;
@@ -37,26 +37,8 @@ public final class Scene {
     private Scene() {
     }
 
-    /** {@code -Dseed=} repeats a run. Printed, so that a failed one can be repeated. */
-    static long seed(String test) {
-        long seed = Long.getLong("seed", System.nanoTime());
-        System.out.println(test + ": -Dseed=" + seed);
-        return seed;
-    }
-
     static int count(int reduced, int full) {
         return LONG ? full : reduced;
-    }
-
-    /** Waits for something that happens on another thread. */
-    public static void await(String what, Callable<Boolean> condition) throws Exception {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_S);
-        while (!condition.call()) {
-            if (System.nanoTime() > deadline) {
-                throw new AssertionError("Did not come: " + what);
-            }
-            TimeUnit.MILLISECONDS.sleep(5);
-        }
     }
 
     static Properties properties(int port, String... more) {

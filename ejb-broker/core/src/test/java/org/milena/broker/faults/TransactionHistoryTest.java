@@ -23,12 +23,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.milena.broker.history.Checker;
 import org.milena.broker.history.LateEndTxn;
 import org.milena.broker.history.Workload;
+import org.milena.testing.SecondTier;
+import org.milena.testing.Seeds;
+import org.milena.testing.Wait;
 
 /**
  * In the manner of Jepsen's Kafka workload: clients write and read in transactions over several partitions, while the broker is killed,
  * the group rebalances and EndTxn requests come late. {@link Checker} says what must not be seen. {@code -Dkills=} for as long as you
  * like; docs/transactions-and-xa.md has the commands.
  */
+@SecondTier
 class TransactionHistoryTest {
 
     private static final int PARTITIONS = 4;
@@ -39,7 +43,7 @@ class TransactionHistoryTest {
     @ParameterizedTest
     @ValueSource(strings = {"classic", "consumer"})
     void noAnomaly(String protocol) throws Exception {
-        long seed = Scene.seed("TransactionHistoryTest(" + protocol + ")");
+        long seed = Seeds.one();
         Random random = new Random(seed);
         int kills = Integer.getInteger("kills", Scene.count(2, 30));
         try (LateEndTxn network = new LateEndTxn(seed);
@@ -59,7 +63,7 @@ class TransactionHistoryTest {
                 }
                 int late = network.overtaken();
                 load.awaitProgress(100);
-                Scene.await("late EndTxn requests", () -> network.overtaken() > late);
+                Wait.until("late EndTxn requests", () -> network.overtaken() > late);
                 var history = load.finish();
                 System.out.println("TransactionHistoryTest(" + protocol + "): " + kills + " kills, " + network.late() + " EndTxn late, "
                         + network.overtaken() + " of them overtaken, " + load);
@@ -85,9 +89,9 @@ class TransactionHistoryTest {
     @Test
     @EnabledIfSystemProperty(named = "bootstrap", matches = ".+")
     void noAnomalyInARunningCluster() throws Exception {
-        long seed = Scene.seed("TransactionHistoryTest");
+        long seed = Seeds.one();
         String bootstrap = System.getProperty("bootstrap");
-        String topic = "check-transactions-" + seed;
+        String topic = "check-transactions-" + System.currentTimeMillis();
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap))) {
             admin.createTopics(List.of(new NewTopic(topic, Optional.of(PARTITIONS), Optional.empty()))).all().get(Scene.PATIENCE_S, TimeUnit.SECONDS);
         }

@@ -47,6 +47,7 @@ import org.milena.broker.transaction.BranchRequest;
 import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.schema.XaBranchSchemas;
 import org.milena.protocol.schema.XaBranchSchemas.Action;
+import org.milena.testing.Wait;
 
 /** The private request on the wire, beside Kafka's, against a whole broker. */
 class BranchHandlerTest {
@@ -146,10 +147,7 @@ class BranchHandlerTest {
             assertThat(code(call(Action.PREPARE, branch))).isZero();
             assertThat(offsets(admin)).as("in doubt").isEmpty();
             assertThat(code(call(commit ? Action.COMMIT : Action.ROLLBACK, branch))).isZero();
-            long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-            while (!state().startsWith("Complete") && System.nanoTime() < deadline) {
-                Thread.onSpinWait(); // the markers follow the answer
-            }
+            Wait.until("the markers are written", () -> state().startsWith("Complete"));
             assertThat(offsets(admin)).isEqualTo(commit ? Map.of(new TopicPartition("t", 0), 5L) : Map.of());
         }
     }
@@ -161,15 +159,13 @@ class BranchHandlerTest {
         ByteBuffer body = ByteBuffer.allocate(request.sizeOf());
         request.writeTo(body);
         ByteBuffer frame = BranchWire.frame(PrivateApiKey.XA_BRANCHES, 0, body.flip()).position(4).slice();
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-        int code = XAException.XAER_RMFAIL;
-        while (code == XAException.XAER_RMFAIL && System.nanoTime() < deadline) { // there is no coordinator before the first transactional id
+        int code = Wait.forValue("a transaction coordinator", () -> { // there is none before the first transactional id
             ByteBuffer answer = broker.broker().inVmAccess().apply(null, () -> { }).apply(frame.duplicate()).toCompletableFuture()
                     .get(30, TimeUnit.SECONDS);
             assertThat(answer.getInt()).isEqualTo(42);
-            code = code(XaBranchSchemas.RESPONSE.read(answer));
             wire.call(ApiKeys.FIND_COORDINATOR, 2, new FindCoordinatorRequestData().setKeyType((byte) 1).setKey("id"));
-        }
+            return code(XaBranchSchemas.RESPONSE.read(answer));
+        }, returned -> returned != XAException.XAER_RMFAIL);
         assertThat(code).isEqualTo(XAException.XAER_NOTA);
     }
 
@@ -236,10 +232,7 @@ class BranchHandlerTest {
     }
 
     private static void awaitTaken(WireClient client, String process) throws IOException {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
-        while (taken(client, Action.TAKE_NAME, process) != 0) {
-            assertThat(System.nanoTime()).isLessThan(deadline);
-        }
+        Wait.until(process + " has the name", () -> taken(client, Action.TAKE_NAME, process) == 0);
     }
 
     @Test

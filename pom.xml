@@ -31,6 +31,11 @@
     <milena.long>false</milena.long>
     <!-- JUnit tags, read by Surefire and Failsafe. By default the first tier runs: see docs/testing.md. -->
     <excludedGroups>second-tier,long</excludedGroups>
+    <!-- true in a module without second-tier tests, which then starts no JVM in that tier -->
+    <milena.first-tier-only>false</milena.first-tier-only>
+    <!-- Test JVMs end before the optimizing compiler (level 4) pays off: without it they need 35 to 50 percent less CPU time. -->
+    <milena.test.jit.level>1</milena.test.jit.level>
+    <milena.test.jvm.options>-XX:TieredStopAtLevel=${milena.test.jit.level} -XX:+UseSerialGC</milena.test.jvm.options>
     <!-- Tests append a line for each server start and EAR deployment; .ci/run counts them. -->
     <milena.test.starts>${maven.multiModuleProjectDirectory}/target/server-starts.log</milena.test.starts>
 
@@ -147,6 +152,8 @@
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
           <configuration>
+            <argLine>${milena.test.jvm.options}</argLine>
+            <runOrder>alphabetical</runOrder>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <milena.long>${milena.long}</milena.long>
@@ -208,11 +215,11 @@
     </profile>
     <profile>
       <id>second-tier</id>
-      <properties><groups>second-tier</groups><excludedGroups>long</excludedGroups></properties>
+      <properties><groups>second-tier</groups><excludedGroups>long</excludedGroups><skipTests>${milena.first-tier-only}</skipTests></properties>
     </profile>
     <profile>
       <id>long</id>
-      <properties><milena.long>true</milena.long><excludedGroups>none</excludedGroups></properties>
+      <properties><milena.long>true</milena.long><excludedGroups>none</excludedGroups><milena.test.jit.level>4</milena.test.jit.level></properties>
     </profile>
   </profiles>
 </project>

@@ -34,7 +34,7 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <!-- As on a server: H2 2.4.240 asserts, while it moves chunks, that a hole ends where it need not, and would close the database -->
-        <configuration><argLine>-da:org.h2.mvstore...</argLine></configuration>
+        <configuration><argLine>${milena.test.jvm.options} -da:org.h2.mvstore...</argLine></configuration>
       </plugin>
       <!-- PostgreSql: for the tests in servers -->
       <plugin><artifactId>maven-jar-plugin</artifactId><executions><execution><id>test-jar</id><goals><goal>test-jar</goal></goals></execution></executions></plugin>

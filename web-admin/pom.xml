@@ -6,6 +6,7 @@
   <artifactId>milena-web-admin</artifactId>
   <packaging>war</packaging>
   <name>Milena: web console</name>
+  <properties><milena.first-tier-only>true</milena.first-tier-only></properties>
   <dependencies>
     <dependency><groupId>org.milena</groupId><artifactId>milena-broker-api</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-records</artifactId><scope>provided</scope></dependency>

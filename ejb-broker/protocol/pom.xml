@@ -6,6 +6,7 @@
   <artifactId>milena-protocol</artifactId>
   <name>Milena: protocol</name>
   <description>The keys, versions and schemas of Milena's private APIs, shared by the broker, the client and the tools.</description>
+  <properties><milena.first-tier-only>true</milena.first-tier-only></properties>
   <dependencies>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>

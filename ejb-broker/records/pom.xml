@@ -5,6 +5,7 @@
   <parent><groupId>org.milena</groupId><artifactId>milena-ejb-broker-parent</artifactId><version>0.1.0-SNAPSHOT</version></parent>
   <artifactId>milena-records</artifactId>
   <name>Milena: record scanning and decoding</name>
+  <properties><milena.first-tier-only>true</milena.first-tier-only></properties>
   <dependencies>
     <dependency><groupId>org.milena</groupId><artifactId>milena-broker-api</artifactId></dependency>
     <dependency><groupId>dev.cel</groupId><artifactId>compiler</artifactId></dependency>

@@ -6,6 +6,7 @@
   <artifactId>milena-tools</artifactId>
   <name>Milena: command line</name>
   <description>What Kafka's tools cannot ask a broker. One jar to run with plain java, from anywhere; nothing of the broker's inside is in it.</description>
+  <properties><milena.first-tier-only>true</milena.first-tier-only></properties>
   <dependencies>
     <dependency><groupId>org.milena</groupId><artifactId>milena-protocol</artifactId></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-client</artifactId></dependency>

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -32,6 +31,7 @@ import org.milena.broker.api.operation.TopicOperations.Reader;
 import org.milena.broker.api.operation.TopicOperations.TopicOverview;
 import org.milena.broker.api.operation.TopicQuery;
 import org.milena.broker.handler.audit.AuditLog;
+import org.milena.testing.Wait;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.operation.Operations;
@@ -53,7 +53,7 @@ class ConsoleOfClusterTest {
         InMemoryMetadataStore store = new InMemoryMetadataStore();
         brokers = new ArrayList<>(IntStream.rangeClosed(1, 3).mapToObj(id -> EmbeddedBroker.startMember(dir.resolve("node-" + id), store.forAnother(),
                 Map.of("node.id", String.valueOf(id), "offsets.topic.replication.factor", "1"))).toList());
-        until(() -> brokers.stream().allMatch(broker -> broker.broker().metadata().image().brokers().size() == 3));
+        Wait.until("all brokers are registered", () -> brokers.stream().allMatch(broker -> broker.broker().metadata().image().brokers().size() == 3));
     }
 
     @AfterEach
@@ -69,18 +69,10 @@ class ConsoleOfClusterTest {
         return stage.toCompletableFuture().get(30, TimeUnit.SECONDS);
     }
 
-    private static void until(BooleanSupplier condition) {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).as("the end of patience").isLessThan(deadline);
-            Thread.onSpinWait();
-        }
-    }
-
     @Test
     void listsShowWhatIsAtOtherBrokers() throws Exception {
         get(operations(1).topics().create(ANNA, new NewTopic("orders", 3, 1, Map.of("retention.ms", "60000"))));
-        until(() -> brokers.stream().mapToInt(broker -> broker.broker().replicas().partitions().size()).sum() == 3);
+        Wait.until("all partitions are open", () -> brokers.stream().mapToInt(broker -> broker.broker().replicas().partitions().size()).sum() == 3);
         for (int partition = 0; partition < 3; partition++) {
             get(operations(2).records().send(ANNA, "orders", new NewRecord(partition, Instant.EPOCH, null, new byte[] {7}, List.of())));
         }
@@ -130,12 +122,14 @@ class ConsoleOfClusterTest {
     @Test
     void eachConsoleTellsHowFarAFollowerIsBehind() throws Exception {
         get(operations(1).topics().create(ANNA, new NewTopic("orders", 1, 3, Map.of())));
-        until(() -> brokers.stream().allMatch(broker -> broker.broker().metadata().image().topic("orders") != null) && partition().isr().size() == 3);
+        Wait.until("all replicas are in the ISR",
+                () -> brokers.stream().allMatch(broker -> broker.broker().metadata().image().topic("orders") != null)
+                        && partition().isr().size() == 3);
         send(1); // is acknowledged by all
         awaitBehind(List.of());
         int away = partition().leader() == 3 ? 2 : 3;
         brokers.remove(away - 1).close();
-        until(() -> partition().isr().size() == 2);
+        Wait.until("the ISR shrinks", () -> partition().isr().size() == 2);
         send(4);
         awaitBehind(List.of(new Follower(0, away, 4)));
     }
@@ -148,12 +142,7 @@ class ConsoleOfClusterTest {
 
     /** At each broker; numbers are kept for two seconds. */
     private void awaitBehind(List<Follower> followers) {
-        brokers.forEach(broker -> until(() -> {
-            try {
-                return get(broker.broker().operations().topics().followersBehind(ANNA, "orders")).equals(followers);
-            } catch (Exception e) {
-                throw new AssertionError(e);
-            }
-        }));
+        brokers.forEach(broker -> Wait.forValue("the lagging followers are " + followers,
+                () -> get(broker.broker().operations().topics().followersBehind(ANNA, "orders")), followers::equals));
     }
 }

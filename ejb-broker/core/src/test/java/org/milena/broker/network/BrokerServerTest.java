@@ -18,7 +18,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.errors.CoordinatorNotAvailableException;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
@@ -49,6 +48,7 @@ import org.milena.broker.log.DirectoryExecutor;
 import org.milena.broker.testing.Logged;
 import org.milena.broker.testing.TestApis;
 import org.milena.protocol.PrivateApiKey;
+import org.milena.testing.Wait;
 
 class BrokerServerTest {
 
@@ -117,14 +117,6 @@ class BrokerServerTest {
         return server.addresses().get(0).getPort();
     }
 
-    private static void await(String what, BooleanSupplier condition) throws InterruptedException {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).as(what).isLessThan(deadline);
-            TimeUnit.MILLISECONDS.sleep(2);
-        }
-    }
-
     private RequestContext nextHeld() throws InterruptedException {
         RequestContext context = held.poll(20, TimeUnit.SECONDS);
         assertThat(context).as("a heartbeat that reached its handler").isNotNull();
@@ -147,7 +139,7 @@ class BrokerServerTest {
             server.limitConnections(2, 1);
             assertThat(second.closedByServer()).isTrue();
             assertThat(third.closedByServer()).isTrue();
-            await("two are left", () -> server.connectionCount() == 2);
+            Wait.until("two are left", () -> server.connectionCount() == 2);
             first.call(ApiKeys.API_VERSIONS, 3, new ApiVersionsRequestData());
             fourth.call(ApiKeys.API_VERSIONS, 3, new ApiVersionsRequestData());
 
@@ -191,7 +183,7 @@ class BrokerServerTest {
             second.reply(new HeartbeatResponseData());
             CompletableFuture.runAsync(() -> { }, second.executor()).get(20, TimeUnit.SECONDS);
             long took = System.nanoTime() - sent;
-            await("as much time goes by once more", () -> System.nanoTime() - sent > 2 * took);
+            Wait.until("as much time goes by once more", () -> System.nanoTime() - sent > 2 * took);
             first.reply(new HeartbeatResponseData());
             client.receive(ApiKeys.HEARTBEAT, 4, 0);
             client.receive(ApiKeys.HEARTBEAT, 4, 1);
@@ -296,7 +288,7 @@ class BrokerServerTest {
                 assertThat(bystander.call(ApiKeys.API_VERSIONS, 3, new ApiVersionsRequestData())).isNotNull();
             }
         }
-        await("closed connections are forgotten", () -> server.connectionCount() == 0);
+        Wait.until("closed connections are forgotten", () -> server.connectionCount() == 0);
     }
 
     @Test
@@ -349,7 +341,7 @@ class BrokerServerTest {
                 client.call(ApiKeys.PRODUCE, 9, new ProduceRequestData().setAcks((short) 1));
             }
         }
-        await("a moved connection is forgotten, too", () -> server.connectionCount() == 0);
+        Wait.until("a moved connection is forgotten, too", () -> server.connectionCount() == 0);
     }
 
     @Test
@@ -366,12 +358,17 @@ class BrokerServerTest {
                 }
             });
             sender.start();
-            await("the first answers", () -> lists.get() > 2);
-            int[] seen = {-1, 0};
-            await("the server stops serving it", () -> {
-                seen[1] = lists.get() == seen[0] ? seen[1] + 1 : 0;
-                seen[0] = lists.get();
-                return seen[1] > 200;
+            Wait.until("the first answers", () -> lists.get() > 2);
+            var last = new Object() {
+                long served = -1;
+                long changedNanos;
+            };
+            Wait.until("the server stops serving it", () -> {
+                if (lists.get() != last.served) {
+                    last.served = lists.get();
+                    last.changedNanos = System.nanoTime();
+                }
+                return System.nanoTime() - last.changedNanos > TimeUnit.MILLISECONDS.toNanos(400);
             });
             assertThat(lists.get()).isLessThan(100);
             assertThat(other.call(ApiKeys.API_VERSIONS, 3, new ApiVersionsRequestData())).isNotNull();
@@ -390,7 +387,7 @@ class BrokerServerTest {
                 assertThat(three.closedByServer()).isTrue();
             }
             one.close();
-            await("the place is free again", () -> server.connectionCount() == 1);
+            Wait.until("the place is free again", () -> server.connectionCount() == 1);
             try (WireClient next = new WireClient(port())) {
                 assertThat(next.call(ApiKeys.API_VERSIONS, 3, new ApiVersionsRequestData())).isNotNull();
             }
@@ -424,7 +421,7 @@ class BrokerServerTest {
             client.send(WireClient.frame(ApiKeys.HEARTBEAT, 4, 1, heartbeat()));
             nextHeld().onClose(() -> closed.set(true));
         }
-        await("the close action", closed::get);
+        Wait.until("the close action", closed::get);
     }
 
     @Test

@@ -39,6 +39,7 @@ import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.produce.ProduceApi;
 import org.milena.broker.log.DirectoryExecutor;
 import org.milena.broker.testing.TestApis;
+import org.milena.testing.Wait;
 
 /** The door without a socket: what holds for a socket holds here. */
 @Timeout(30)
@@ -155,9 +156,7 @@ class InVmAccessTest {
             }
             ((AutoCloseable) connection).close();
             assertThat(connection.apply(frames.get(0)).toCompletableFuture()).isCompletedExceptionally();
-            while (server.connectionCount() > 0) {
-                Thread.onSpinWait(); // it counts against the limit until it is gone
-            }
+            Wait.until("the connection no longer counts against the limit", () -> server.connectionCount() == 0);
         }
     }
 
@@ -236,9 +235,7 @@ class InVmAccessTest {
         CompletableFuture<Level> level = new CompletableFuture<>();
         loops.controlExecutor().execute(() -> {
             bean.start();
-            while (bean.getState() != Thread.State.WAITING || !isIn(bean, "connectInVm")) {
-                Thread.onSpinWait();
-            }
+            Wait.until("the thread waits in connectInVm", () -> bean.getState() == Thread.State.WAITING && isIn(bean, "connectInVm"));
             level.complete(server.levelForBadInput());
         });
         assertThat(level.get(20, TimeUnit.SECONDS)).isEqualTo(Level.INFO);

@@ -9,7 +9,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.message.ListGroupsRequestData;
 import org.apache.kafka.common.message.ListGroupsResponseData;
@@ -19,6 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.testing.TestApis;
+import org.milena.testing.Wait;
 
 /** A client that takes its time for a large answer is cut off when it stops reading, and not before. */
 class SlowClientTest {
@@ -50,7 +50,7 @@ class SlowClientTest {
         for (int i = 0; i < 2; i++) {
             client.getOutputStream().write(WireClient.frame(ApiKeys.LIST_GROUPS, 2, i, new ListGroupsRequestData()).array());
         }
-        await("the second request waits for the client to read", () -> server.channels().stream()
+        Wait.until("the second request waits for the client to read", () -> server.channels().stream()
                 .anyMatch(each -> each.pipeline().get(Connection.class).heldUpByClient()));
         channel = server.channels().get(0);
     }
@@ -60,14 +60,6 @@ class SlowClientTest {
         client.close();
         server.close();
         loops.close();
-    }
-
-    private static void await(String what, Callable<Boolean> condition) throws Exception {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-        while (!condition.call()) {
-            assertThat(System.nanoTime()).as(what).isLessThan(deadline);
-            Thread.onSpinWait();
-        }
     }
 
     private long unsent() throws Exception {
@@ -88,10 +80,10 @@ class SlowClientTest {
         for (int i = 0; i < 10; i++) {
             long before = unsent();
             client.getInputStream().readNBytes(100_000);
-            await("more is sent", () -> unsent() != before);
+            Wait.until("more is sent", () -> unsent() != before);
             assertThat(openAfter(seconds)).isTrue();
         }
-        await("the end", () -> !openAfter(seconds));
+        Wait.until("the end", () -> !openAfter(seconds));
     }
 
     @Test

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.handler.fetch.FetchApi;
 import org.milena.broker.testing.TestApis;
+import org.milena.testing.Wait;
 
 /** Whoever reads its answers gets them all, whatever else goes on. */
 class StuckClientTest {
@@ -111,11 +112,7 @@ class StuckClientTest {
                 client.send(frame.slice(0, 400_000));
                 rest.add(frame.slice(400_000, frame.limit() - 400_000));
             }
-            long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-            while (server.memory().shortage() == 0) {
-                assertThat(System.nanoTime()).isLessThan(deadline);
-                Thread.onSpinWait();
-            }
+            Wait.until("request memory is short", () -> server.memory().shortage() != 0);
             List<CompletableFuture<Void>> answers = new ArrayList<>();
             for (int i = 0; i < clients.size(); i++) {
                 WireClient client = clients.get(i);
@@ -154,11 +151,7 @@ class StuckClientTest {
                 clients.add(client);
                 client.send(frame.slice(0, 200_000));
             }
-            long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-            while (server.memory().shortage() == 0) {
-                assertThat(System.nanoTime()).isLessThan(deadline);
-                Thread.onSpinWait();
-            }
+            Wait.until("request memory is short", () -> server.memory().shortage() != 0);
             WireClient honest = new WireClient(port).patience(100_000);
             clients.add(honest);
             CompletableFuture<Void> answered = CompletableFuture.runAsync(() -> {

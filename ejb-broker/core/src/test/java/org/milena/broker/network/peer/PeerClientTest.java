@@ -15,7 +15,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.ClusterAuthorizationException;
 import org.apache.kafka.common.errors.RetriableException;
@@ -64,6 +63,7 @@ import org.milena.broker.time.BrokerClock;
 import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.StructMessage;
 import org.milena.protocol.schema.ControllerSchemas;
+import org.milena.testing.Wait;
 
 /** Broker 1 asks broker 2, which serves on a real socket. */
 class PeerClientTest {
@@ -205,14 +205,6 @@ class PeerClientTest {
             return new AssertionError("Answered: " + get(answer));
         } catch (ExecutionException e) {
             return e.getCause();
-        }
-    }
-
-    private static void await(String what, BooleanSupplier condition) throws InterruptedException {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).as(what).isLessThan(deadline);
-            TimeUnit.MILLISECONDS.sleep(2);
         }
     }
 
@@ -392,7 +384,7 @@ class PeerClientTest {
         assertThat(failure(heartbeat(client))).isInstanceOf(RetriableException.class).hasMessage("This broker is stopping");
         assertThat(client.allocator().pinnedDirectMemory()).isZero();
         assertThat(heard).isEmpty();
-        await("the other side's end of the connection", () -> server.connectionCount() == 0);
+        Wait.until("the other side's end of the connection", () -> server.connectionCount() == 0);
     }
 
     @Test

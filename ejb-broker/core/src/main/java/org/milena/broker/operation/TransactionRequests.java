@@ -22,7 +22,6 @@ import org.milena.broker.api.operation.Page;
 import org.milena.broker.api.operation.TransactionOperations;
 import org.milena.broker.api.operation.UnfinishedTransaction;
 import org.milena.broker.handler.transaction.OperatorMessages;
-import org.milena.broker.history.Transaction;
 import org.milena.broker.transaction.BranchId;
 import org.milena.broker.transaction.BranchRequest;
 import org.milena.broker.transaction.XaAnswer;

@@ -103,7 +103,8 @@ class ConsoleOfClusterTest {
         brokers.get(first - 1).broker().access().users().save(ANNA, new User("bob", Role.OPERATOR, List.of("orders"), List.of(), false));
         try (Logged audit = new Logged(AuditLog.CATEGORY)) {
             get(operations(first).topics().create(bob, new NewTopic("orders", 3, 1, Map.of())));
-            until(() -> brokers.stream().mapToInt(broker -> broker.broker().replicas().partitions().size()).sum() == 3
+            Wait.until("all partitions are open",
+                    () -> brokers.stream().mapToInt(broker -> broker.broker().replicas().partitions().size()).sum() == 3
                     && brokers.get(first - 1).broker().metadata().image().topic("orders") != null);
             RecordOperations records = operations(first).records();
             for (int partition = 0; partition < 3; partition++) {

@@ -8,8 +8,10 @@ import java.nio.channels.WritableByteChannel;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -78,21 +80,23 @@ public final class SimulatedDisk implements Disk {
         }
     }
 
-    private static final class Inode {
+    private final class Inode {
+        final long number = inodes++;
         final Content now = new Content();
         final Content durable = new Content();
         final List<Pending> pending = new ArrayList<>();
     }
 
     private final Map<Path, Inode> files = new TreeMap<>();
-    private final Set<Path> directories = new HashSet<>();
+    private final Set<Path> directories = new LinkedHashSet<>();
     private final Map<Path, Inode> durableFiles = new HashMap<>();
-    private final Map<Path, List<Change>> pendingEntries = new HashMap<>();
+    private final Map<Path, List<Change>> pendingEntries = new LinkedHashMap<>();
     private final Set<Path> locked = new HashSet<>();
     private final AtomicInteger generation = new AtomicInteger();
     private volatile Fault fault = (operation, file) -> { };
     private volatile long capacity = Long.MAX_VALUE;
     private int forces;
+    private long inodes;
 
     public void fault(Fault next) {
         fault = next;
@@ -126,7 +130,8 @@ public final class SimulatedDisk implements Disk {
         pendingEntries.clear();
         files.clear();
         files.putAll(durableFiles);
-        for (Inode inode : new LinkedHashSet<>(files.values())) { // in an order that a seed repeats
+        // Not in the order of their paths, which a seed does not repeat: the names of deleted and stray logs contain a random id.
+        for (Inode inode : files.values().stream().distinct().sorted(Comparator.comparingLong(each -> each.number)).toList()) {
             int kept = random.nextInt(inode.pending.size() + 1);
             for (int i = 0; i < kept; i++) {
                 Pending p = inode.pending.get(i);
@@ -348,7 +353,7 @@ public final class SimulatedDisk implements Disk {
             begin(Operation.WRITE);
             synchronized (SimulatedDisk.this) {
                 long growth = Math.max(0, position + from.remaining() - inode.now.length);
-                long missing = Math.max(0, used() + growth - capacity);
+                long missing = capacity == Long.MAX_VALUE ? 0 : Math.max(0, used() + growth - capacity);
                 byte[] data = new byte[(int) Math.max(0, from.remaining() - missing)];
                 from.get(data);
                 inode.now.write(data, data.length, position);

@@ -70,6 +70,7 @@ class TransactionsTest {
         for (int i = 0; i < values.length; i++) {
             producer.send(new ProducerRecord<>("out", i % 3, null, values[i]));
         }
+        producer.flush();
     }
 
     /** All that a new consumer reads of the topic, up to the end it may see. */
@@ -159,6 +160,7 @@ class TransactionsTest {
             for (int i = 0; i < 10; i++) {
                 producer.send(new ProducerRecord<>("in", "i" + i));
             }
+            producer.flush();
             producer.commitTransaction();
             consumer.subscribe(List.of("in"));
             int read = 0;

@@ -64,6 +64,7 @@ class ReplayTest {
         }
         connector.beginTransaction();
         connector.send(letter);
+        connector.flush();
         connector.commitTransaction();
     }
 

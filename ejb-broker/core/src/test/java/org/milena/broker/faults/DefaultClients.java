@@ -155,6 +155,7 @@ public final class DefaultClients implements AutoCloseable {
             repeat(work, () -> {
                 transactional.beginTransaction();
                 IntStream.range(0, partitions).forEach(partition -> send(transactional, partition));
+                transactional.flush();
                 transactional.commitTransaction();
             });
         }

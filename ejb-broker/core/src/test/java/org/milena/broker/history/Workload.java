@@ -174,6 +174,8 @@ public final class Workload implements AutoCloseable {
     private static void commit(KafkaProducer<byte[], Long> producer, boolean dies) {
         if (dies) {
             Thread.currentThread().interrupt();
+        } else {
+            producer.flush();
         }
         try {
             producer.commitTransaction();

@@ -103,8 +103,8 @@ class RecordRequestsTest extends OperationsFixture {
             for (String value : List.of("committed", "aborted", "again")) {
                 producer.beginTransaction();
                 producer.send(new ProducerRecord<>("orders", 0, null, value));
+                producer.flush();
                 if (value.equals("aborted")) {
-                    producer.flush();
                     producer.abortTransaction();
                 } else {
                     producer.commitTransaction();

@@ -146,6 +146,7 @@ abstract class Format2Contract {
             successor.initTransactions();
             successor.beginTransaction();
             successor.send(new ProducerRecord<>("accounts", 0, UpgradedBrokers.START.toEpochMilli(), null, "später"));
+            successor.flush();
             successor.commitTransaction();
         }
         assertThat(awaitCommitted("accounts", 2)).containsExactly("committed", "später");

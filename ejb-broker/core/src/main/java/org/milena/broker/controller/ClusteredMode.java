@@ -9,6 +9,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData;
 import org.milena.broker.controller.config.SettingsBesideLogs;
+import org.milena.broker.controller.role.Controllership;
 
 /** A member of a cluster. It reports the state of its disks to the controller, and changes partitions only while it is the active controller. */
 final class ClusteredMode implements ControllerMode {

@@ -64,6 +64,8 @@ import org.milena.broker.controller.recovery.LogDirsOfLastStart;
 import org.milena.broker.controller.recovery.RestoredLogs;
 import org.milena.broker.controller.recovery.RestoredMetadata;
 import org.milena.broker.controller.recovery.StartupReconciliation;
+import org.milena.broker.controller.role.BrokerStart;
+import org.milena.broker.controller.role.Controllership;
 import org.milena.broker.controller.topic.PartitionCreation;
 import org.milena.broker.controller.topic.RecordDeletion;
 import org.milena.broker.controller.topic.TopicChanges;

@@ -84,7 +84,7 @@ class MoreReplicasTest {
     @Test
     void logAndReadinessNameTopicsWithOneCopy() {
         BrokerStatus status = new BrokerStatus();
-        try (Logged log = new Logged("org.milena.broker.controller.Upkeep")) {
+        try (Logged log = new Logged("org.milena.broker.controller.role.Upkeep")) {
             cluster.world.advance(2_000);
             topics = cluster.node(1).operations().topics();
             get(topics.create(ANNA, new NewTopic("bills", 1, 1, Map.of())));

@@ -34,7 +34,7 @@ public final class ControllerApis {
         this.controller = controller;
     }
 
-    /** @param controller answers a request by its key, as {@link org.milena.broker.controller.Controllership#answer} does */
+    /** @param controller answers a request by its key, as {@link org.milena.broker.controller.role.Controllership#answer} does */
     public static void register(ApiRegistry registry, BiFunction<PrivateApiKey, Struct, CompletableFuture<Struct>> controller) {
         ControllerApis apis = new ControllerApis(controller);
         registry.register(apis.api(PrivateApiKey.REPORT_REPLICAS))

@@ -1,4 +1,4 @@
-package org.milena.broker.controller;
+package org.milena.broker.controller.role;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
@@ -9,8 +9,8 @@ import java.util.logging.Level;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.milena.broker.controller.ControllerState.Follower;
-import org.milena.broker.controller.ControllerState.Recovering;
+import org.milena.broker.controller.role.ControllerState.Follower;
+import org.milena.broker.controller.role.ControllerState.Recovering;
 import org.milena.broker.testing.Logged;
 
 /** Every event in every controller state, and what is logged. */

@@ -1,4 +1,4 @@
-package org.milena.broker.controller;
+package org.milena.broker.controller.role;
 
 import java.lang.System.Logger.Level;
 import java.util.HashMap;

@@ -1,4 +1,4 @@
-package org.milena.broker.controller;
+package org.milena.broker.controller.role;
 
 /** A broker's relation to the cluster's controller. {@link ControllerStateMachine} has the transitions. */
 sealed interface ControllerState {

@@ -1,4 +1,4 @@
-package org.milena.broker.controller;
+package org.milena.broker.controller.role;
 
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package org.milena.broker.controller;
+package org.milena.broker.controller.role;
 
 import org.milena.broker.cluster.Membership;
 import org.milena.broker.controller.context.AdminContext;

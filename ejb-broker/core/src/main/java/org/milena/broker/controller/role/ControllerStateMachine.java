@@ -1,13 +1,13 @@
-package org.milena.broker.controller;
+package org.milena.broker.controller.role;
 
 import java.lang.System.Logger.Level;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
-import org.milena.broker.controller.ControllerState.Active;
-import org.milena.broker.controller.ControllerState.Follower;
-import org.milena.broker.controller.ControllerState.Recovering;
-import org.milena.broker.controller.ControllerState.Resigned;
+import org.milena.broker.controller.role.ControllerState.Active;
+import org.milena.broker.controller.role.ControllerState.Follower;
+import org.milena.broker.controller.role.ControllerState.Recovering;
+import org.milena.broker.controller.role.ControllerState.Resigned;
 
 /**
  * Owns a broker's {@link ControllerState}. Every transition is one method of this class and is logged once; any other transition throws

@@ -1,4 +1,4 @@
-package org.milena.broker.controller;
+package org.milena.broker.controller.role;
 
 import java.util.List;
 import java.util.Map;
@@ -21,7 +21,6 @@ import org.milena.broker.cluster.ClusterView;
 import org.milena.broker.cluster.Member;
 import org.milena.broker.cluster.Membership;
 import org.milena.broker.cluster.Peers;
-import org.milena.broker.controller.ControllerState.Recovering;
 import org.milena.broker.controller.channel.ControllerChannel;
 import org.milena.broker.controller.channel.ControllerMessages;
 import org.milena.broker.controller.channel.ControllerMessages.Removed;
@@ -31,6 +30,7 @@ import org.milena.broker.controller.partition.PartitionChanges;
 import org.milena.broker.controller.partition.StateChangeLog;
 import org.milena.broker.controller.partition.UncleanElections;
 import org.milena.broker.controller.placement.BrokerSizes;
+import org.milena.broker.controller.role.ControllerState.Recovering;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.replication.InSyncChange;
 import org.milena.broker.replication.PartitionReports;

@@ -41,7 +41,11 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <systemPropertyVariables><java.util.logging.config.file>${project.basedir}/src/test/resources/logging.properties</java.util.logging.config.file></systemPropertyVariables>
+          <systemPropertyVariables>
+            <java.util.logging.config.file>${project.basedir}/src/test/resources/logging.properties</java.util.logging.config.file>
+            <!-- Kafka's clients log through the slf4j-simple that Checkstyle brings: megabytes that would bury a failure on the console. -->
+            <org.slf4j.simpleLogger.logFile>${project.build.directory}/test-clients-${surefire.forkNumber}.log</org.slf4j.simpleLogger.logFile>
+          </systemPropertyVariables>
         </configuration>
       </plugin>
       <plugin>

@@ -46,6 +46,7 @@ import org.milena.broker.cluster.Member;
 import org.milena.broker.cluster.Peers;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.ConfigChange.OpType;
+import org.milena.broker.controller.channel.ControllerForwarder;
 import org.milena.broker.controller.channel.ControllerRequests;
 import org.milena.broker.controller.config.ConfigAlteration;
 import org.milena.broker.controller.config.ConfigAlteration.Alteration;
@@ -116,7 +117,7 @@ public final class TopicAdministration {
     /** The internal topics that are being created. */
     private final Map<String, CompletableFuture<TopicImage>> internalTopics = new ConcurrentHashMap<>();
     private volatile long incarnation;
-    private volatile ControllerRequests controller = ControllerRequests.alone();
+    private volatile ControllerRequests controller = ControllerRequests.STANDALONE;
 
     public TopicAdministration(AdminContext context, BrokerClock clock) {
         this.context = context;
@@ -214,7 +215,7 @@ public final class TopicAdministration {
             return null;
         })));
         context.cache().addFollower(controllership::onImagePublished); // Unlike a listener, a follower also sees planned partitions.
-        controller = new ControllerRequests(self, context.cache()::image, peers, timer, clock, controllership::catchUp);
+        controller = new ControllerForwarder(self, context.cache()::image, peers, timer, clock, controllership::catchUp);
         return controllership;
     }
 

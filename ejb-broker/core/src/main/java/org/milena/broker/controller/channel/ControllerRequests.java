@@ -1,151 +1,47 @@
 package org.milena.broker.controller.channel;
 
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.apache.kafka.common.errors.NotControllerException;
-import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
-import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.MessageUtil;
-import org.apache.kafka.common.requests.AbstractResponse;
 import org.milena.broker.authorizer.Authorization;
-import org.milena.broker.cluster.Peers;
-import org.milena.broker.metadata.MetadataImage;
-import org.milena.broker.time.BrokerClock;
-import org.milena.broker.time.Timer;
 
-/**
- * Requests that only the controller can carry out. Where another broker has that part, they are sent to it, as Apache Kafka does (KIP-590), and
- * again while there is no controller or it can't be reached. One that was carried out though its answer got lost is then carried out twice, as when
- * a client tries again by itself.
- *
- * <p>Thread-safe; nothing blocks.
- */
-public final class ControllerRequests {
+/** The way to the controller, for the requests that only it can serve. In a cluster that is {@link ControllerForwarder}. */
+public interface ControllerRequests {
 
-    /** Longer than it takes to replace a controller, and shorter than clients wait for an answer. */
-    public static final int PATIENCE_MS = 15_000;
+    /** Longer than it takes to replace a controller, and shorter than clients wait for a response. */
+    int PATIENCE_MS = 15_000;
 
-    private static final long PAUSE_MS = 100;
-    /** A metadata store that hangs keeps no answer from the client for longer. */
-    private static final long CATCH_UP_MS = 1_000;
-
-    private final int self;
-    private final Supplier<MetadataImage> image;
-    private final Peers peers;
-    private final Timer timer;
-    private final BrokerClock clock;
-    private final Supplier<CompletableFuture<Void>> catchUp;
-
-    /**
-     * @param peers   null where this broker is alone, and decides everything itself
-     * @param catchUp brings the image up to what is in the metadata store by now
-     */
-    public ControllerRequests(int self, Supplier<MetadataImage> image, Peers peers, Timer timer, BrokerClock clock,
-                       Supplier<CompletableFuture<Void>> catchUp) {
-        this.self = self;
-        this.image = image;
-        this.peers = peers;
-        this.timer = timer;
-        this.clock = clock;
-        this.catchUp = catchUp;
-    }
-
-    public static ControllerRequests alone() {
-        return new ControllerRequests(-1, null, null, null, null, null);
-    }
-
-    /** Whether this broker carries them out itself. */
-    public boolean areHere() {
-        return peers == null || image.get().controllerId() == self;
-    }
-
-    /**
-     * Has the controller carry out a request. What came of it is in this broker's image when the answer comes, or very soon after: a client that has
-     * created a topic finds it here.
-     *
-     * @param timeoutMs so long a controller is waited for, but not longer than {@value #PATIENCE_MS}
-     * @return fails with {@link NotControllerException} when there is none, upon which clients try again; also when it is this broker by now
-     */
-    public CompletableFuture<ApiMessage> send(ApiKeys api, short version, ApiMessage request, int timeoutMs) {
-        return send(peers, api, version, request, timeoutMs);
-    }
-
-    /** Like {@link #send}, for the request of a client or user: the controller authorizes it for that principal. */
-    public CompletableFuture<ApiMessage> forward(Authorization sender, ApiKeys api, short version, ApiMessage request, int timeoutMs) {
-        return send(peers.onBehalfOf(sender.forwardedPrincipal()), api, version, request, timeoutMs);
-    }
-
-    private CompletableFuture<ApiMessage> send(Peers route, ApiKeys api, short version, ApiMessage request, int timeoutMs) {
-        CompletableFuture<ApiMessage> answer = new CompletableFuture<>();
-        long patience = TimeUnit.MILLISECONDS.toNanos(Math.max(0, Math.min(PATIENCE_MS, timeoutMs)));
-        new Attempt(route, api, version, request, clock.nanoTime() + patience, answer).run();
-        return answer.thenCompose(done -> caughtUp().handle((caughtUp, error) -> done)); // with an old image the client merely has to ask again
-    }
-
-    private CompletableFuture<Void> caughtUp() {
-        CompletableFuture<Void> caughtUp = catchUp.get();
-        Timer.Task patience = timer.schedule(CATCH_UP_MS, () -> caughtUp.complete(null));
-        caughtUp.whenComplete((done, error) -> patience.cancel());
-        return caughtUp;
-    }
-
-    private final class Attempt implements Runnable {
-
-        private final Peers route;
-        private final ApiKeys api;
-        private final short version;
-        private final ApiMessage request;
-        private final long deadline;
-        private final CompletableFuture<ApiMessage> answer;
-
-        private Attempt(Peers route, ApiKeys api, short version, ApiMessage request, long deadline, CompletableFuture<ApiMessage> answer) {
-            this.route = route;
-            this.api = api;
-            this.version = version;
-            this.request = request;
-            this.deadline = deadline;
-            this.answer = answer;
+    /** A standalone broker is its own controller, and has no other broker to send to. */
+    ControllerRequests STANDALONE = new ControllerRequests() {
+        @Override
+        public boolean areHere() {
+            return true;
         }
 
         @Override
-        public void run() {
-            int controller = image.get().controllerId();
-            if (controller == self) {
-                answer.completeExceptionally(new NotControllerException("This broker has become the controller"));
-            } else if (controller < 0) {
-                again(null);
-            } else {
-                route.send(controller, api, version, request).whenComplete(this::answered);
-            }
+        public CompletableFuture<ApiMessage> send(ApiKeys api, short version, ApiMessage request, int timeoutMs) {
+            return CompletableFuture.failedFuture(new NotControllerException("A standalone broker serves " + api + " itself"));
         }
 
-        private void answered(ApiMessage response, Throwable error) {
-            Throwable cause = error == null ? null : Errors.maybeUnwrapException(error);
-            if (cause instanceof RetriableException || error == null && isRefused(api, version, response)) {
-                again(cause);
-            } else if (error == null) {
-                answer.complete(response);
-            } else {
-                answer.completeExceptionally(cause);
-            }
+        @Override
+        public CompletableFuture<ApiMessage> forward(Authorization sender, ApiKeys api, short version, ApiMessage request, int timeoutMs) {
+            return send(api, version, request, timeoutMs);
         }
+    };
 
-        private void again(Throwable why) {
-            if (clock.nanoTime() + TimeUnit.MILLISECONDS.toNanos(PAUSE_MS) > deadline) {
-                answer.completeExceptionally(new NotControllerException("The cluster has no controller that answers now", why));
-            } else {
-                timer.schedule(PAUSE_MS, this);
-            }
-        }
-    }
+    /** Whether this broker is the controller, and so serves these requests itself. */
+    boolean areHere();
 
-    /** Nothing was done, because the broker that was asked is not the controller. */
-    private static boolean isRefused(ApiKeys api, short version, ApiMessage answer) {
-        AbstractResponse response = AbstractResponse.parseResponse(api, MessageUtil.toByteBufferAccessor(answer, version), version);
-        return response.errorCounts().keySet().equals(Set.of(Errors.NOT_CONTROLLER));
-    }
+    /**
+     * Sends a request of this broker to the controller. When the response arrives, or very soon after, this broker's image has the result: a client
+     * that has created a topic finds it here.
+     *
+     * @param timeoutMs how long to wait for a controller, up to {@value #PATIENCE_MS}
+     * @return fails with {@link NotControllerException}, which clients retry, if there is no controller or this broker has become it
+     */
+    CompletableFuture<ApiMessage> send(ApiKeys api, short version, ApiMessage request, int timeoutMs);
+
+    /** Like {@link #send}, for the request of a client or user: the controller authorizes it for that principal. */
+    CompletableFuture<ApiMessage> forward(Authorization sender, ApiKeys api, short version, ApiMessage request, int timeoutMs);
 }

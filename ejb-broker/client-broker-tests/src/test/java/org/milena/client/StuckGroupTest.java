@@ -114,7 +114,7 @@ class StuckGroupTest {
                 new StringDeserializer())) {
             consumer.subscribe(List.of(topic));
             while (done.size() < 4) {
-                for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofMillis(100))) {
+                for (ConsumerRecord<String, String> record : poll(consumer)) {
                     if (record.value().equals(POISON)) {
                         failures++;
                         again(consumer, partition, record.offset());
@@ -136,6 +136,16 @@ class StuckGroupTest {
         }
         assertThat(done).containsExactly("v0", "v1", "v3", "v4");
         assertThat(committed(topic)).isEqualTo(5);
+    }
+
+    /** Kafka's new consumer throws if its background thread drops a partition while the application thread collects that partition's records. */
+    private static Iterable<ConsumerRecord<String, String>> poll(KafkaConsumer<String, String> consumer) {
+        try {
+            return consumer.poll(Duration.ofMillis(100));
+        } catch (IllegalStateException e) {
+            assertThat(e).hasMessageStartingWith("No current assignment");
+            return List.of();
+        }
     }
 
     /** Kafka's new consumer may lose a partition between the poll that gave its record and the seek; it then begins at what was committed. */

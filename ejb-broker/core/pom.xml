@@ -20,6 +20,10 @@
       <groupId>org.infinispan</groupId><artifactId>infinispan-core</artifactId><version>${version.infinispan}</version>
       <exclusions><exclusion><groupId>jakarta.transaction</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
+    <dependency><!-- without them the compiler warns about each annotation on Infinispan's classes -->
+      <groupId>org.infinispan</groupId><artifactId>infinispan-component-annotations</artifactId><version>${version.infinispan}</version><scope>provided</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>jakarta.transaction</groupId><artifactId>jakarta.transaction-api</artifactId><version>2.0.1</version><scope>provided</scope></dependency>
     <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>1.8</version></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-test-support</artifactId></dependency>

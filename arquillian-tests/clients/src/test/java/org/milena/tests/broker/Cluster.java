@@ -25,6 +25,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.milena.testing.process.ExternalProcess;
 
 /** What tests prepare and check through the product's own release of the Java client. Thread-safe. */
 public final class Cluster {

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.milena.testing.process.ExternalProcess;
+import org.milena.testing.process.Jvm;
 
 /** Apache Kafka itself, one node: what our tests are calibrated against. Stopped when closed. */
 public final class Kafka implements AutoCloseable {

@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.admin.Admin;
+import org.milena.testing.process.ExternalProcess;
 
 /** Ports for servers of the tests. */
 public final class Ports {

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.milena.testing.process.ExternalProcess;
 
 /**
  * A stock WildFly with the built EAR in its deployments and a data directory of its own. Closing stops the server and

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Assumptions;
-import org.milena.tests.broker.ExternalProcess;
+import org.milena.testing.process.ExternalProcess;
 
 /** What to do where a client is not installed: skip its tests aloud, or, where clients are required, fail. */
 final class Availability {

@@ -24,9 +24,9 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.milena.testing.process.ExternalProcess;
 import org.milena.tests.broker.BrokerUnderTest;
 import org.milena.tests.broker.Cluster;
-import org.milena.tests.broker.ExternalProcess;
 import org.milena.tests.wire.Batches;
 
 /** What every client library must be able to do, whatever its protocol's age. A subclass names the library. */

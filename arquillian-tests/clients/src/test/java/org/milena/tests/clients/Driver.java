@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
+import org.milena.testing.process.ExternalProcess;
 import org.milena.tests.broker.BrokerUnderTest;
-import org.milena.tests.broker.ExternalProcess;
 
 /**
  * A client library behind the lines of drivers/README.md.

@@ -4,7 +4,7 @@ import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.milena.tests.broker.Jvm;
+import org.milena.testing.process.Jvm;
 
 /** Drivers of Kafka's own Java client and of the other languages' libraries. */
 final class Drivers {

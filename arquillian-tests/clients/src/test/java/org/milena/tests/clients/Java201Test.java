@@ -1,7 +1,7 @@
 package org.milena.tests.clients;
 
 import java.util.List;
-import org.milena.tests.broker.Jvm;
+import org.milena.testing.process.Jvm;
 
 /** The oldest release of the 2.x line that many still run: Produce 6, Fetch 8, JoinGroup 3; no zstd yet. */
 class Java201Test extends TransactionContract {

@@ -1,6 +1,6 @@
 package org.milena.tests.clients;
 
-import org.milena.tests.broker.Jvm;
+import org.milena.testing.process.Jvm;
 
 /** The last release of the 2.x line. */
 class Java282Test extends TransactionContract {

@@ -1,6 +1,6 @@
 package org.milena.tests.clients;
 
-import org.milena.tests.broker.Jvm;
+import org.milena.testing.process.Jvm;
 
 /** KIP-848: the server assigns the partitions. */
 class Java440ConsumerProtocolTest extends TransactionContract {

@@ -1,7 +1,7 @@
 package org.milena.tests.clients;
 
 import java.util.List;
-import org.milena.tests.broker.Jvm;
+import org.milena.testing.process.Jvm;
 
 /** KIP-429: partitions move one by one, the rest of the group goes on. */
 class Java440CooperativeTest extends ClientContract {

@@ -1,6 +1,6 @@
 package org.milena.tests.clients;
 
-import org.milena.tests.broker.Jvm;
+import org.milena.testing.process.Jvm;
 
 /** The product's own release, classic group protocol. */
 class Java440Test extends TransactionContract {

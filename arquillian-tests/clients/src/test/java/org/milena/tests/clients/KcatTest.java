@@ -11,9 +11,9 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.milena.testing.process.ExternalProcess;
 import org.milena.tests.broker.BrokerUnderTest;
 import org.milena.tests.broker.Cluster;
-import org.milena.tests.broker.ExternalProcess;
 import org.milena.tests.wire.Batches;
 
 /** kcat, the way our README shows it. It speaks text and can't set timestamps, so it has tests of its own. */

@@ -3,7 +3,7 @@ package org.milena.tests.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.milena.tests.broker.ExternalProcess;
+import org.milena.testing.process.ExternalProcess;
 
 /** A transactional producer of some library, which does one step after the other; not thread-safe. */
 final class Transactor implements AutoCloseable {

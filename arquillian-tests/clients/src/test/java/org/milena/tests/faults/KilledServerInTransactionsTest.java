@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.milena.broker.history.Checker;
 import org.milena.broker.history.Workload;
+import org.milena.testing.process.ExternalProcess;
 import org.milena.tests.broker.Cluster;
-import org.milena.tests.broker.ExternalProcess;
 import org.milena.tests.broker.WildFly;
 
 /**

@@ -14,10 +14,10 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.milena.testing.process.ExternalProcess;
+import org.milena.testing.process.Jvm;
 import org.milena.tests.broker.BrokerUnderTest;
 import org.milena.tests.broker.Cluster;
-import org.milena.tests.broker.ExternalProcess;
-import org.milena.tests.broker.Jvm;
 
 /** A Kafka Streams application with a state store: its internal topics, and its state after it lost its disk. */
 @ExtendWith(BrokerUnderTest.class)

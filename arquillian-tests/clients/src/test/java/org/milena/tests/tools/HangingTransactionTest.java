@@ -20,8 +20,9 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.milena.testing.process.ExternalProcess;
+import org.milena.testing.process.Tools;
 import org.milena.tests.broker.Cluster;
-import org.milena.tests.broker.ExternalProcess;
 import org.milena.tests.broker.WildFly;
 
 /**

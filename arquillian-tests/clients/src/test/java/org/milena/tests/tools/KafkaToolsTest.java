@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.milena.testing.process.Tools;
 import org.milena.tests.broker.BrokerUnderTest;
 import org.milena.tests.broker.Cluster;
 
@@ -30,7 +31,7 @@ class KafkaToolsTest {
 
     @BeforeAll
     static void start() {
-        tools = new Tools();
+        tools = new Tools("--bootstrap-server", BrokerUnderTest.bootstrap());
     }
 
     @AfterAll

@@ -11,10 +11,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.milena.testing.process.ExternalProcess;
+import org.milena.testing.process.Jvm;
+import org.milena.testing.process.Tools;
 import org.milena.tests.broker.BrokerUnderTest;
 import org.milena.tests.broker.Cluster;
-import org.milena.tests.broker.ExternalProcess;
-import org.milena.tests.broker.Jvm;
 
 /** Kafka's command-line tools that send and receive. */
 @ExtendWith(BrokerUnderTest.class)
@@ -24,7 +25,7 @@ class KafkaTrafficToolsTest {
 
     @BeforeAll
     static void start() {
-        tools = new Tools();
+        tools = new Tools("--bootstrap-server", BrokerUnderTest.bootstrap());
     }
 
     @AfterAll

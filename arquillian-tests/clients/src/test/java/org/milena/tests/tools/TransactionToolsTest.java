@@ -14,9 +14,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.milena.testing.process.ExternalProcess;
+import org.milena.testing.process.Tools;
 import org.milena.tests.broker.BrokerUnderTest;
 import org.milena.tests.broker.Cluster;
-import org.milena.tests.broker.ExternalProcess;
 
 /** Kafka's tools for transactions; a transaction that hangs is in {@link HangingTransactionTest}. */
 @ExtendWith(BrokerUnderTest.class)
@@ -26,7 +27,7 @@ class TransactionToolsTest {
 
     @BeforeAll
     static void start() {
-        tools = new Tools();
+        tools = new Tools("--bootstrap-server", BrokerUnderTest.bootstrap());
     }
 
     @AfterAll

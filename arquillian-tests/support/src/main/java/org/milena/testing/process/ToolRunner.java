@@ -1,4 +1,4 @@
-package org.milena.tests.tools;
+package org.milena.testing.process;
 
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;

@@ -1,4 +1,4 @@
-package org.milena.tests.tools;
+package org.milena.testing.process;
 
 import java.io.File;
 import java.nio.charset.StandardCharsets;
@@ -8,32 +8,35 @@ import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;
 import org.assertj.core.api.Assertions;
-import org.milena.tests.broker.BrokerUnderTest;
-import org.milena.tests.broker.ExternalProcess;
-import org.milena.tests.broker.Jvm;
 
 /** A JVM that runs Kafka's tools; not thread-safe. */
-final class Tools implements AutoCloseable {
+public final class Tools implements AutoCloseable {
     private static final Duration PATIENCE = ExternalProcess.PATIENCE;
     private static final String PACKAGE = "org.apache.kafka.tools.";
     private final ExternalProcess process = Jvm.start(Jvm.testClasses() + File.pathSeparator + Jvm.libs("tools"),
         List.of("-Dlog4j2.configurationFile=" + Jvm.testClasses() + "/log4j2-quiet.properties"), ToolRunner.class.getName(), List.of());
+    private final List<String> commonArguments;
     private int answered;
 
+    /** @param commonArguments what {@link #run(String, String...)} puts in front, such as {@code --bootstrap-server} and an address */
+    public Tools(String... commonArguments) {
+        this.commonArguments = List.of(commonArguments);
+    }
+
     /** What a tool said. */
-    record Result(String command, int code, String out, String err) {
+    public record Result(String command, int code, String out, String err) {
         /** Fails, with everything the tool said, unless it ended well. */
-        Result ok() {
+        public Result ok() {
             Assertions.assertThat(code).as(this::toString).isZero();
             return this;
         }
 
-        List<String> lines() {
+        public List<String> lines() {
             return out.lines().toList();
         }
 
         /** The cells of a printed table: words of each line that is not empty. */
-        List<List<String>> table() {
+        public List<List<String>> table() {
             return out.lines().map(String::strip).filter(line -> !line.isEmpty()).map(line -> List.of(line.split("\\s+"))).toList();
         }
 
@@ -43,12 +46,12 @@ final class Tools implements AutoCloseable {
         }
     }
 
-    /** Runs a class of org.apache.kafka.tools, or any other by its full name, with --bootstrap-server in front. */
-    Result run(String tool, String... arguments) {
-        return run(tool, "", Stream.concat(Stream.of("--bootstrap-server", BrokerUnderTest.bootstrap()), Stream.of(arguments)).toList());
+    /** Runs a class of org.apache.kafka.tools, or any other by its full name, with the common arguments in front. */
+    public Result run(String tool, String... arguments) {
+        return run(tool, "", Stream.concat(commonArguments.stream(), Stream.of(arguments)).toList());
     }
 
-    Result run(String tool, String input, List<String> arguments) {
+    public Result run(String tool, String input, List<String> arguments) {
         String name = tool.contains(".") && !tool.startsWith("consumer.") && !tool.startsWith("reassign.") ? tool : PACKAGE + tool;
         List<String> fields = new ArrayList<>(List.of(name, base64(input)));
         for (String argument : arguments) fields.add(base64(argument));

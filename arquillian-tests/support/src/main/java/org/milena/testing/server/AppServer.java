@@ -12,11 +12,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import org.milena.testing.CheapJvm;
 import org.milena.testing.Ports;
 import org.milena.testing.Wait;
 
@@ -28,25 +30,27 @@ import org.milena.testing.Wait;
  * server is a child process, and is killed if the test's JVM exits first. One thread at a time uses an instance.
  */
 public abstract sealed class AppServer implements AutoCloseable permits WildFly, Payara {
-    static final String EAR_NAME = "milena.ear";
+    public static final String EAR_NAME = "milena.ear";
 
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final int LOG_TAIL_LINES = 200;
     private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     /** A JVM that lives for a minute spends more on optimizing, verifying and growing its heap than it gains. */
-    private static final List<String> SHORT_LIVED_JVM = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:+UnlockDiagnosticVMOptions",
-            "-XX:-BytecodeVerificationRemote");
+    private static final List<String> SHORT_LIVED_JVM =
+            concat(CheapJvm.OPTIONS, List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
     private static final List<String> FIXED_HEAP = List.of("-Xms768m", "-Xmx768m", "-XX:MetaspaceSize=512m");
 
     final Path home;
     final Path directory;
     final int httpPort = Ports.reserve();
     final int managementPort = Ports.reserve();
+    /** What {@link #deploy} has left on the server, by file name and in order. */
+    final Map<String, Path> deployments = new LinkedHashMap<>();
 
     private final String kind;
-    private final int kafkaPort = Ports.reserve();
     private final Properties config = new Properties();
     private final List<String> jvmOptions = new ArrayList<>();
+    private int kafkaPort = Ports.reserve();
     private List<String> commandPrefix = List.of();
     private String address = "127.0.0.1";
     private Path javaHome = Path.of(System.getProperty("java.home"));
@@ -97,6 +101,11 @@ public abstract sealed class AppServer implements AutoCloseable permits WildFly,
         stockJvm = stock;
     }
 
+    /** For an application whose code names the broker's port. Fixed ports lie between 28000 and 29999. */
+    public final void kafkaPort(int port) {
+        kafkaPort = port;
+    }
+
     public final void javaHome(Path jdk) {
         javaHome = jdk;
     }
@@ -120,7 +129,7 @@ public abstract sealed class AppServer implements AutoCloseable permits WildFly,
 
     // ---- life cycle
 
-    /** Starts the server, and returns when it and its applications have started or failed. */
+    /** Starts the server, and returns when it and Milena's broker, if that is deployed, have started or failed. */
     public final void start() throws IOException {
         launch();
         awaitStarted();
@@ -187,16 +196,26 @@ public abstract sealed class AppServer implements AutoCloseable permits WildFly,
     /**
      * Deploys the archive on the running server, and returns when it has started.
      *
-     * @throws DeploymentException if the server refuses it; the archive is then not deployed
+     * @throws DeploymentException if it fails; WildFly then keeps the failed deployment until it is undeployed
      */
     public final void deploy(Path archive) throws IOException {
         writeConfig();
         recordDeployment(archive);
+        deployments.put(archive.getFileName().toString(), archive);
         deployNow(archive.toAbsolutePath().normalize());
     }
 
+    /** Writes the config and records the deployment, before another tool such as Arquillian deploys Milena's EAR. */
+    public final void prepareForeignDeployment() throws IOException {
+        writeConfig();
+        recordDeployment(ear());
+    }
+
     /** Undeploys the archive with this file name, and returns when it has stopped. */
-    public abstract void undeploy(String archiveName) throws IOException;
+    public final void undeploy(String archiveName) throws IOException {
+        undeployNow(archiveName);
+        deployments.remove(archiveName);
+    }
 
     // ---- observation
 
@@ -288,6 +307,8 @@ public abstract sealed class AppServer implements AutoCloseable permits WildFly,
     abstract boolean hasStarted() throws IOException;
 
     abstract void deployNow(Path archive) throws IOException;
+
+    abstract void undeployNow(String archiveName) throws IOException;
 
     final String address() {
         return address;

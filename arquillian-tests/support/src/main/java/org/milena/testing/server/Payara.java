@@ -23,8 +23,8 @@ public final class Payara extends AppServer {
     private static final List<Integer> OTHER_STOCK_PORTS = List.of(3700, 3820, 3920, 4900, 5900, 6666, 7676, 8181, 8686);
     private static final Pattern SUCCESS = Pattern.compile("\"exit_code\" *: *\"(SUCCESS|WARNING)\"");
     private static final Pattern PROBLEM = Pattern.compile("\\[(WARN|WARNING|SEVERE)]|^\\s+at |Exception");
-    /** Payara's CDI logs it for every EAR that has EJBs. */
-    private static final String STOCK_WARNING = "WELD-000718";
+    /** CDI's warning about every EAR that has EJBs, and expired certificates in the distribution's trust store. */
+    private static final Pattern STOCK_WARNING = Pattern.compile("WELD-000718|NCLS-SECURITY-05054");
 
     private List<String> stockCommand;
 
@@ -67,25 +67,32 @@ public final class Payara extends AppServer {
                     .lines().dropWhile(line -> !line.startsWith("/")).takeWhile(line -> !line.isEmpty()).toList();
         }
         List<String> options = new ArrayList<>(concat(tuning, jvmOptions()));
-        options.add("-Dmilena.test.address=" + address());
+        options.addAll(List.of("-Dmilena.test.address=" + address(), "-Dhazelcast.socket.bind.any=false"));
         options.add("-Djava.io.tmpdir=" + Files.createDirectories(directory.resolve("tmp"))); // uploads are stored there by their name
         List<String> command = new ArrayList<>(stockCommand);
         command.addAll(command.indexOf("com.sun.enterprise.glassfish.bootstrap.ASMain"), options); // the last of two heap options counts
         return new ProcessBuilder(command).directory(configurationFile().getParent().toFile());
     }
 
+    /** Payara reports its start before it starts the applications. Of those, this waits only for Milena's broker. */
     @Override
     boolean hasStarted() throws IOException {
-        return logContains("startup time");
+        boolean milena = deployments.containsKey(EAR_NAME) || Files.exists(scannedDirectory().resolve(EAR_NAME));
+        return logContains("startup time") && (!milena || logContains("Milena is ready") || logContains("Milena does not start"));
     }
 
     @Override
     void deployNow(Path archive) throws IOException {
-        execute("deploy", archive.toString());
+        try {
+            execute("deploy", archive.toString());
+        } catch (DeploymentException e) {
+            deployments.remove(archive.getFileName().toString()); // Payara has rolled it back
+            throw e;
+        }
     }
 
     @Override
-    public void undeploy(String archiveName) throws IOException {
+    void undeployNow(String archiveName) throws IOException {
         execute("undeploy", archiveName.substring(0, archiveName.lastIndexOf('.')));
     }
 
@@ -115,7 +122,7 @@ public final class Payara extends AppServer {
         List<String> problems = new ArrayList<>();
         for (int line = 0; line < log.size(); line++) {
             String entry = log.get(line) + (line + 1 < log.size() ? log.get(line + 1) : "");
-            if (PROBLEM.matcher(log.get(line)).find() && !entry.contains(STOCK_WARNING)) {
+            if (PROBLEM.matcher(log.get(line)).find() && !STOCK_WARNING.matcher(entry).find()) {
                 problems.add(entry);
             }
         }

@@ -56,7 +56,8 @@ public final class WildFly extends AppServer {
                 "-Djboss.management.http.port=" + managementPort);
         builder.environment().remove("JAVA_OPTS");
         builder.environment().putAll(Map.of("LAUNCH_JBOSS_IN_BACKGROUND", "true", "JBOSS_PIDFILE", pidFile().toString(),
-                "JBOSS_JAVA_SIZING", String.join(" ", tuning), "PREPEND_JAVA_OPTS", String.join(" ", jvmOptions())));
+                "PREPEND_JAVA_OPTS", String.join(" ", concat(tuning, jvmOptions())),
+                "JBOSS_JAVA_SIZING", tuning.isEmpty() ? "" : " ")); // standalone.conf replaces only an empty value by its own heap options
         return builder;
     }
 
@@ -73,15 +74,13 @@ public final class WildFly extends AppServer {
         Path failed = marker(name, "failed");
         await("the deployment of " + name, () -> Files.exists(marker(name, "deployed")) || failed.toFile().length() > 0);
         if (Files.exists(failed)) {
-            String response = Files.readString(failed);
-            undeploy(name);
-            throw new DeploymentException(response);
+            throw new DeploymentException(Files.readString(failed));
         }
     }
 
-    /** Deleting the archive also removes a failed deployment, which WildFly otherwise keeps. The scanner writes no marker for that. */
+    /** The scanner writes no marker when it removes a failed deployment. */
     @Override
-    public void undeploy(String archiveName) throws IOException {
+    void undeployNow(String archiveName) throws IOException {
         boolean failed = Files.exists(marker(archiveName, "failed"));
         long before = undeployments(archiveName);
         Files.delete(scannedDirectory().resolve(archiveName));

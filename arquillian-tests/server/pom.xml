@@ -7,21 +7,10 @@
   <name>Milena :: tests :: the EAR on WildFly and Payara</name>
 
   <properties>
-    <!-- all below 32768, from where the system takes ports for outgoing connections -->
-    <milena.test.wildfly.offset>12200</milena.test.wildfly.offset>
-    <milena.test.wildfly.management>22190</milena.test.wildfly.management>
-    <milena.test.payara.admin>21448</milena.test.payara.admin>
-    <milena.test.payara.portbase>21400</milena.test.payara.portbase>
-    <milena.test.wildfly.kafka.port>20392</milena.test.wildfly.kafka.port>
-    <milena.test.payara.kafka.port>20492</milena.test.payara.kafka.port>
-    <milena.test.first-run.kafka.port>20592</milena.test.first-run.kafka.port>
-    <milena.test.first-run.offset>12400</milena.test.first-run.offset>
-    <milena.test.redeploys>3</milena.test.redeploys>
-    <milena.test.password>Passwort für Tests 하늘</milena.test.password>
+    <!-- The first tier proves that the EAR boots and serves on Payara. The second runs the other tests there. -->
+    <payara.includes>BootIT</payara.includes>
+    <payara.excludes>none</payara.excludes>
     <milena.clients.required>${env.CI}</milena.clients.required>
-    <wildfly.home>${project.build.directory}/wildfly-${version.wildfly}</wildfly.home>
-    <payara.home>${project.build.directory}/payara6</payara.home>
-    <payara.domain>${payara.home}/glassfish/domains/milena-test</payara.domain>
     <skipITs>${skipTests}</skipITs>
     <skipTests>false</skipTests>
   </properties>
@@ -57,9 +46,6 @@
   </dependencies>
 
   <build>
-    <testResources>
-      <testResource><directory>src/test/resources</directory><filtering>true</filtering></testResource>
-    </testResources>
     <plugins>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -80,87 +66,44 @@
         </executions>
       </plugin>
       <plugin>
-        <groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.5.1</version>
-        <executions>
-          <execution>
-            <id>start</id>
-            <phase>pre-integration-test</phase>
-            <goals><goal>exec</goal></goals>
-            <configuration>
-              <skip>${skipITs}</skip>
-              <executable>${project.basedir}/src/test/scripts/servers</executable>
-              <arguments><argument>start</argument></arguments>
-            </configuration>
-          </execution>
-          <execution>
-            <id>stop</id>
-            <phase>post-integration-test</phase>
-            <goals><goal>exec</goal></goals>
-            <configuration>
-              <skip>${skipITs}</skip>
-              <executable>${project.basedir}/src/test/scripts/servers</executable>
-              <arguments><argument>stop</argument></arguments>
-            </configuration>
-          </execution>
-        </executions>
-        <configuration>
-          <environmentVariables>
-            <WILDFLY_HOME>${wildfly.home}</WILDFLY_HOME>
-            <WILDFLY_KAFKA_PORT>${milena.test.wildfly.kafka.port}</WILDFLY_KAFKA_PORT>
-            <PAYARA_HOME>${payara.home}</PAYARA_HOME>
-            <PAYARA_ADMIN>${milena.test.payara.admin}</PAYARA_ADMIN>
-            <PAYARA_PORTBASE>${milena.test.payara.portbase}</PAYARA_PORTBASE>
-            <PAYARA_KAFKA_PORT>${milena.test.payara.kafka.port}</PAYARA_KAFKA_PORT>
-            <AS_JAVA>${java.home}</AS_JAVA>
-          </environmentVariables>
-        </configuration>
-      </plugin>
-      <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
+          <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+          <runOrder>alphabetical</runOrder>
           <systemPropertyVariables>
             <milena.test.ear>${project.basedir}/../../ear/target/milena.ear</milena.test.ear>
-            <milena.test.redeploys>${milena.test.redeploys}</milena.test.redeploys>
-            <milena.test.password>${milena.test.password}</milena.test.password>
             <milena.clients.required>${milena.clients.required}</milena.clients.required>
-            <milena.long>${milena.long}</milena.long>
             <java.util.logging.config.file>${project.build.testOutputDirectory}/logging.properties</java.util.logging.config.file>
           </systemPropertyVariables>
         </configuration>
         <executions>
+          <!-- On WildFly, a test's tag decides its tier. -->
           <execution>
             <id>wildfly</id>
             <goals><goal>integration-test</goal></goals>
             <configuration>
-              <classpathDependencyExcludes>
-                <classpathDependencyExclude>fish.payara.arquillian:*</classpathDependencyExclude>
-              </classpathDependencyExcludes>
+              <classpathDependencyExcludes><classpathDependencyExclude>fish.payara.arquillian:*</classpathDependencyExclude></classpathDependencyExcludes>
               <reportNameSuffix>WildFly</reportNameSuffix>
               <systemPropertyVariables>
-                <arquillian.launch>wildfly</arquillian.launch>
                 <milena.test.server>wildfly</milena.test.server>
-                <milena.test.server.home>${wildfly.home}</milena.test.server.home>
-                <milena.test.data>${wildfly.home}/standalone/data/milena</milena.test.data>
-                <milena.test.bootstrap>127.0.0.1:${milena.test.wildfly.kafka.port}</milena.test.bootstrap>
-                <milena.test.http.offset>${milena.test.wildfly.offset}</milena.test.http.offset>
+                <milena.test.server.home>${project.build.directory}/wildfly-${version.wildfly}</milena.test.server.home>
               </systemPropertyVariables>
             </configuration>
           </execution>
+          <!-- On Payara, the profile does. -->
           <execution>
             <id>payara</id>
             <goals><goal>integration-test</goal></goals>
             <configuration>
-              <classpathDependencyExcludes>
-                <classpathDependencyExclude>org.wildfly.arquillian:*</classpathDependencyExclude>
-              </classpathDependencyExcludes>
+              <groups>any() | none()</groups>
+              <excludedGroups>none</excludedGroups>
+              <includes><include>${payara.includes}</include></includes>
+              <excludes><exclude>${payara.excludes}</exclude></excludes>
+              <classpathDependencyExcludes><classpathDependencyExclude>org.wildfly.arquillian:*</classpathDependencyExclude></classpathDependencyExcludes>
               <reportNameSuffix>Payara</reportNameSuffix>
               <systemPropertyVariables>
-                <arquillian.launch>payara</arquillian.launch>
                 <milena.test.server>payara</milena.test.server>
-                <milena.test.server.home>${payara.home}</milena.test.server.home>
-                <milena.test.data>${payara.domain}/milena</milena.test.data>
-                <milena.test.bootstrap>127.0.0.1:${milena.test.payara.kafka.port}</milena.test.bootstrap>
-                <milena.test.payara.portbase>${milena.test.payara.portbase}</milena.test.payara.portbase>
+                <milena.test.server.home>${project.build.directory}/payara6</milena.test.server.home>
               </systemPropertyVariables>
             </configuration>
           </execution>
@@ -175,12 +118,16 @@
 
   <profiles>
     <profile>
+      <id>second-tier</id>
+      <properties><payara.includes>*IT</payara.includes><payara.excludes>BootIT</payara.excludes></properties>
+    </profile>
+    <profile>
       <id>long</id>
-      <properties><milena.test.redeploys>20</milena.test.redeploys></properties>
+      <properties><payara.includes>*IT</payara.includes></properties>
       <build>
         <plugins>
           <plugin>
-            <groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId>
+            <groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.5.1</version>
             <executions>
               <execution>
                 <id>first-run</id>
@@ -190,9 +137,11 @@
                   <skip>${skipITs}</skip>
                   <executable>${project.basedir}/src/test/scripts/first-run</executable>
                   <arguments>
-                    <argument>${milena.test.first-run.kafka.port}</argument>
-                    <argument>${milena.test.first-run.offset}</argument>
+                    <!-- Kafka's port, and the offset that moves WildFly's ports 8080 to 9990 into 28000 to 29999 -->
+                    <argument>28092</argument>
+                    <argument>20000</argument>
                   </arguments>
+                  <environmentVariables><MILENA_TEST_STARTS>${milena.test.starts}</MILENA_TEST_STARTS></environmentVariables>
                 </configuration>
               </execution>
             </executions>

@@ -15,13 +15,13 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.milena.testing.Wait;
 
 /** Consumer groups. */
 final class GroupPages {
@@ -82,11 +82,9 @@ final class GroupPages {
     /** The group has come to the record that it fails at. */
     private static void awaitStuck(Console console, String name) throws Exception {
         try (Admin admin = console.kafka()) {
-            OffsetAndMetadata offset = null;
-            long deadline = System.nanoTime() + Duration.ofMillis(PATIENCE_MS).toNanos();
-            while ((offset == null || offset.offset() != 1) && System.nanoTime() < deadline) {
-                offset = admin.listConsumerGroupOffsets(name + GROUP).partitionsToOffsetAndMetadata().get().get(new TopicPartition(name, 0));
-            }
+            Wait.forValue("the committed offset 1 of " + name,
+                    () -> admin.listConsumerGroupOffsets(name + GROUP).partitionsToOffsetAndMetadata().get().get(new TopicPartition(name, 0)),
+                    offset -> offset != null && offset.offset() == 1);
         }
     }
 

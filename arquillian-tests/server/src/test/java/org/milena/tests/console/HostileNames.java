@@ -15,6 +15,7 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.assertj.core.api.Assertions;
+import org.milena.testing.Wait;
 
 /** What clients may write anywhere stays text in the console. */
 final class HostileNames {
@@ -41,9 +42,7 @@ final class HostileNames {
             record.headers().add(EVIL, EVIL.getBytes(StandardCharsets.UTF_8));
             producer.send(record).get();
             consumer.subscribe(List.of(topic));
-            while (consumer.poll(Duration.ofMillis(100)).isEmpty()) {
-                // until the group has its partition, and the record
-            }
+            Wait.until("the record", () -> !consumer.poll(Duration.ofMillis(100)).isEmpty());
             consumer.commitSync();
 
             page.navigate(console.url() + "/groups?q=" + topic);

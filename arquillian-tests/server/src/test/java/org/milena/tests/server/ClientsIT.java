@@ -12,7 +12,6 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -22,24 +21,21 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.jboss.arquillian.container.test.api.Deployment;
-import org.jboss.arquillian.container.test.api.RunAsClient;
-import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
-import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.milena.testing.Wait;
+import org.milena.testing.server.AppServer;
 
 /** From outside: a topic is made, written, and read by a group of either protocol that then goes on where it stopped. */
-@ArquillianTest
-@RunAsClient
 class ClientsIT {
 
-    private static final String BOOTSTRAP = System.getProperty("milena.test.bootstrap");
-    private static final int HTTP = System.getProperty("milena.test.server").equals("wildfly") ? 8080 + Integer.getInteger("milena.test.http.offset")
-            : 80 + Integer.getInteger("milena.test.payara.portbase");
+    private static AppServer server;
+    private static String bootstrap;
 
-    @Deployment(testable = false)
-    static EnterpriseArchive ear() {
-        return Ear.asBuilt();
+    @BeforeAll
+    static void deploy() throws Exception {
+        server = Servers.SHARED.withMilena();
+        bootstrap = server.bootstrap();
     }
 
     @Test
@@ -55,22 +51,22 @@ class ClientsIT {
     @Test
     void theWebPartsSayHowTheBrokerIs() throws Exception {
         String topic = "counted-" + Uuid.randomUuid();
-        new Topics(BOOTSTRAP).create(topic);
-        new Topics(BOOTSTRAP).produce(topic, 10);
+        new Topics(bootstrap).create(topic);
+        new Topics(bootstrap).produce(topic, 10);
         for (String part : List.of("", "/ready", "/live", "/started")) {
-            HttpResponse<String> health = Web.get(HTTP, "/milena/health" + part);
+            HttpResponse<String> health = server.get("/milena/health" + part);
             assertThat(health.statusCode()).as(health.body()).isEqualTo(200);
             assertThat(health.body()).startsWith("{\"status\":\"UP\"");
         }
-        assertThat(Web.get(HTTP, "/milena/health/other").statusCode()).isEqualTo(404);
-        assertThat(Web.get(HTTP, "/milena/").body()).contains("Ready.", BOOTSTRAP);
-        assertThat(Web.get(HTTP, "/milena/metrics").body()).contains("kafka_server_brokertopicmetrics_messagesin_total{topic=\"" + topic + "\"} 10.0")
+        assertThat(server.get("/milena/health/other").statusCode()).isEqualTo(404);
+        assertThat(server.get("/milena/").body()).contains("Ready.", bootstrap);
+        assertThat(server.get("/milena/metrics").body()).contains("kafka_server_brokertopicmetrics_messagesin_total{topic=\"" + topic + "\"} 10.0")
                 .contains("kafka_server_replicamanager_underreplicatedpartitions 0.0", "kafka_log_log_size{");
     }
 
     private static void readsAndResumes(String protocol, GroupType type) throws Exception {
         String topic = protocol + "-" + Uuid.randomUuid();
-        try (Admin admin = Admin.create(Map.of("bootstrap.servers", BOOTSTRAP))) {
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap))) {
             admin.createTopics(List.of(new NewTopic(topic, 3, (short) 1))).all().get(30, TimeUnit.SECONDS);
             produce(topic, 0, 100);
             assertThat(consume(topic, protocol, 100)).containsExactlyInAnyOrderElementsOf(numbers(0, 100));
@@ -86,24 +82,22 @@ class ClientsIT {
     }
 
     private static void produce(String topic, int first, int count) {
-        try (KafkaProducer<String, String> producer = new KafkaProducer<>(Map.of("bootstrap.servers", BOOTSTRAP), new StringSerializer(), new StringSerializer())) {
+        try (KafkaProducer<String, String> producer = new KafkaProducer<>(Map.of("bootstrap.servers", bootstrap), new StringSerializer(), new StringSerializer())) {
             numbers(first, count).forEach(value -> producer.send(new ProducerRecord<>(topic, value, value)));
         }
     }
 
     private static List<String> consume(String topic, String protocol, int count) {
-        Map<String, Object> config = Map.of("bootstrap.servers", BOOTSTRAP, ConsumerConfig.GROUP_ID_CONFIG, topic,
+        Map<String, Object> config = Map.of("bootstrap.servers", bootstrap, ConsumerConfig.GROUP_ID_CONFIG, topic,
             ConsumerConfig.GROUP_PROTOCOL_CONFIG, protocol, ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest",
             ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, "false");
         List<String> values = new ArrayList<>();
         try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
             consumer.subscribe(List.of(topic));
-            long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-            while (values.size() < count && System.nanoTime() < deadline) {
-                for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofMillis(200))) {
-                    values.add(record.value());
-                }
-            }
+            Wait.until(count + " records of " + topic, () -> {
+                consumer.poll(Duration.ofMillis(200)).forEach(record -> values.add(record.value()));
+                return values.size() >= count;
+            });
             consumer.commitSync();
         }
         return values;

@@ -1,6 +1,5 @@
 package org.milena.tests.server;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -11,6 +10,7 @@ import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.importer.ZipImporter;
 import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.milena.testing.server.AppServer;
 
 /** The EAR that is shipped. */
 final class Ear {
@@ -21,13 +21,10 @@ final class Ear {
     private Ear() {
     }
 
-    static EnterpriseArchive asBuilt() {
-        return ShrinkWrap.create(ZipImporter.class, "milena.ear").importFrom(new File(System.getProperty("milena.test.ear"))).as(EnterpriseArchive.class);
-    }
-
     /** With a test class in its WAR, which Arquillian calls there without a login; otherwise unchanged. */
     static EnterpriseArchive with(Class<?> test) {
-        EnterpriseArchive ear = asBuilt();
+        EnterpriseArchive ear = ShrinkWrap.create(ZipImporter.class, AppServer.EAR_NAME).importFrom(AppServer.ear().toFile())
+                .as(EnterpriseArchive.class);
         WebArchive war = ear.getAsType(WebArchive.class, "milena-web-admin.war");
         String descriptor = text(war.delete(DESCRIPTOR));
         if (!descriptor.contains(EVERYTHING)) {

@@ -9,13 +9,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.milena.testing.Wait;
 
 /** What a client does with topics, from outside. */
 record Topics(String bootstrap) {
@@ -47,7 +47,7 @@ record Topics(String bootstrap) {
         return IntStream.range(0, count).mapToObj(String::valueOf).toList();
     }
 
-    /** Everything in the topic, or what could be read of it in 30 s. */
+    /** Everything in the topic. */
     List<String> read(String topic) {
         List<String> values = new ArrayList<>();
         try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(Map.of("bootstrap.servers", bootstrap), new StringDeserializer(), new StringDeserializer())) {
@@ -55,12 +55,10 @@ record Topics(String bootstrap) {
             consumer.assign(partitions);
             consumer.seekToBeginning(partitions);
             long all = consumer.endOffsets(partitions).values().stream().mapToLong(Long::longValue).sum();
-            long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-            while (values.size() < all && System.nanoTime() < deadline) {
-                for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofMillis(200))) {
-                    values.add(record.value());
-                }
-            }
+            Wait.until(all + " records of " + topic, () -> {
+                consumer.poll(Duration.ofMillis(200)).forEach(record -> values.add(record.value()));
+                return values.size() >= all;
+            });
         }
         return values;
     }

@@ -1,0 +1,47 @@
+package org.milena.tests.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.milena.testing.Ports;
+import org.milena.testing.server.AppServer;
+import org.milena.testing.server.DeploymentException;
+
+/** A broker that cannot start fails its deployment, logs the reason and releases its resources. */
+class FailedDeploymentIT {
+
+    @Test
+    void anInvalidConfigFailsTheDeploymentAndTheLogNamesIt() throws IOException {
+        AppServer server = Servers.SHARED.empty();
+        server.config().put("num.io.threads", "many");
+        assertDeploymentFails(server, "num.io.threads", "many");
+    }
+
+    /** The logs are opened concurrently with the database. They must be closed although the server may keep the failed deployment. */
+    @Test
+    void anUnreachableDatabaseLeavesNoLogOpen() throws IOException {
+        AppServer server = Servers.SHARED.empty();
+        String url = "jdbc:postgresql://127.0.0.1:" + Ports.reserve() + "/none";
+        server.config().put("milena.datasource.url", url);
+        assertDeploymentFails(server, url);
+        Path lock = server.data().resolve("logs/.lock");
+        if (Files.exists(lock)) {
+            try (FileChannel file = FileChannel.open(lock, StandardOpenOption.WRITE)) {
+                assertThat(file.tryLock()).as("the lock of the log directory").isNotNull();
+            }
+        }
+    }
+
+    private static void assertDeploymentFails(AppServer server, String... reason) {
+        assertThatThrownBy(() -> server.deploy(AppServer.ear())).isInstanceOf(DeploymentException.class);
+        server.await("the reason in the log", () -> server.log().stream()
+                .anyMatch(line -> line.contains("Milena does not start: ") && Stream.of(reason).allMatch(line::contains)));
+    }
+}

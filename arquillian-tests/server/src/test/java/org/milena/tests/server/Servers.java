@@ -1,0 +1,31 @@
+package org.milena.tests.server;
+
+import java.io.IOException;
+import java.util.Map;
+import org.milena.testing.server.AppServer;
+import org.milena.testing.server.SharedServer;
+
+/** The server that the tests of this module share. */
+final class Servers {
+
+    static final String ADMIN_PASSWORD = "Passwort für Tests 하늘";
+    static final SharedServer SHARED = new SharedServer(Servers::configure);
+
+    private Servers() {
+    }
+
+    private static void configure(AppServer server) throws IOException {
+        server.config().putAll(Map.of(
+                "group.initial.rebalance.delay.ms", "0",
+                "milena.admin.password", ADMIN_PASSWORD,
+                "milena.login.user.header", "X-Test-User",
+                "milena.login.groups.header", "X-Test-Groups",
+                "milena.login.proxies", "127.0.0.1",
+                "milena.login.roles", "Prüfer-검사:reader"));
+        if (AppServer.isWildFly()) { // none of its stock configurations has both EJB and MicroProfile Health
+            server.editConfiguration("<extension ", "<extension module=\"org.wildfly.extension.microprofile.health-smallrye\"/>$0");
+            server.editConfiguration("<subsystem ",
+                    "<subsystem xmlns=\"urn:wildfly:microprofile-health-smallrye:3.0\" security-enabled=\"false\"/>$0");
+        }
+    }
+}

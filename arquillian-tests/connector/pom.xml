@@ -7,20 +7,8 @@
   <name>Milena :: tests :: the connector in an application of its own, on WildFly and Payara</name>
 
   <properties>
-    <!-- all below 32768, from where the system takes ports for outgoing connections -->
-    <milena.test.wildfly.http>28580</milena.test.wildfly.http>
-    <milena.test.wildfly.https>28543</milena.test.wildfly.https>
-    <milena.test.wildfly.management>28590</milena.test.wildfly.management>
-    <milena.test.payara.admin>28648</milena.test.payara.admin>
-    <milena.test.payara.http>28680</milena.test.payara.http>
-    <milena.test.payara.portbase>28600</milena.test.payara.portbase>
-    <milena.test.wildfly.kafka.port>28700</milena.test.wildfly.kafka.port>
-    <milena.test.payara.kafka.port>28800</milena.test.payara.kafka.port>
-    <milena.test.wildfly.local>28900</milena.test.wildfly.local>
-    <milena.test.payara.local>29000</milena.test.payara.local>
-    <wildfly.home>${project.build.directory}/wildfly-${version.wildfly}</wildfly.home>
-    <payara.home>${project.build.directory}/payara6</payara.home>
-    <payara.domain>${payara.home}/glassfish/domains/milena-test</payara.domain>
+    <!-- Payara is in the second tier. -->
+    <payara.skip>true</payara.skip>
     <skipITs>${skipTests}</skipITs>
     <skipTests>false</skipTests>
   </properties>
@@ -62,27 +50,33 @@
     <dependency><groupId>org.milena</groupId><artifactId>milena-test-support</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId></dependency>
-    <dependency><groupId>org.jboss.arquillian.junit5</groupId><artifactId>arquillian-junit5-container</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.wildfly.arquillian</groupId><artifactId>wildfly-arquillian-container-managed</artifactId><version>5.1.0.Final</version><scope>test</scope></dependency>
-    <dependency><groupId>fish.payara.arquillian</groupId><artifactId>arquillian-payara-server-remote</artifactId><version>3.1</version><scope>test</scope></dependency>
+    <dependency><groupId>org.jboss.shrinkwrap</groupId><artifactId>shrinkwrap-impl-base</artifactId><version>1.2.6</version><scope>test</scope></dependency>
   </dependencies>
 
   <build>
-    <testResources>
-      <testResource><directory>src/test/resources</directory><filtering>true</filtering></testResource>
-    </testResources>
     <plugins>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <id>servers</id>
+            <id>wildfly</id>
             <phase>pre-integration-test</phase>
             <goals><goal>unpack</goal></goals>
             <configuration>
               <skip>${skipITs}</skip>
               <artifactItems>
                 <artifactItem><groupId>org.wildfly</groupId><artifactId>wildfly-dist</artifactId><version>${version.wildfly}</version><type>zip</type></artifactItem>
+              </artifactItems>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
+            <id>payara</id>
+            <phase>pre-integration-test</phase>
+            <goals><goal>unpack</goal></goals>
+            <configuration>
+              <skip>${payara.skip}</skip>
+              <artifactItems>
                 <artifactItem><groupId>fish.payara.distributions</groupId><artifactId>payara</artifactId><version>${version.payara}</version><type>zip</type></artifactItem>
               </artifactItems>
               <outputDirectory>${project.build.directory}</outputDirectory>
@@ -91,46 +85,11 @@
         </executions>
       </plugin>
       <plugin>
-        <groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.5.1</version>
-        <executions>
-          <execution>
-            <id>start</id>
-            <phase>pre-integration-test</phase>
-            <goals><goal>exec</goal></goals>
-            <configuration>
-              <skip>${skipITs}</skip>
-              <executable>${project.basedir}/src/test/scripts/servers</executable>
-              <arguments><argument>start</argument></arguments>
-            </configuration>
-          </execution>
-          <execution>
-            <id>stop</id>
-            <phase>post-integration-test</phase>
-            <goals><goal>exec</goal></goals>
-            <configuration>
-              <skip>${skipITs}</skip>
-              <executable>${project.basedir}/src/test/scripts/servers</executable>
-              <arguments><argument>stop</argument></arguments>
-            </configuration>
-          </execution>
-        </executions>
-        <configuration>
-          <environmentVariables>
-            <WILDFLY_HOME>${wildfly.home}</WILDFLY_HOME>
-            <WILDFLY_KAFKA_PORT>${milena.test.wildfly.kafka.port}</WILDFLY_KAFKA_PORT>
-            <PAYARA_HOME>${payara.home}</PAYARA_HOME>
-            <PAYARA_ADMIN>${milena.test.payara.admin}</PAYARA_ADMIN>
-            <PAYARA_PORTBASE>${milena.test.payara.portbase}</PAYARA_PORTBASE>
-            <PAYARA_KAFKA_PORT>${milena.test.payara.kafka.port}</PAYARA_KAFKA_PORT>
-            <AS_JAVA>${java.home}</AS_JAVA>
-          </environmentVariables>
-        </configuration>
-      </plugin>
-      <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
+          <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+          <runOrder>alphabetical</runOrder>
           <systemPropertyVariables>
-            <milena.long>${milena.long}</milena.long>
             <milena.test.ear>${project.basedir}/../../ear/target/milena.ear</milena.test.ear>
             <milena.test.rar>${project.basedir}/../../jca-connector/rar/target/milena-connector.rar</milena.test.rar>
             <milena.test.kafka.libs>${project.basedir}/../kafka-libs/target</milena.test.kafka.libs>
@@ -139,41 +98,30 @@
           </systemPropertyVariables>
         </configuration>
         <executions>
+          <!-- On WildFly, a test's tag decides its tier. -->
           <execution>
             <id>wildfly</id>
             <goals><goal>integration-test</goal></goals>
             <configuration>
-              <classpathDependencyExcludes>
-                <classpathDependencyExclude>fish.payara.arquillian:*</classpathDependencyExclude>
-              </classpathDependencyExcludes>
               <reportNameSuffix>WildFly</reportNameSuffix>
               <systemPropertyVariables>
-                <arquillian.launch>wildfly</arquillian.launch>
                 <milena.test.server>wildfly</milena.test.server>
-                <milena.test.local.ports>${milena.test.wildfly.local}</milena.test.local.ports>
-                <milena.test.url>http://127.0.0.1:${milena.test.wildfly.http}</milena.test.url>
-                <milena.test.server.home>${wildfly.home}</milena.test.server.home>
-                <milena.test.data>${wildfly.home}/standalone/data/milena</milena.test.data>
-                <milena.test.bootstrap>127.0.0.1:${milena.test.wildfly.kafka.port}</milena.test.bootstrap>
+                <milena.test.server.home>${project.build.directory}/wildfly-${version.wildfly}</milena.test.server.home>
               </systemPropertyVariables>
             </configuration>
           </execution>
+          <!-- On Payara, the profile does. -->
           <execution>
             <id>payara</id>
             <goals><goal>integration-test</goal></goals>
             <configuration>
-              <classpathDependencyExcludes>
-                <classpathDependencyExclude>org.wildfly.arquillian:*</classpathDependencyExclude>
-              </classpathDependencyExcludes>
+              <groups>any() | none()</groups>
+              <excludedGroups>none</excludedGroups>
+              <skipITs>${payara.skip}</skipITs>
               <reportNameSuffix>Payara</reportNameSuffix>
               <systemPropertyVariables>
-                <arquillian.launch>payara</arquillian.launch>
                 <milena.test.server>payara</milena.test.server>
-                <milena.test.local.ports>${milena.test.payara.local}</milena.test.local.ports>
-                <milena.test.url>http://127.0.0.1:${milena.test.payara.http}</milena.test.url>
-                <milena.test.server.home>${payara.home}</milena.test.server.home>
-                <milena.test.data>${payara.domain}/milena</milena.test.data>
-                <milena.test.bootstrap>127.0.0.1:${milena.test.payara.kafka.port}</milena.test.bootstrap>
+                <milena.test.server.home>${project.build.directory}/payara6</milena.test.server.home>
               </systemPropertyVariables>
             </configuration>
           </execution>
@@ -185,4 +133,15 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>second-tier</id>
+      <properties><payara.skip>${skipITs}</payara.skip></properties>
+    </profile>
+    <profile>
+      <id>long</id>
+      <properties><payara.skip>${skipITs}</payara.skip></properties>
+    </profile>
+  </profiles>
 </project>

@@ -1,41 +1,55 @@
 package org.milena.tests.connector;
 
-import java.io.File;
 import java.io.IOException;
 import java.net.http.HttpResponse;
-import java.nio.file.Path;
-import java.util.List;
+import java.nio.file.Files;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
-import org.jboss.shrinkwrap.api.exporter.ZipExporter;
 import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
 import org.jboss.shrinkwrap.api.spec.JavaArchive;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
-import org.milena.tests.server.LocalServer;
+import org.milena.testing.server.AppServer;
+import org.milena.tests.server.Servers;
 
 /** An application with a connector and an XA data source of its own, beside Milena's EAR on a server that is the test's alone. */
 final class AccountsApplication implements AutoCloseable {
 
     private static final String EAR = "accounts.ear";
-    /** Soft references are cleared at once: else they keep class loaders until the memory is needed. */
-    private static final String TOOL_OPTIONS = "-XX:SoftRefLRUPolicyMSPerMB=0";
 
-    final LocalServer server;
-    private final Path directory;
+    final AppServer server;
     /** Whether the application has a message-driven bean when it is deployed next. */
     private boolean withBookings;
 
-    /** @param directory empty, and the test's own */
-    AccountsApplication(Path directory, boolean withBookings) throws Exception {
-        this.directory = directory.toAbsolutePath();
+    AccountsApplication(String label, boolean withBookings) throws IOException {
         this.withBookings = withBookings;
-        this.server = LocalServer.in(directory, TOOL_OPTIONS, List.of());
+        this.server = Servers.dedicated(label);
+        server.jvmOptions().add("-XX:SoftRefLRUPolicyMSPerMB=0"); // soft references would keep class loaders until the memory is needed
     }
 
     /** Its database is on disk when a commit returns, or it would forget what it had promised (rules 21). */
-    void install() throws Exception {
-        server.install("jdbc:h2:file:" + directory + "/accounts;WRITE_DELAY=0;DB_CLOSE_DELAY=-1;OPTIMIZE_REUSE_RESULTS=FALSE",
-                List.of(LocalServer.MILENA, archive()));
+    void install() throws IOException {
+        String url = "jdbc:h2:file:" + server.directory() + "/accounts;WRITE_DELAY=0;DB_CLOSE_DELAY=-1;OPTIMIZE_REUSE_RESULTS=FALSE";
+        if (AppServer.isWildFly()) {
+            server.editConfiguration("<drivers>", """
+                <xa-datasource jndi-name="java:jboss/datasources/accounts" pool-name="accounts">
+                    <xa-datasource-property name="URL">%s</xa-datasource-property>
+                    <driver>h2</driver>
+                    <security user-name="sa" password="sa"/>
+                </xa-datasource>
+                <drivers>""".formatted(url));
+            server.start();
+        } else {
+            server.start();
+            // H2's threads keep the class loader of its first user. The ping makes that the server, not the application.
+            server.administer(Files.writeString(server.directory().resolve("accounts.asadmin"), """
+                create-jdbc-connection-pool --restype javax.sql.XADataSource --datasourceclassname org.h2.jdbcx.JdbcDataSource \
+                --property 'user=sa:password=sa:URL=%s' accounts
+                create-jdbc-resource --connectionpoolid accounts jdbc/accounts
+                ping-connection-pool accounts
+                """.formatted(url.replaceAll("[:=;]", "\\\\$0"))));
+        }
+        server.deploy(AppServer.ear());
+        deploy();
     }
 
     /** After the server was halted. */
@@ -55,24 +69,21 @@ final class AccountsApplication implements AutoCloseable {
         });
     }
 
-    private Path archive() {
-        Path ear = directory.resolve(EAR);
+    private EnterpriseArchive archive() {
         Class<?>[] beans = withBookings ? new Class<?>[] {Accounts.class, Halt.class, Bookings.class} : new Class<?>[] {Accounts.class, Halt.class};
-        ShrinkWrap.create(EnterpriseArchive.class, EAR)
-                .addAsModule(new File(System.getProperty("milena.test.rar")), "milena-connector.rar")
+        return ShrinkWrap.create(EnterpriseArchive.class, EAR)
+                .addAsModule(Servers.RAR.toFile(), "milena-connector.rar")
                 .addAsModule(ShrinkWrap.create(JavaArchive.class, "accounts-ejb.jar").addClasses(beans)
                         .setManifest(new StringAsset("Dependencies: org.jboss.ironjacamar.impl\n"))) // WildFly's, for Halt
-                .addAsModule(ShrinkWrap.create(WebArchive.class, "accounts.war").addClass(AccountsServlet.class))
-                .as(ZipExporter.class).exportTo(ear.toFile(), true);
-        return ear;
+                .addAsModule(ShrinkWrap.create(WebArchive.class, "accounts.war").addClass(AccountsServlet.class));
     }
 
     void undeploy() throws Exception {
         server.undeploy(EAR);
     }
 
-    void deploy() throws Exception {
-        server.deploy(archive());
+    void deploy() throws IOException {
+        Servers.deploy(server, archive());
     }
 
     /** From now on the application has a message-driven bean. */

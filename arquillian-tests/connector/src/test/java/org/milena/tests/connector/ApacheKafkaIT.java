@@ -3,12 +3,8 @@ package org.milena.tests.connector;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.File;
 import java.io.IOException;
-import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -26,15 +22,8 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.jboss.arquillian.container.test.api.Deployer;
-import org.jboss.arquillian.container.test.api.Deployment;
-import org.jboss.arquillian.container.test.api.RunAsClient;
-import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
-import org.jboss.arquillian.test.api.ArquillianResource;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
-import org.jboss.shrinkwrap.api.importer.ZipImporter;
-import org.jboss.shrinkwrap.api.spec.ResourceAdapterArchive;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
@@ -45,14 +34,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.testing.KafkaPeer;
+import org.milena.testing.Ports;
+import org.milena.testing.Wait;
+import org.milena.testing.server.AppServer;
+import org.milena.tests.server.Servers;
 
 /** Apache Kafka in Milena's place: the connector works with the transactions that Kafka has, and refuses those that it has not. The adapter stands alone. */
-@ArquillianTest
-@RunAsClient
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ApacheKafkaIT {
 
-    private static final int PORT = Integer.getInteger("milena.test.local.ports") + 60;
+    private static final int PORT = Ports.reserveBlock(2);
     private static final String BOOTSTRAP = "127.0.0.1:" + PORT;
     private static final TopicPartition TOPIC = new TopicPartition("notes", 0);
 
@@ -60,19 +51,10 @@ class ApacheKafkaIT {
     static Path directory;
 
     private static KafkaPeer kafka;
-
-    @ArquillianResource
-    private Deployer deployer;
-
-    @Deployment(name = "connector", managed = false, testable = false)
-    static ResourceAdapterArchive connector() {
-        return ShrinkWrap.create(ZipImporter.class, "milena-connector.rar").importFrom(new File(System.getProperty("milena.test.rar")))
-                .as(ResourceAdapterArchive.class);
-    }
+    private static AppServer server;
 
     /** Connection factories of each kind, and a message-driven bean without a transaction. */
-    @Deployment(name = "kafka", managed = false, testable = false)
-    static WebArchive application() {
+    private static WebArchive application() {
         StringBuilder factories = new StringBuilder();
         for (String support : List.of("NoTransaction", "LocalTransaction", "XATransaction")) {
             factories.append("""
@@ -93,8 +75,7 @@ class ApacheKafkaIT {
     }
 
     /** The same bean with a transaction. */
-    @Deployment(name = "refused", managed = false, testable = false)
-    static WebArchive transacted() {
+    private static WebArchive transacted() {
         return archive("refused.war", "Required");
     }
 
@@ -126,9 +107,10 @@ class ApacheKafkaIT {
 
     @BeforeAll
     static void start() throws Exception {
-        Assumptions.assumeTrue(System.getProperty("milena.test.server").equals("wildfly"), "on WildFly only: what Kafka can do does not depend on the server");
+        Assumptions.assumeTrue(AppServer.isWildFly(), "on WildFly only: what Kafka can do does not depend on the server");
         kafka = new KafkaPeer(directory.resolve("kafka"), PORT);
         kafka.start();
+        server = Servers.SHARED.empty();
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", BOOTSTRAP, "default.api.timeout.ms", 90_000))) {
             admin.createTopics(List.of(new NewTopic(TOPIC.topic(), 1, (short) 1), new NewTopic("forwarder-in", 1, (short) 1),
                     new NewTopic("forwarder-out", 1, (short) 1))).all().get(90, TimeUnit.SECONDS);
@@ -149,9 +131,8 @@ class ApacheKafkaIT {
     }
 
     private static HttpResponse<String> send(String support, String value, String more) throws IOException, InterruptedException {
-        URI uri = URI.create(System.getProperty("milena.test.url") + "/kafka/send?topic=" + TOPIC.topic() + "&value=" + value + more
+        return server.get("/kafka/send?topic=" + TOPIC.topic() + "&value=" + value + more
                 + "&factory=" + URLEncoder.encode("java:app/kafka/" + support, StandardCharsets.UTF_8));
-        return HttpClient.newHttpClient().send(HttpRequest.newBuilder(uri).timeout(Duration.ofSeconds(60)).build(), HttpResponse.BodyHandlers.ofString());
     }
 
     private static void assertSent(String support, String value, boolean rollback) throws Exception {
@@ -167,11 +148,10 @@ class ApacheKafkaIT {
                 new StringDeserializer(), new StringDeserializer())) {
             consumer.assign(List.of(partition));
             consumer.seekToBeginning(List.of(partition));
-            long deadline = System.nanoTime() + Duration.ofSeconds(60).toNanos();
-            while (values.size() < count || consumer.position(partition) < consumer.endOffsets(List.of(partition)).get(partition)) {
-                assertThat(System.nanoTime()).as("%s of %s", values, count).isLessThan(deadline);
+            Wait.until(count + " records of " + partition, Wait.TIMEOUT, () -> {
                 consumer.poll(Duration.ofMillis(100)).forEach(record -> values.add(record.value()));
-            }
+                return values.size() >= count && consumer.position(partition) >= consumer.endOffsets(List.of(partition)).get(partition);
+            }, () -> values);
         }
         return values;
     }
@@ -179,8 +159,8 @@ class ApacheKafkaIT {
     @Test
     @Order(1)
     void withoutTransactionsASendIsDoneWhateverBecomesOfTheBeansTransaction() throws Exception {
-        deployer.deploy("connector");
-        deployer.deploy("kafka");
+        server.deploy(Servers.RAR);
+        Servers.deploy(server, application());
         assertSent("NoTransaction", "a", false);
         assertSent("NoTransaction", "b", true);
         assertThat(read(TOPIC, "read_committed", 2)).containsExactly("a", "b");
@@ -242,8 +222,7 @@ class ApacheKafkaIT {
     @Order(6)
     void aBeanWithATransactionIsRefusedWhenItIsDeployed() throws Exception {
         String message = documented("A bean whose method has @TransactionAttribute(NOT_SUPPORTED) can consume from there");
-        assertThatThrownBy(() -> deployer.deploy("refused")).hasStackTraceContaining("Group forwarder: ").hasStackTraceContaining(message);
-        deployer.undeploy("kafka");
-        deployer.undeploy("connector");
+        assertThatThrownBy(() -> Servers.deploy(server, transacted())).hasMessageContainingAll("Group forwarder: ", message);
+        Servers.SHARED.empty(); // before Kafka stops
     }
 }

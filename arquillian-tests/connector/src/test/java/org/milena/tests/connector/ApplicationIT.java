@@ -2,11 +2,7 @@ package org.milena.tests.connector;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.File;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,66 +13,51 @@ import java.util.Map;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
-import org.jboss.arquillian.container.test.api.Deployer;
-import org.jboss.arquillian.container.test.api.Deployment;
-import org.jboss.arquillian.container.test.api.RunAsClient;
-import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
-import org.jboss.arquillian.test.api.ArquillianResource;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
-import org.jboss.shrinkwrap.api.importer.ZipImporter;
 import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
 import org.jboss.shrinkwrap.api.spec.JavaArchive;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.milena.testing.Wait;
+import org.milena.testing.server.AppServer;
+import org.milena.tests.server.Servers;
 
 /** An application of its own beside the broker's EAR, as both are shipped: the resource adapter, which brings its API, is a module of the application's EAR. */
-@ArquillianTest
-@RunAsClient
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ApplicationIT {
 
-    private static final int KAFKA_PORT = Integer.parseInt(System.getProperty("milena.test.bootstrap").split(":")[1]);
-    private static final String URL = System.getProperty("milena.test.url");
-    private static final HttpClient HTTP = HttpClient.newHttpClient();
+    private static AppServer server;
 
-    @ArquillianResource
-    private Deployer deployer;
-
-    @Deployment(name = "broker", managed = false, testable = false)
-    static EnterpriseArchive broker() {
-        return ShrinkWrap.create(ZipImporter.class, "milena.ear").importFrom(new File(System.getProperty("milena.test.ear"))).as(EnterpriseArchive.class);
+    @BeforeAll
+    static void acquireServer() throws IOException {
+        server = Servers.SHARED.empty();
     }
 
-    @Deployment(name = "orders", managed = false, testable = false)
-    static EnterpriseArchive orders() {
+    private static EnterpriseArchive orders() {
         return ShrinkWrap.create(EnterpriseArchive.class, "orders.ear")
-                .addAsModule(new File(System.getProperty("milena.test.rar")), "milena-connector.rar")
+                .addAsModule(Servers.RAR.toFile(), "milena-connector.rar")
                 .addAsModule(ShrinkWrap.create(JavaArchive.class, "orders-ejb.jar").addClass(Orders.class))
                 .addAsModule(ShrinkWrap.create(WebArchive.class, "orders.war").addClass(OrdersServlet.class));
     }
 
     private static HttpResponse<String> send(String by, String topic, String value, String count) throws IOException, InterruptedException {
-        URI uri = URI.create(URL + "/orders/send?by=" + by + "&topic=" + topic + "&value=" + value + "&count=" + count);
-        return HTTP.send(HttpRequest.newBuilder(uri).timeout(Duration.ofSeconds(60)).build(), HttpResponse.BodyHandlers.ofString());
+        return server.get("/orders/send?by=" + by + "&topic=" + topic + "&value=" + value + "&count=" + count);
     }
 
     /** The first send to a broker that has just been deployed: the application gives up after 5 s, and a busy machine may need more. */
-    private static HttpResponse<String> sendFirst(String by, String topic, String value) throws IOException, InterruptedException {
-        long deadline = System.nanoTime() + Duration.ofSeconds(120).toNanos();
-        HttpResponse<String> answer = send(by, topic, value, "1");
-        while (answer.statusCode() == 503 && System.nanoTime() < deadline) {
-            answer = send(by, topic, value, "1");
-        }
+    private static HttpResponse<String> sendFirst(String by, String topic, String value) {
+        HttpResponse<String> answer = Wait.forValue("the broker", () -> send(by, topic, value, "1"), response -> response.statusCode() != 503);
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
         return answer;
     }
 
     /** Established TCP connections to the broker's port, of whichever process. */
     private static List<String> connectionsToTheBroker() throws IOException {
-        String port = String.format(":%04X", KAFKA_PORT);
+        String port = String.format(":%04X", Integer.parseInt(server.bootstrap().split(":")[1]));
         List<String> found = new ArrayList<>();
         for (String table : List.of("/proc/net/tcp", "/proc/net/tcp6")) {
             for (String line : Files.readAllLines(Path.of(table))) {
@@ -92,7 +73,7 @@ class ApplicationIT {
     @Test
     @Order(1)
     void theApplicationMayBeThereBeforeTheBrokerAndIsToldSo() throws Exception {
-        deployer.deploy("orders");
+        Servers.deploy(server, orders());
         HttpResponse<String> answer = send("vm", "orders", "v", "1");
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(503);
         assertThat(answer.body()).contains("No Milena runs in this server").contains("deploy milena.ear, or set bootstrapServers");
@@ -101,7 +82,7 @@ class ApplicationIT {
     @Test
     @Order(2)
     void itSendsWithinItsTransactionsToTheBrokerInTheSameServerWithoutASocket() throws Exception {
-        deployer.deploy("broker");
+        server.deploy(AppServer.ear());
         assertThat(sendFirst("vm", "orders", "a").body().strip()).matches("orders-0@\\d+");
         HttpResponse<String> rolledBack = send("vm", "orders", "never", "3&rollback");
         assertThat(rolledBack.body().lines()).as(rolledBack.body()).hasSize(3);
@@ -122,17 +103,17 @@ class ApplicationIT {
     @Order(4)
     void whatWasCommittedIsThereInOrderForKafkasConsumer() {
         List<String> values = new ArrayList<>();
-        try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(Map.of("bootstrap.servers", "127.0.0.1:" + KAFKA_PORT,
+        try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(Map.of("bootstrap.servers", server.bootstrap(),
                 "isolation.level", "read_committed"),
                 new StringDeserializer(), new StringDeserializer())) {
             TopicPartition partition = new TopicPartition("orders", 0);
             consumer.assign(List.of(partition));
             consumer.seekToBeginning(List.of(partition));
             long end = consumer.endOffsets(List.of(partition)).get(partition);
-            long deadline = System.nanoTime() + Duration.ofSeconds(30).toNanos();
-            while (consumer.position(partition) < end && System.nanoTime() < deadline) {
+            Wait.until("the end of " + partition, () -> {
                 consumer.poll(Duration.ofMillis(200)).forEach(r -> values.add(r.key() + "=" + r.value() + new String(r.headers().lastHeader("from").value())));
-            }
+                return consumer.position(partition) >= end;
+            });
         }
         List<String> expected = new ArrayList<>(List.of("k=a0orders"));
         for (int i = 0; i < 100; i++) {
@@ -145,13 +126,13 @@ class ApplicationIT {
     @Test
     @Order(5)
     void withoutTheBrokerSendsFailWithTheReasonAndWithANewOneTheyGoOn() throws Exception {
-        deployer.undeploy("broker");
+        server.undeploy(AppServer.EAR_NAME);
         for (String by : List.of("vm", "socket")) {
             HttpResponse<String> answer = send(by, "orders", "lost", "1");
             assertThat(answer.statusCode()).as(answer.body()).isEqualTo(503);
             assertThat(answer.body()).contains(by.equals("vm") ? "No Milena runs in this server" : "can't be reached");
         }
-        deployer.deploy("broker");
+        server.deploy(AppServer.ear());
         for (String by : List.of("vm", "socket")) {
             sendFirst(by, "orders", "d");
         }
@@ -160,15 +141,9 @@ class ApplicationIT {
     @Test
     @Order(6)
     void theApplicationMayGoAndComeBack() throws Exception {
-        deployer.undeploy("orders");
-        long deadline = System.nanoTime() + Duration.ofSeconds(20).toNanos();
-        while (!connectionsToTheBroker().isEmpty()) {
-            assertThat(System.nanoTime()).as(connectionsToTheBroker().toString()).isLessThan(deadline);
-            Thread.onSpinWait();
-        }
-        deployer.deploy("orders");
+        server.undeploy("orders.ear");
+        Wait.forValue("the end of its connections", ApplicationIT::connectionsToTheBroker, List::isEmpty);
+        Servers.deploy(server, orders());
         sendFirst("vm", "orders", "e");
-        deployer.undeploy("orders");
-        deployer.undeploy("broker");
     }
 }

@@ -3,11 +3,7 @@ package org.milena.tests.connector;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.File;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -37,49 +33,41 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.h2.jdbcx.JdbcDataSource;
-import org.jboss.arquillian.container.test.api.Deployer;
-import org.jboss.arquillian.container.test.api.Deployment;
-import org.jboss.arquillian.container.test.api.RunAsClient;
-import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
-import org.jboss.arquillian.test.api.ArquillianResource;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
-import org.jboss.shrinkwrap.api.importer.ZipImporter;
 import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
 import org.jboss.shrinkwrap.api.spec.JavaArchive;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.milena.testing.Wait;
+import org.milena.testing.server.AppServer;
+import org.milena.testing.server.DeploymentException;
+import org.milena.tests.server.Servers;
 
 /** Message-driven beans of an application beside the broker's EAR: what they take, what they write and what they send on agree. */
-@ArquillianTest
-@RunAsClient
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class InboundIT {
 
-    private static final String BOOTSTRAP = System.getProperty("milena.test.bootstrap");
-    private static final HttpClient HTTP = HttpClient.newHttpClient();
     private static final List<String> CODECS = List.of("none", "gzip", "snappy", "lz4", "zstd");
 
-    @ArquillianResource
-    private Deployer deployer;
+    private static AppServer server;
 
-    @Deployment(name = "broker", managed = false, testable = false)
-    static EnterpriseArchive broker() {
-        return ShrinkWrap.create(ZipImporter.class, "milena.ear").importFrom(new File(System.getProperty("milena.test.ear"))).as(EnterpriseArchive.class);
+    @BeforeAll
+    static void acquireServer() throws IOException {
+        server = Servers.SHARED.empty();
     }
 
-    @Deployment(name = "inbound", managed = false, testable = false)
-    static EnterpriseArchive inbound() throws Exception {
+    private static EnterpriseArchive inbound() throws Exception {
         return application("inbound", ShrinkWrap.create(JavaArchive.class, "inbound-ejb.jar").addClasses(org.milena.tests.connector.Order.class, OrderBean.class,
                 OrderBatchBean.class, OrderRows.class));
     }
 
     /** The same, but for a number that is none. */
-    @Deployment(name = "misconfigured", managed = false, testable = false)
-    static EnterpriseArchive misconfigured() throws Exception {
+    private static EnterpriseArchive misconfigured() throws Exception {
         return application("misconfigured", ShrinkWrap.create(JavaArchive.class, "misconfigured-ejb.jar").addClasses(org.milena.tests.connector.Order.class,
                 OrderBatchBean.class, OrderRows.class).addAsManifestResource(new StringAsset("""
                 <ejb-jar xmlns="https://jakarta.ee/xml/ns/jakartaee" version="4.0">
@@ -99,8 +87,7 @@ class InboundIT {
     }
 
     /** It declares a topic, by a descriptor, with a setting that topics don't have. */
-    @Deployment(name = "misdeclared", managed = false, testable = false)
-    static EnterpriseArchive misdeclared() throws Exception {
+    private static EnterpriseArchive misdeclared() throws Exception {
         return application("misdeclared", ShrinkWrap.create(JavaArchive.class, "misdeclared-ejb.jar").addClasses(org.milena.tests.connector.Order.class,
                 OrderBatchBean.class, OrderRows.class).addAsManifestResource(new StringAsset("""
                 <ejb-jar xmlns="https://jakarta.ee/xml/ns/jakartaee" version="4.0">
@@ -122,30 +109,26 @@ class InboundIT {
 
     private static EnterpriseArchive application(String name, JavaArchive beans) throws Exception {
         return ShrinkWrap.create(EnterpriseArchive.class, name + ".ear")
-                .addAsModule(new File(System.getProperty("milena.test.rar")), "milena-connector.rar")
+                .addAsModule(Servers.RAR.toFile(), "milena-connector.rar")
                 .addAsModule(beans)
                 .addAsModule(ShrinkWrap.create(WebArchive.class, name + ".war").addClass(OrderRowsServlet.class))
                 .addAsLibrary(Path.of(JdbcDataSource.class.getProtectionDomain().getCodeSource().getLocation().toURI()).toFile(), "h2.jar");
     }
 
     private static List<String> rows() throws IOException, InterruptedException {
-        HttpRequest request = HttpRequest.newBuilder(URI.create(System.getProperty("milena.test.url") + "/inbound/rows")).timeout(Duration.ofSeconds(30)).build();
-        HttpResponse<String> answer = HTTP.send(request, HttpResponse.BodyHandlers.ofString());
+        HttpResponse<String> answer = server.get("/inbound/rows");
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
         return answer.body().lines().toList();
     }
 
     /** Waits until so many are there, and both groups are at the end, so that none comes on top. */
     private static List<String> awaitRows(int count) throws Exception {
-        long deadline = System.nanoTime() + Duration.ofSeconds(120).toNanos();
-        while (rows().size() < count || !atTheEnd("order-bean") || !atTheEnd("order-batch-bean")) {
-            assertThat(System.nanoTime()).as("%s of %s rows", rows().size(), count).isLessThan(deadline);
-        }
+        server.await(count + " rows", () -> rows().size() >= count && atTheEnd("order-bean") && atTheEnd("order-batch-bean"));
         return rows();
     }
 
     private static boolean atTheEnd(String group) throws Exception {
-        try (Admin admin = Admin.create(Map.of("bootstrap.servers", BOOTSTRAP)); KafkaConsumer<String, String> consumer = consumer()) {
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", server.bootstrap())); KafkaConsumer<String, String> consumer = consumer()) {
             Set<TopicPartition> partitions = Set.of(new TopicPartition("orders-in", 0), new TopicPartition("orders-in", 1));
             Map<TopicPartition, OffsetAndMetadata> committed = admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata().get();
             Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
@@ -154,7 +137,7 @@ class InboundIT {
     }
 
     private static KafkaConsumer<String, String> consumer() {
-        return new KafkaConsumer<>(Map.of("bootstrap.servers", BOOTSTRAP, "isolation.level", "read_committed"), new StringDeserializer(), new StringDeserializer());
+        return new KafkaConsumer<>(Map.of("bootstrap.servers", server.bootstrap(), "isolation.level", "read_committed"), new StringDeserializer(), new StringDeserializer());
     }
 
     private static List<ConsumerRecord<String, String>> read(String topic) {
@@ -164,17 +147,16 @@ class InboundIT {
             consumer.assign(partitions);
             consumer.seekToBeginning(partitions);
             Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
-            long deadline = System.nanoTime() + Duration.ofSeconds(30).toNanos();
-            while (partitions.stream().anyMatch(p -> consumer.position(p) < ends.get(p))) {
+            Wait.until("the end of " + topic, () -> {
                 consumer.poll(Duration.ofMillis(200)).forEach(all::add);
-                assertThat(System.nanoTime()).isLessThan(deadline);
-            }
+                return partitions.stream().allMatch(p -> consumer.position(p) >= ends.get(p));
+            });
         }
         return all;
     }
 
     private static void send(String codec, int partition, List<String> values) {
-        try (KafkaProducer<String, String> producer = new KafkaProducer<>(Map.of("bootstrap.servers", BOOTSTRAP, "compression.type", codec, "linger.ms", "20"),
+        try (KafkaProducer<String, String> producer = new KafkaProducer<>(Map.of("bootstrap.servers", server.bootstrap(), "compression.type", codec, "linger.ms", "20"),
                 new StringSerializer(), new StringSerializer())) {
             values.forEach(value -> producer.send(new ProducerRecord<>("orders-in", partition, "k", value)));
         }
@@ -188,24 +170,24 @@ class InboundIT {
     @Test
     @Order(0)
     void aNumberThatIsNoneIsToldWhenTheBeanIsDeployed() throws Exception {
-        assertNotDeployed("misconfigured", "deliveryCountLimit must be a whole number from 0 to 2147483647, not ");
+        assertNotDeployed(misconfigured(), "deliveryCountLimit must be a whole number from 0 to 2147483647, not ");
     }
 
-    private void assertNotDeployed(String application, String message) {
-        if (System.getProperty("milena.test.server").equals("wildfly")) {
-            assertThatThrownBy(() -> deployer.deploy(application)).hasStackTraceContaining(message);
-        } else {
-            assertThatThrownBy(() -> deployer.deploy(application)).hasStackTraceContaining("server.log");
-            assertThat(Path.of(System.getProperty("milena.test.data")).resolveSibling("logs/server.log")).content().contains(message);
+    private static void assertNotDeployed(EnterpriseArchive application, String message) throws IOException {
+        assertThatThrownBy(() -> Servers.deploy(server, application)).isInstanceOf(DeploymentException.class)
+                .hasMessageContaining(AppServer.isWildFly() ? message : "server.log");
+        server.awaitLog(message);
+        if (AppServer.isWildFly()) {
+            server.undeploy(application.getName());
         }
     }
 
     @Test
     @Order(1)
     void theBeansMayBeThereBeforeTheBroker() throws Exception {
-        deployer.deploy("inbound");
+        Servers.deploy(server, inbound());
         assertThat(rows()).isEmpty();
-        deployer.deploy("broker");
+        server.deploy(AppServer.ear());
     }
 
     /** Before anybody sends or reads. */
@@ -213,11 +195,8 @@ class InboundIT {
     @Order(2)
     void theTopicsAreMadeAsTheApplicationDeclaresThem() throws Exception {
         ConfigResource in = new ConfigResource(ConfigResource.Type.TOPIC, "orders-in");
-        try (Admin admin = Admin.create(Map.of("bootstrap.servers", BOOTSTRAP))) {
-            long deadline = System.nanoTime() + Duration.ofSeconds(30).toNanos();
-            while (!admin.listTopics().names().get().containsAll(Set.of("orders-in", "orders-out"))) {
-                assertThat(System.nanoTime()).as("the application has its topics").isLessThan(deadline);
-            }
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", server.bootstrap()))) {
+            server.await("the declared topics", () -> admin.listTopics().names().get().containsAll(Set.of("orders-in", "orders-out")));
             Map<String, TopicDescription> topics = admin.describeTopics(List.of("orders-in", "orders-out")).allTopicNames().get();
             assertThat(topics.get("orders-in").partitions()).hasSize(2);
             assertThat(topics.get("orders-out").partitions()).hasSize(3);
@@ -256,7 +235,7 @@ class InboundIT {
     /** Producer id and epoch of transactions with records in the topic, by its files; of all, or of those that are committed. */
     private static Set<String> branches(String topic, boolean committed) throws IOException {
         Set<String> branches = new HashSet<>();
-        try (Stream<Path> files = Files.walk(Path.of(System.getProperty("milena.test.data")))) {
+        try (Stream<Path> files = Files.walk(server.data())) {
             for (Path file : files.filter(f -> f.getParent().getFileName().toString().matches(topic + "-\\d+") && f.toString().endsWith(".log")).toList()) {
                 Map<Long, String> open = new HashMap<>();
                 try (FileRecords records = FileRecords.open(file.toFile(), false)) {
@@ -303,9 +282,9 @@ class InboundIT {
     @Test
     @Order(6)
     void aRedeployedApplicationGoesOnWhereItStopped() throws Exception {
-        deployer.undeploy("inbound");
+        server.undeploy("inbound.ear");
         send("zstd", 1, List.of(order("later", false)));
-        deployer.deploy("inbound");
+        Servers.deploy(server, inbound());
         assertThat(awaitRows(2)).contains("single:later", "batch:later").doesNotHaveDuplicates();
         assertThat(read("orders-out")).extracting(ConsumerRecord::value).contains("later").doesNotHaveDuplicates();
     }
@@ -314,8 +293,8 @@ class InboundIT {
     @Order(7)
     void theBrokerMayGoAndComeBack() throws Exception {
         int before = rows().size();
-        deployer.undeploy("broker");
-        deployer.deploy("broker");
+        server.undeploy(AppServer.EAR_NAME);
+        server.deploy(AppServer.ear());
         send("lz4", 0, List.of(order("latest", false)));
         assertThat(awaitRows(before + 2)).hasSize(before + 2).contains("single:latest", "batch:latest").doesNotHaveDuplicates();
     }
@@ -323,9 +302,8 @@ class InboundIT {
     /** Alone: Payara must be told otherwise which of two resource adapters feeds the bean. */
     @Test
     @Order(8)
-    void aTopicThatTheBrokerRefusesIsToldWhenItsApplicationIsDeployed() {
-        deployer.undeploy("inbound");
-        assertNotDeployed("misdeclared", "Topic misdeclared can't be made as it is declared: Unknown topic config name: retention");
-        deployer.undeploy("broker");
+    void aTopicThatTheBrokerRefusesIsToldWhenItsApplicationIsDeployed() throws Exception {
+        server.undeploy("inbound.ear");
+        assertNotDeployed(misdeclared(), "Topic misdeclared can't be made as it is declared: Unknown topic config name: retention");
     }
 }

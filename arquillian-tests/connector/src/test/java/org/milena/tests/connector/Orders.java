@@ -12,6 +12,7 @@ import org.milena.connector.MilenaConnectionFactory;
 import org.milena.connector.MilenaException;
 import org.milena.connector.OutboundRecord;
 import org.milena.connector.RecordMetadata;
+import org.milena.tests.server.Servers;
 
 /**
  * A bean as an application has it: its factories are defined beside it, one for the broker in the server, within the bean's transaction, and
@@ -23,7 +24,8 @@ import org.milena.connector.RecordMetadata;
         properties = "deliveryTimeoutMs=5000")
 @ConnectionFactoryDefinition(name = "java:app/remote", interfaceName = "org.milena.connector.MilenaConnectionFactory",
         resourceAdapter = "#milena-connector", transactionSupport = TransactionSupportLevel.NoTransaction, maxPoolSize = 5, minPoolSize = 0,
-        properties = {"bootstrapServers=127.0.0.1:28700,127.0.0.1:28800", "clientId=orders", "deliveryTimeoutMs=5000"})
+        properties = {"bootstrapServers=127.0.0.1:" + Servers.WILDFLY_KAFKA_PORT + ",127.0.0.1:" + Servers.PAYARA_KAFKA_PORT,
+                "clientId=orders", "deliveryTimeoutMs=5000"})
 public class Orders {
 
     @Resource(lookup = "java:app/milena")

@@ -2,7 +2,6 @@ package org.milena.tests.connector;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,8 +13,9 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.milena.tests.server.LocalServer;
+import org.milena.testing.Seeds;
+import org.milena.testing.server.AppServer;
+import org.milena.tests.server.Recovery;
 
 /**
  * An application that has received and sent leaves nothing when it is undeployed: no thread, no class loader, nothing at the recovery manager, which
@@ -23,21 +23,18 @@ import org.milena.tests.server.LocalServer;
  */
 class UndeployIT {
 
-    @TempDir
-    Path directory;
-
     /** Of the application and of the adapter in it: those which a class loader still has when all is collected that can be. */
-    private static List<String> classes(LocalServer server) throws Exception {
+    private static List<String> classes(AppServer server) throws Exception {
         server.jcmd("GC.run");
         List<String> left = new ArrayList<>();
         for (String name : List.of("org.milena.connector.ra.MilenaResourceAdapter", Accounts.class.getName())) {
-            server.jcmd("VM.class_hierarchy", name).stream().filter(line -> line.contains(name)).forEach(left::add);
+            server.jcmd("VM.class_hierarchy", name).lines().filter(line -> line.contains(name)).forEach(left::add);
         }
         return left;
     }
 
     /** One transaction: the group's offset, a row, and a record that the bean sends. */
-    private static void book(LocalServer server, String id) throws Exception {
+    private static void book(AppServer server, String id) throws Exception {
         Map<String, Object> broker = Map.of("bootstrap.servers", server.bootstrap());
         try (KafkaProducer<String, String> producer = new KafkaProducer<>(broker, new StringSerializer(), new StringSerializer());
              Admin admin = Admin.create(broker)) {
@@ -53,12 +50,12 @@ class UndeployIT {
 
     @Test
     void anApplicationThatGoesLeavesNothing() throws Exception {
-        Assumptions.assumeTrue(LocalServer.WILDFLY || Boolean.getBoolean("milena.long"),
+        Assumptions.assumeTrue(AppServer.isWildFly() || Seeds.isLongRun(),
                 "on Payara, which takes long to start, only with -Plong");
-        try (AccountsApplication accounts = new AccountsApplication(directory, true)) {
-            LocalServer server = accounts.server;
+        try (AccountsApplication accounts = new AccountsApplication("undeploy", true)) {
+            AppServer server = accounts.server;
             // Payara's recovery thread keeps the class loader of whoever begins the first XA transaction, with Milena or without, unless it recovers at its start.
-            server.recoverFromTheFirstStartOn();
+            Recovery.enableAtFirstStart(server);
             accounts.install();
             for (String life : List.of("first", "second")) {
                 book(server, life);
@@ -66,7 +63,7 @@ class UndeployIT {
                 assertThat(classes(server)).hasSizeGreaterThanOrEqualTo(2);
                 accounts.undeploy();
                 server.await("the end of its class loaders in the " + life + " life", () -> classes(server).isEmpty());
-                assertThat(server.jcmd("Thread.print")).noneMatch(line -> line.startsWith("\"milena-connector-"));
+                assertThat(server.jcmd("Thread.print").lines()).noneMatch(line -> line.startsWith("\"milena-connector-"));
                 accounts.deploy();
             }
         }

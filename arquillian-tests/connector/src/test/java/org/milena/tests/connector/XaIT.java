@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.net.http.HttpResponse;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -29,12 +28,14 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.milena.tests.server.LocalServer;
+import org.milena.testing.Seeds;
+import org.milena.testing.Wait;
+import org.milena.testing.server.AppServer;
+import org.milena.tests.server.Recovery;
 
 /**
  * A topic and a database in one JTA transaction, in an application beside the broker: both or neither, also when the server is halted at whatever
@@ -43,18 +44,15 @@ import org.milena.tests.server.LocalServer;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class XaIT {
 
-    private static final boolean LONG = Boolean.getBoolean("milena.long");
+    private static final boolean LONG = Seeds.isLongRun();
     private static final TopicPartition PARTITION = new TopicPartition(Accounts.TOPIC, 0);
 
-    @TempDir
-    static Path directory;
-
     private static AccountsApplication accounts;
-    private static LocalServer server;
+    private static AppServer server;
 
     @BeforeAll
     static void start() throws Exception {
-        accounts = new AccountsApplication(directory, false);
+        accounts = new AccountsApplication("xa", false);
         server = accounts.server;
         accounts.install();
         accounts.awaitReady();
@@ -71,7 +69,7 @@ class XaIT {
         Stream<Arguments> undecided = Stream.of(Arguments.of("prepare", 2, "topic"));
         Stream<Arguments> decided = Stream.of(Arguments.of("commit", 1, "database"));
         if (!LONG) { // Payara takes long to start; a delivery is halted after the decision, too
-            return LocalServer.WILDFLY ? Stream.concat(undecided, decided) : undecided;
+            return AppServer.isWildFly() ? Stream.concat(undecided, decided) : undecided;
         }
         return Stream.of(undecided, decided, Stream.of(Arguments.of("prepare", 0, "topic"), Arguments.of("prepare", 1, "topic"),
                 Arguments.of("prepare", 1, "database"), Arguments.of("commit", 0, "topic"), Arguments.of("commit", 1, "topic"),
@@ -91,9 +89,10 @@ class XaIT {
             consumer.assign(List.of(PARTITION));
             consumer.seekToBeginning(List.of(PARTITION));
             long end = consumer.endOffsets(List.of(PARTITION)).get(PARTITION);
-            while (consumer.position(PARTITION) < end) {
+            Wait.until("the end of " + PARTITION, () -> {
                 consumer.poll(Duration.ofMillis(200)).forEach(r -> values.add(r.value()));
-            }
+                return consumer.position(PARTITION) >= end;
+            });
         }
         return values;
     }
@@ -153,7 +152,7 @@ class XaIT {
             HttpResponse<String> answer = accounts.call("id=" + id + "&end=commit&first=" + first + "&halt=" + when + "&at=" + at);
             throw new AssertionError("The server has survived: " + answer.statusCode() + " " + answer.body());
         } catch (IOException noAnswer) {
-            server.awaitEnd();
+            server.awaitExit();
         }
         accounts.start();
         server.await("recovery of " + id, () -> nothingIsOpen() && rows().contains(id) == when.equals("commit"));
@@ -162,8 +161,7 @@ class XaIT {
 
     /** Live ones after a full collection, over all class loaders. */
     private static long adapters() throws Exception {
-        return server.jcmd("GC.class_histogram").stream().map(line -> line.trim().split("\\s+"))
-                .filter(f -> f.length >= 4 && f[3].equals("org.milena.connector.ra.MilenaResourceAdapter")).mapToLong(f -> Long.parseLong(f[1])).sum();
+        return server.instances("org.milena.connector.ra.MilenaResourceAdapter");
     }
 
     /** WildFly's recovery manager lets go of it. Payara's keeps what it has recovered with until the server stops (docs/connector.md). */
@@ -172,7 +170,7 @@ class XaIT {
     void theApplicationMayGoAndComeBack() throws Exception {
         assertThat(adapters()).isPositive();
         accounts.undeploy();
-        if (LocalServer.WILDFLY) {
+        if (AppServer.isWildFly()) {
             server.await("the end of the application's class loader", () -> adapters() == 0);
         }
         accounts.deploy();
@@ -208,11 +206,11 @@ class XaIT {
         String id = "delivered-" + when + "-" + at + "-" + first;
         accounts.bringBookings();
         deliver(id + "," + first + "," + when + "," + at);
-        server.awaitEnd();
+        server.awaitExit();
         accounts.start();
         server.await("recovery of " + id, () -> nothingIsOpen() && allIsDelivered() && rows().contains(id));
         assertBoth(id, true);
-        server.await("the transaction manager's end with " + server.decisions(), () -> server.decisions().isEmpty());
+        server.await("the transaction manager's end with " + Recovery.decisions(server), () -> Recovery.decisions(server).isEmpty());
     }
 
     @Test

@@ -7,32 +7,40 @@ import java.io.PrintStream;
 import java.net.ConnectException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import org.jboss.byteman.agent.submit.ScriptText;
 import org.jboss.byteman.agent.submit.Submit;
-import org.milena.tests.server.LocalServer;
+import org.milena.testing.Ports;
+import org.milena.testing.server.AppServer;
 
 /** An agent in the server's JVM that does nothing until it is given rules. */
 final class Byteman {
 
+    /** One server at a time has an agent. */
+    private static final int PORT = Ports.reserve();
+    /** Payara's bundles, among them the transaction manager, see only the delegated packages of the boot class path. */
+    private static final String BOOT_DELEGATION = "-Dorg.osgi.framework.bootdelegation=oracle.sql,oracle.sql.*,oracle.jdbc,oracle.jdbc.*,"
+            + "jdk.internal.reflect,jdk.internal.reflect.*,jdk.net,org.jboss.byteman.*";
+
     private Byteman() {
     }
 
-    /** Of the server's JVM. */
-    static String option() {
+    static void install(AppServer server) {
         String jar = Sample.jar(org.jboss.byteman.agent.Main.class).toString();
-        return "-javaagent:" + jar + "=listener:true,address:127.0.0.1,port:" + LocalServer.SPARE_PORT + ",boot:" + jar;
+        server.jvmOptions().add("-javaagent:" + jar + "=listener:true,address:127.0.0.1,port:" + PORT + ",boot:" + jar);
+        if (!AppServer.isWildFly()) {
+            server.jvmOptions().add(BOOT_DELEGATION);
+        }
     }
 
     /** Gives the agent a rule, until it is told to delete it. */
     static Submit submit(String name, String rule) throws Exception {
-        Submit byteman = new Submit("127.0.0.1", LocalServer.SPARE_PORT, new PrintStream(OutputStream.nullOutputStream()));
+        Submit byteman = new Submit("127.0.0.1", PORT, new PrintStream(OutputStream.nullOutputStream()));
         byteman.addScripts(List.of(new ScriptText(name, rule)));
         return byteman;
     }
 
     /** On WildFly, from now on: for each pass of the recovery manager a line with the name of the thread that makes it. As soon as the server has an agent. */
-    static void noteRecovery(LocalServer server, Path file) throws Exception {
+    static void noteRecovery(AppServer server, Path file) throws Exception {
         String rule = """
             RULE passes of recovery
             CLASS com.arjuna.ats.internal.arjuna.recovery.PeriodicRecovery
@@ -57,23 +65,22 @@ final class Byteman {
      *
      * @param visit the how-manieth to the point
      */
-    static void haltAt(Point point, int visit, LocalServer server, Path directory, Runnable load) throws Exception {
-        Path mark = directory.resolve(point + "." + System.nanoTime());
+    static void haltAt(Point point, int visit, AppServer server, Runnable load) throws Exception {
+        Path mark = server.directory().resolve(point + "." + System.nanoTime());
         halt(point, point.rule(visit, mark), mark, server, load);
     }
 
     /** Has the JVM halted when so many threads stand at the point together. */
-    static void haltAllAt(Point point, int threads, LocalServer server, Path directory, Runnable load) throws Exception {
-        Path mark = directory.resolve(point + "." + System.nanoTime());
+    static void haltAllAt(Point point, int threads, AppServer server, Runnable load) throws Exception {
+        Path mark = server.directory().resolve(point + "." + System.nanoTime());
         halt(point, point.rule(threads, mark) + point.barrier(), mark, server, load);
     }
 
-    private static void halt(Point point, String rules, Path mark, LocalServer server, Runnable load) throws Exception {
+    private static void halt(Point point, String rules, Path mark, AppServer server, Runnable load) throws Exception {
         Submit byteman = submit(point.name(), rules);
-        CompletableFuture<ProcessHandle> end = server.process().onExit();
         load.run();
         try {
-            server.await("the end of the server at " + point, end::isDone);
+            server.awaitExit();
         } catch (AssertionError e) {
             throw new AssertionError(point + " was not reached: " + byteman.listAllRules() + byteman.deleteAllRules(), e);
         }

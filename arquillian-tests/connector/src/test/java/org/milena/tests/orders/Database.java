@@ -8,7 +8,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import org.milena.persistence.testing.PostgreSql;
-import org.milena.tests.server.LocalServer;
+import org.milena.testing.server.AppServer;
 
 /**
  * A database for the sample.
@@ -33,7 +33,7 @@ record Database(String name, int port, Path driver) {
 
     /** The script for the server under test, with the port put in. */
     Path script(Path directory) throws IOException {
-        String file = LocalServer.WILDFLY ? "wildfly-" + name + ".cli" : "payara-" + name + ".asadmin";
+        String file = AppServer.isWildFly() ? "wildfly-" + name + ".cli" : "payara-" + name + ".asadmin";
         String text = Files.readString(Sample.SOURCES.resolve("server").resolve(file));
         return Files.writeString(directory.resolve(file), text.replace("5432", String.valueOf(port)));
     }

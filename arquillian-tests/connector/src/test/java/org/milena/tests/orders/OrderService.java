@@ -3,7 +3,6 @@ package org.milena.tests.orders;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,22 +11,22 @@ import java.util.Map;
 import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.jboss.byteman.agent.submit.Submit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.io.TempDir;
-import org.milena.tests.server.LocalServer;
+import org.milena.testing.Seeds;
+import org.milena.testing.server.AppServer;
+import org.milena.tests.server.Recovery;
 
 /**
  * The sample as its users see it: orders go in by a Kafka client, and each is a row of its database and a record in {@code shipments}, once, whatever
- * becomes of the server meanwhile. Sub-classes say which database.
+ * becomes of the server meanwhile. Subclasses choose the database and the broker. Only the crash test, whose outcome depends on both,
+ * is inherited.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class OrderService {
@@ -37,10 +36,7 @@ abstract class OrderService {
     /** For one halt. */
     private static final int ORDERS = 40;
 
-    @TempDir
-    static Path directory;
-
-    static LocalServer server;
+    static AppServer server;
     static Topics topics;
     /** What must be in the database and in shipments: all that was sent and is valid. */
     private static final List<String> EXPECTED = new ArrayList<>();
@@ -48,15 +44,15 @@ abstract class OrderService {
     private static final List<String> REFUSED = new ArrayList<>();
 
     static void install(Database database) throws Exception {
-        install(database, null);
+        install(database.name(), database, null);
     }
 
     /** @param remote null: Milena is beside the sample */
-    static void install(Database database, Sample.Remote remote) throws Exception {
+    static void install(String label, Database database, Sample.Remote remote) throws Exception {
         EXPECTED.clear();
         REFUSED.clear();
-        server = Sample.server(directory, remote);
-        Sample.install(server, directory, database, remote);
+        server = Sample.server("orders-" + label, remote);
+        Sample.install(server, database, remote);
         topics = new Topics(remote == null ? server.bootstrap() : remote.bootstrap());
         topics.create("orders.DLT");
         server.await("the topics that the sample declares", () -> topics.exist("orders", "shipments"));
@@ -69,7 +65,7 @@ abstract class OrderService {
             topics.close();
             topics = null;
         }
-        LocalServer stopping = server;
+        AppServer stopping = server;
         server = null;
         if (stopping != null) {
             stopping.close();
@@ -79,7 +75,7 @@ abstract class OrderService {
     /** Branches that the database holds open, as it tells. */
     abstract int inDoubt() throws Exception;
 
-    private static String order(String id, String article, int quantity) {
+    static String order(String id, String article, int quantity) {
         return "{\"id\":\"" + id + "\",\"article\":\"" + article + "\",\"quantity\":" + quantity + "}";
     }
 
@@ -90,13 +86,13 @@ abstract class OrderService {
         return ids;
     }
 
-    private static void sendRefused(String id) {
+    static void sendRefused(String id) {
         topics.send("orders", id, order(id, "book", 0));
         REFUSED.add(id);
     }
 
     /** How often each order had to be delivered, by its id. */
-    private static Map<String, Integer> rows() throws Exception {
+    static Map<String, Integer> rows() throws Exception {
         HttpResponse<String> answer = Sample.orders(server);
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
         Map<String, Integer> rows = new HashMap<>();
@@ -122,76 +118,15 @@ abstract class OrderService {
         return topics.read(topic).stream().map(ConsumerRecord::key).toList();
     }
 
-    @Test
-    @Order(1)
-    void anOrderIsARowAndAShipment() throws Exception {
-        send("first", "book", 50);
-        topics.flush();
-        assertExactlyOnce();
-        assertThat(topics.read("shipments")).extracting(ConsumerRecord::value).contains("{\"article\":\"book\",\"order\":\"first7\",\"quantity\":1}");
-    }
-
-    @Test
-    @Order(2)
-    void oneThatFailsOnceComesAgain() throws Exception {
-        send("again", "rarity", 1);
-        topics.flush();
-        assertExactlyOnce();
-        assertThat(rows()).containsEntry("again0", 2);
-    }
-
-    @Test
-    @Order(3)
-    void oneThatCanNotBeTakenIsPutAside() throws Exception {
-        sendRefused("nothing");
-        topics.flush();
-        assertExactlyOnce();
-        assertThat(topics.read("orders.DLT")).singleElement().satisfies(letter -> {
-            assertThat(letter.value()).isEqualTo(order("nothing", "book", 0));
-            assertThat(header(letter, "milena.dead-letter.attempts")).isEqualTo("4");
-            assertThat(header(letter, "milena.dead-letter.cause.message")).contains("order nothing: quantity 0");
-        });
-    }
-
-    /** The bean would work in a transaction that does not hold the order's offset. */
-    @Test
-    @Order(4)
-    void whatTheServerCanNotEnlistIsNotDelivered() throws Exception {
-        Submit byteman = Byteman.submit("not enlisted", """
-            RULE not enlisted
-            CLASS org.milena.connector.ra.DeliveryResource
-            METHOD start
-            AT ENTRY
-            IF incrementCounter("not enlisted") <= 5
-            DO THROW new javax.transaction.xa.XAException(-7)
-            ENDRULE
-            """);
-        List<String> ids = send("late", "book", 10);
-        topics.flush();
-        assertExactlyOnce();
-        byteman.deleteAllRules();
-        assertThat(rows()).containsAllEntriesOf(ids.stream().collect(Collectors.toMap(id -> id, id -> 1)));
-    }
-
-    private static String header(ConsumerRecord<String, String> record, String name) {
-        return new String(record.headers().lastHeader(name).value(), StandardCharsets.UTF_8);
-    }
-
-    static Random random() {
-        long seed = Long.getLong("seed", System.nanoTime());
-        System.out.println("-Dseed=" + seed);
-        return new Random(seed);
-    }
-
     /** With -Plong, on WildFly; a tenth of it on Payara. */
     int manyKills() {
         return 100;
     }
 
     private int kills() {
-        int many = LocalServer.WILDFLY ? manyKills() : manyKills() / 10;
-        int few = LocalServer.WILDFLY ? 2 : 0;
-        return Integer.getInteger("kills", Boolean.getBoolean("milena.long") ? many : few);
+        int many = AppServer.isWildFly() ? manyKills() : manyKills() / 10;
+        int few = AppServer.isWildFly() ? 2 : 0;
+        return Integer.getInteger("kills", Seeds.isLongRun() ? many : few);
     }
 
     /** Milena, the sample, the transaction manager and, if it is H2, the database die at once, while orders come in. */
@@ -200,10 +135,11 @@ abstract class OrderService {
     void orderRowAndShipmentAgreeAfterTheServerWasKilled() throws Exception {
         int kills = kills();
         Assumptions.assumeTrue(kills > 0, "Payara takes long to start: it is killed with -Plong, or -Dkills=1");
-        Random random = random();
+        Random random = Seeds.random();
         for (int kill = 0; kill < kills; kill++) {
             int before = topics.shipped().size();
             int at = before + random.nextInt(LOAD - 50);
+            sendRefused("refused" + kill);
             send("kill" + kill + "-", "book", LOAD);
             server.await(at + " shipments", () -> topics.shipped().size() > at);
             server.kill();
@@ -218,10 +154,10 @@ abstract class OrderService {
     /** The same at a point that was chosen. What has been decided is carried out, what has not comes again, and nobody remembers anything of either. */
     final void haltAt(Point point) throws Exception {
         String id = point + "-" + EXPECTED.size() + "-"; // -Dpoint may name one twice
-        int visit = 1 + random().nextInt(point.visits(ORDERS / 2));
+        int visit = 1 + Seeds.random().nextInt(point.visits(ORDERS / 2));
         System.out.println("halted when " + point + " is reached for time " + visit);
-        List<Path> before = server.decisions();
-        Byteman.haltAt(point, visit, server, directory, () -> {
+        List<Path> before = Recovery.decisions(server);
+        Byteman.haltAt(point, visit, server, () -> {
             send(id + "a", "book", ORDERS / 2);
             sendRefused(id + "refused");
             send(id + "b", "book", ORDERS / 2);
@@ -229,6 +165,6 @@ abstract class OrderService {
         Sample.start(server);
         topics.flush();
         assertExactlyOnce();
-        server.await("the transaction manager's end with its decisions", () -> before.containsAll(server.decisions()));
+        server.await("the transaction manager's end with its decisions", () -> before.containsAll(Recovery.decisions(server)));
     }
 }

@@ -2,13 +2,19 @@ package org.milena.tests.orders;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.jboss.byteman.agent.submit.Submit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.milena.tests.server.LocalServer;
+import org.milena.testing.server.AppServer;
+import org.milena.tests.server.Recovery;
 
 /** The database is a file of the server's H2: it dies with the server. What it holds in doubt it tells nobody outside. */
 class OrderServiceOnH2IT extends OrderService {
@@ -23,6 +29,61 @@ class OrderServiceOnH2IT extends OrderService {
         return 0;
     }
 
+    @Test
+    @Order(1)
+    void anOrderIsARowAndAShipment() throws Exception {
+        send("first", "book", 50);
+        topics.flush();
+        assertExactlyOnce();
+        assertThat(topics.read("shipments")).extracting(ConsumerRecord::value).contains("{\"article\":\"book\",\"order\":\"first7\",\"quantity\":1}");
+    }
+
+    @Test
+    @Order(2)
+    void oneThatFailsOnceComesAgain() throws Exception {
+        send("again", "rarity", 1);
+        topics.flush();
+        assertExactlyOnce();
+        assertThat(rows()).containsEntry("again0", 2);
+    }
+
+    @Test
+    @Order(3)
+    void oneThatCanNotBeTakenIsPutAside() throws Exception {
+        sendRefused("nothing");
+        topics.flush();
+        assertExactlyOnce();
+        assertThat(topics.read("orders.DLT")).singleElement().satisfies(letter -> {
+            assertThat(letter.value()).isEqualTo(order("nothing", "book", 0));
+            assertThat(header(letter, "milena.dead-letter.attempts")).isEqualTo("4");
+            assertThat(header(letter, "milena.dead-letter.cause.message")).contains("order nothing: quantity 0");
+        });
+    }
+
+    /** The bean would work in a transaction that does not hold the order's offset. */
+    @Test
+    @Order(4)
+    void whatTheServerCanNotEnlistIsNotDelivered() throws Exception {
+        Submit byteman = Byteman.submit("not enlisted", """
+            RULE not enlisted
+            CLASS org.milena.connector.ra.DeliveryResource
+            METHOD start
+            AT ENTRY
+            IF incrementCounter("not enlisted") <= 5
+            DO THROW new javax.transaction.xa.XAException(-7)
+            ENDRULE
+            """);
+        List<String> ids = send("late", "book", 10);
+        topics.flush();
+        assertExactlyOnce();
+        byteman.deleteAllRules();
+        assertThat(rows()).containsAllEntriesOf(ids.stream().collect(Collectors.toMap(id -> id, id -> 1)));
+    }
+
+    private static String header(ConsumerRecord<String, String> record, String name) {
+        return new String(record.headers().lastHeader(name).value(), StandardCharsets.UTF_8);
+    }
+
     /**
      * Broker and database have voted, nothing is decided, and the transaction manager recovers as often as it does for users. On WildFly it must see a branch
      * twice: the passes that it needs are asked for. H2 ends one branch in a pass, so there all three partitions are in doubt; Payara makes one pass.
@@ -30,11 +91,11 @@ class OrderServiceOnH2IT extends OrderService {
     @Test
     @Order(6)
     void aPartitionInDoubtGoesOnWithoutWaitingForAPeriodicRecovery() throws Exception {
-        server.recoverAsForUsers();
-        Byteman.haltAllAt(Point.BEFORE_DECISION, LocalServer.WILDFLY ? 3 : 1, server, directory, () -> send("prompt", "book", LocalServer.WILDFLY ? 20 : 1));
+        Recovery.useStockIntervals(server);
+        Byteman.haltAllAt(Point.BEFORE_DECISION, AppServer.isWildFly() ? 3 : 1, server, () -> send("prompt", "book", AppServer.isWildFly() ? 20 : 1));
         server.launch();
-        Path passes = directory.resolve("passes");
-        if (LocalServer.WILDFLY) {
+        Path passes = server.directory().resolve("passes");
+        if (AppServer.isWildFly()) {
             Byteman.noteRecovery(server, passes);
         }
         Sample.awaitReady(server);
@@ -42,7 +103,7 @@ class OrderServiceOnH2IT extends OrderService {
         topics.flush();
         assertExactlyOnce();
         System.out.println("After a crash all went on " + Duration.ofNanos(System.nanoTime() - ready).toMillis() + " ms after the server was ready");
-        if (LocalServer.WILDFLY) {
+        if (AppServer.isWildFly()) {
             assertThat(Files.readAllLines(passes)).as("who has recovered").hasSizeGreaterThan(1)
                     .filteredOn(thread -> thread.equals("Periodic Recovery")).as("of its own accord, at the start").hasSizeLessThan(2);
         }

@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.milena.persistence.testing.PostgreSql;
-import org.milena.tests.server.LocalServer;
+import org.milena.testing.Seeds;
+import org.milena.testing.server.AppServer;
 
 /** The database is a process of its own, which survives the server. */
 class OrderServiceOnPostgreSqlIT extends OrderService {
@@ -24,7 +25,7 @@ class OrderServiceOnPostgreSqlIT extends OrderService {
 
     @BeforeAll
     static void start() throws Exception {
-        Assumptions.assumeTrue(Boolean.getBoolean("milena.long") || LocalServer.WILDFLY,
+        Assumptions.assumeTrue(Seeds.isLongRun() || AppServer.isWildFly(),
                 "on Payara, which takes long to start, only with -Plong");
         postgreSql = PostgreSql.startOrSkip();
         install(Database.of(postgreSql));
@@ -47,18 +48,22 @@ class OrderServiceOnPostgreSqlIT extends OrderService {
         }
     }
 
-    /** CI: two, others each time; with -Plong all, and on Payara one of each kind. {@code -Dpoint=A,B} chooses. */
+    /**
+     * CI: a rollback and a commit by recovery, and markers that the broker must complete. With -Plong all points, and on Payara a random one of
+     * each kind. {@code -Dpoint=A,B} chooses.
+     */
     static List<Point> points() {
         String chosen = System.getProperty("point");
         if (chosen != null) {
             return Arrays.stream(chosen.split(",")).map(Point::valueOf).toList();
         }
-        List<Point> all = new ArrayList<>(Point.ofThisServer());
-        Collections.shuffle(all, random());
-        if (!LocalServer.WILDFLY) {
-            return Arrays.stream(Point.Kind.values()).map(kind -> all.stream().filter(point -> point.kind == kind).findFirst().orElseThrow()).toList();
+        if (!Seeds.isLongRun()) {
+            return List.of(Point.AFTER_DATABASE_PREPARED, Point.AFTER_DECISION, Point.BETWEEN_MARKERS);
         }
-        return Boolean.getBoolean("milena.long") ? all : all.subList(0, 2);
+        List<Point> all = new ArrayList<>(Point.ofThisServer());
+        Collections.shuffle(all, Seeds.random());
+        return AppServer.isWildFly() ? all
+                : Arrays.stream(Point.Kind.values()).map(kind -> all.stream().filter(point -> point.kind == kind).findFirst().orElseThrow()).toList();
     }
 
     @ParameterizedTest

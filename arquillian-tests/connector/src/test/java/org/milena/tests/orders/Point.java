@@ -3,7 +3,7 @@ package org.milena.tests.orders;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import org.milena.tests.server.LocalServer;
+import org.milena.testing.server.AppServer;
 
 /**
  * Where a server is halted in the course of a delivery and its transaction, which has an offset, a record and a row in it. Methods are named as Byteman's
@@ -50,7 +50,7 @@ enum Point {
 
     /** The transaction managers': Narayana's in WildFly, Payara's own. */
     private static final class Log {
-        private static final boolean NARAYANA = LocalServer.WILDFLY;
+        private static final boolean NARAYANA = AppServer.isWildFly();
         private static final String STORE = "com.arjuna.ats.internal.arjuna.objectstore.FileSystemStore";
         private static final String WRITE = NARAYANA ? STORE + ".write_committed" : "com.sun.jts.CosTransactions.CoordinatorLog.write";
         private static final String WRITE_FILE = NARAYANA ? "com.arjuna.ats.internal.arjuna.objectstore.ShadowingStore.write_state" : null;

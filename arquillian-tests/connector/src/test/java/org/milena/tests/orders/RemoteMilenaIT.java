@@ -10,16 +10,19 @@ import java.util.Map;
 import java.util.Random;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
-import org.jboss.shrinkwrap.api.exporter.ZipExporter;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.milena.broker.faults.ForkedBroker;
+import org.milena.testing.SecondTier;
+import org.milena.testing.Seeds;
+import org.milena.testing.server.AppServer;
 import org.milena.tests.connector.Sender;
 import org.milena.tests.connector.SenderServlet;
 
@@ -28,21 +31,25 @@ import org.milena.tests.connector.SenderServlet;
  * application's server and the broker are killed each for itself. Beside the sample the stand-alone resource adapter serves an application that
  * brings none.
  */
+@SecondTier
 class RemoteMilenaIT extends OrderService {
 
-    private static final boolean WILDFLY = System.getProperty("milena.test.server").equals("wildfly");
+    private static final boolean WILDFLY = AppServer.isWildFly();
     /** What the server calls the connection factory in its configuration; and how the application does. */
     private static final String NAME = WILDFLY ? "java:/milena/remote" : "milena/remote";
     private static final String FACTORY = "java:comp/env/milena";
+
+    @TempDir
+    static Path directory;
 
     private static ForkedBroker broker;
 
     @BeforeAll
     static void start() throws Exception {
-        Assumptions.assumeTrue(WILDFLY || Boolean.getBoolean("milena.long"), "on Payara, which takes long to start, only with -Plong");
+        Assumptions.assumeTrue(WILDFLY || Seeds.isLongRun(), "on Payara, which takes long to start, only with -Plong");
         broker = new ForkedBroker(directory.resolve("broker"), List.of("-Xmx512m"), Map.of()).start();
         String bootstrap = "127.0.0.1:" + broker.port();
-        install(Database.h2(), new Sample.Remote(bootstrap, Path.of(System.getProperty("milena.test.rar")), script(bootstrap), application()));
+        install("remote", Database.h2(), new Sample.Remote(bootstrap, script(bootstrap), application()));
     }
 
     @AfterAll
@@ -72,9 +79,8 @@ class RemoteMilenaIT extends OrderService {
     }
 
     /** Its connector, and the API, are those that the server has: WildFly shows them to who depends on them, Payara to who refers to a resource of theirs. */
-    private static Path application() {
-        Path war = directory.resolve("remote.war");
-        ShrinkWrap.create(WebArchive.class, "remote.war").addClasses(Sender.class, SenderServlet.class)
+    private static WebArchive application() {
+        return ShrinkWrap.create(WebArchive.class, "remote.war").addClasses(Sender.class, SenderServlet.class)
                 .setManifest(new StringAsset("Dependencies: deployment.milena-connector.rar\n"))
                 .setWebXML(new StringAsset("""
                 <web-app xmlns="https://jakarta.ee/xml/ns/jakartaee" version="6.0">
@@ -85,9 +91,7 @@ class RemoteMilenaIT extends OrderService {
                         <lookup-name>%s</lookup-name>
                     </resource-ref>
                 </web-app>
-                """.formatted(NAME)))
-                .as(ZipExporter.class).exportTo(war.toFile(), true);
-        return war;
+                """.formatted(NAME)));
     }
 
     private static HttpResponse<String> send(String value) throws Exception {
@@ -124,8 +128,8 @@ class RemoteMilenaIT extends OrderService {
     @Test
     @Order(7)
     void orderRowAndShipmentAgreeAfterTheBrokerWasKilled() throws Exception {
-        Random random = random();
-        int kills = Integer.getInteger("kills", Boolean.getBoolean("milena.long") ? 20 : 1);
+        Random random = Seeds.random();
+        int kills = Integer.getInteger("kills", Seeds.isLongRun() ? 20 : 1);
         for (int kill = 0; kill < kills; kill++) {
             int at = topics.shipped().size() + random.nextInt(100);
             send("outage" + kill + "-", "book", 150);
@@ -152,7 +156,7 @@ class RemoteMilenaIT extends OrderService {
     @Order(9)
     @EnumSource(names = {"BEFORE_DECISION", "AFTER_DECISION"})
     void whatIsInDoubtIsEndedByRecovery(Point point) throws Exception {
-        Assumptions.assumeTrue(Boolean.getBoolean("milena.long"), "only with -Plong");
+        Assumptions.assumeTrue(Seeds.isLongRun(), "only with -Plong");
         haltAt(point);
     }
 }

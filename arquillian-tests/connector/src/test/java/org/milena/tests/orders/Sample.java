@@ -3,11 +3,10 @@ package org.milena.tests.orders;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import org.milena.tests.server.LocalServer;
+import org.jboss.shrinkwrap.api.Archive;
+import org.milena.testing.server.AppServer;
+import org.milena.tests.server.Servers;
 
 /** The sample's EAR as it is shipped, on a server with a data source for it. Milena's EAR is beside it, unless there is a Milena elsewhere. */
 final class Sample {
@@ -15,8 +14,6 @@ final class Sample {
     /** Its sources. */
     static final Path SOURCES = Path.of(System.getProperty("milena.test.sample"));
     private static final Path EAR = SOURCES.resolve("ear/target/order-service.ear");
-    /** For seconds of life the optimizing compiler costs more than it saves. */
-    private static final String TOOL_OPTIONS = "-XX:TieredStopAtLevel=1";
 
     private Sample() {
     }
@@ -25,56 +22,56 @@ final class Sample {
      * Milena runs elsewhere, and an application that brings no resource adapter is deployed beside the sample.
      *
      * @param bootstrap   where Milena is
-     * @param adapter     the stand-alone resource adapter
-     * @param script      tells the server of a connection factory; WildFly before the adapter is deployed, Payara after it
+     * @param script      defines a connection factory; on WildFly before the stand-alone adapter is deployed, on Payara after it
      * @param application that uses both
      */
-    record Remote(String bootstrap, Path adapter, Path script, Path application) {
+    record Remote(String bootstrap, Path script, Archive<?> application) {
     }
 
-    /**
-     * @param directory empty, and the test's own
-     * @param remote    null: Milena is in this server
-     */
-    static LocalServer server(Path directory, Remote remote) throws Exception {
-        List<String> options = new ArrayList<>(List.of(Byteman.option(), "-Djboss.tx.node.id=orders"));
+    /** @param remote null: Milena is in this server */
+    static AppServer server(String label, Remote remote) throws IOException {
+        AppServer server = Servers.dedicated(label);
+        Byteman.install(server);
+        server.jvmOptions().add("-Djboss.tx.node.id=orders");
         if (remote != null) {
-            options.add("-Dmilena.connector.bootstrap.servers=" + remote.bootstrap());
-            if (!LocalServer.WILDFLY) { // it knows only its host's name
-                options.add("-Dmilena.connector.server.name=orders");
+            server.jvmOptions().add("-Dmilena.connector.bootstrap.servers=" + remote.bootstrap());
+            if (!AppServer.isWildFly()) { // it knows only its host's name
+                server.jvmOptions().add("-Dmilena.connector.server.name=orders");
             }
         }
-        return LocalServer.in(directory, TOOL_OPTIONS, options);
+        return server;
     }
 
     /** Starts the server for the first time, and tells it of the database; returns when the sample answers. */
-    static void install(LocalServer server, Path directory, Database database, Remote remote) throws Exception {
+    static void install(AppServer server, Database database, Remote remote) throws Exception {
         if (database.driver() != null) {
-            server.addDriver(database.driver());
+            server.addDriver(database.driver(), "postgresql.jar");
         }
-        server.install(null, remote == null ? List.of(LocalServer.MILENA) : List.of());
-        server.administer(database.script(directory));
-        if (remote != null) {
-            if (LocalServer.WILDFLY) {
+        server.start();
+        server.administer(database.script(server.directory()));
+        if (remote == null) {
+            server.deploy(AppServer.ear());
+        } else {
+            if (AppServer.isWildFly()) {
                 server.administer(remote.script());
             }
-            server.deploy(remote.adapter());
-            if (!LocalServer.WILDFLY) {
+            server.deploy(Servers.RAR);
+            if (!AppServer.isWildFly()) {
                 server.administer(remote.script());
             }
-            server.deploy(remote.application());
+            Servers.deploy(server, remote.application());
         }
         server.deploy(EAR);
         awaitReady(server);
     }
 
     /** After it was killed. */
-    static void start(LocalServer server) throws Exception {
+    static void start(AppServer server) throws Exception {
         server.launch();
         awaitReady(server);
     }
 
-    static void awaitReady(LocalServer server) throws Exception {
+    static void awaitReady(AppServer server) throws Exception {
         server.await("the sample", () -> {
             try {
                 return orders(server).statusCode() == 200;
@@ -85,7 +82,7 @@ final class Sample {
     }
 
     /** The sample's web page: all rows of the database. */
-    static HttpResponse<String> orders(LocalServer server) throws IOException, InterruptedException {
+    static HttpResponse<String> orders(AppServer server) throws IOException, InterruptedException {
         return server.get("/order-service/orders");
     }
 

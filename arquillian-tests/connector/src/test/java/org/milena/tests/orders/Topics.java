@@ -23,6 +23,7 @@ import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.milena.testing.Wait;
 
 /** The sample's surroundings: Kafka's own clients, which outlive the server. Used by one thread. */
 final class Topics implements AutoCloseable {
@@ -98,13 +99,10 @@ final class Topics implements AutoCloseable {
             consumer.assign(partitions);
             consumer.seekToBeginning(partitions);
             Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
-            long deadline = System.nanoTime() + Duration.ofSeconds(60).toNanos();
-            while (partitions.stream().anyMatch(p -> consumer.position(p) < ends.get(p))) {
-                if (System.nanoTime() > deadline) {
-                    throw new AssertionError(topic + " can't be read to its end: " + ends);
-                }
+            Wait.until("the end of " + topic + " at " + ends, () -> {
                 consumer.poll(Duration.ofMillis(200)).forEach(all::add);
-            }
+                return partitions.stream().allMatch(p -> consumer.position(p) >= ends.get(p));
+            });
         }
         return all;
     }

@@ -2,12 +2,8 @@ package org.milena.tests.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -18,7 +14,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -28,41 +23,25 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.serialization.StringDeserializer;
-import org.jboss.arquillian.container.test.api.Deployer;
-import org.jboss.arquillian.container.test.api.Deployment;
-import org.jboss.arquillian.container.test.api.RunAsClient;
-import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
-import org.jboss.arquillian.test.api.ArquillianResource;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
-import org.jboss.shrinkwrap.api.importer.ZipImporter;
 import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
 import org.jboss.shrinkwrap.api.spec.JavaArchive;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Test;
+import org.milena.testing.server.AppServer;
+import org.milena.tests.server.Servers;
 
 /** What was written for the first release runs on this one: an application, and whoever reads routes and metrics. */
-@ArquillianTest
-@RunAsClient
 class ReleasedApplicationIT {
 
-    private static final String URL = System.getProperty("milena.test.url");
-    private static final String BOOTSTRAP = System.getProperty("milena.test.bootstrap");
     private static final Pattern SERIES = Pattern.compile("([a-zA-Z_:0-9]+)(?:\\{(.*)})? .*");
     private static final Pattern LABEL = Pattern.compile("([a-zA-Z_]+)=\"(?:[^\"\\\\]|\\\\.)*\"");
 
-    @ArquillianResource
-    private Deployer deployer;
+    private AppServer server;
 
-    @Deployment(name = "broker", managed = false, testable = false)
-    static EnterpriseArchive broker() {
-        return ShrinkWrap.create(ZipImporter.class, "milena.ear").importFrom(new File(System.getProperty("milena.test.ear")))
-                .as(EnterpriseArchive.class);
-    }
-
-    @Deployment(name = "released", managed = false, testable = false)
-    static EnterpriseArchive released() {
+    private static EnterpriseArchive released() {
         return ShrinkWrap.create(EnterpriseArchive.class, "released.ear")
-                .addAsModule(new File(System.getProperty("milena.test.rar")), "milena-connector.rar")
+                .addAsModule(Servers.RAR.toFile(), "milena-connector.rar")
                 .addAsModule(ShrinkWrap.create(JavaArchive.class, "released-ejb.jar").addClasses(ReleasedReceiver.class, ReleasedBatchReceiver.class,
                         ReleasedDeserializer.class, ReleasedSender.class))
                 .addAsModule(ShrinkWrap.create(WebArchive.class, "released.war").addClass(ReleasedServlet.class));
@@ -70,60 +49,53 @@ class ReleasedApplicationIT {
 
     @Test
     void applicationRoutesAndMetricsOfTheFirstReleaseGoOnWorking() throws Exception {
-        deployer.deploy("broker");
-        try (Admin admin = Admin.create(Map.of("bootstrap.servers", BOOTSTRAP))) {
+        server = Servers.SHARED.withMilena();
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", server.bootstrap()))) {
             admin.createTopics(Stream.of("released-in", "released-out", "released-batches", "released-other")
                     .map(topic -> new NewTopic(topic, 1, (short) 1)).toList()).all().get();
         }
-        deployer.deploy("released");
-        try {
-            assertThat(get("/released/send?value=hello").lines()).containsExactly("released-in", "1", "MESSAGE_TOO_LARGE false");
+        Servers.deploy(server, released());
+        assertThat(get("/released/send?value=hello").lines()).containsExactly("released-in", "1", "MESSAGE_TOO_LARGE false");
 
-            assertThat(await("released-out", 2)).extracting(ConsumerRecord::value)
-                    .containsExactly("released-in 0 0 1767225600000 key hello! source servlet 1", "sum");
-            assertThat(await("released-in.dead", 1)).singleElement().satisfies(record -> {
-                assertThat(record.value()).isEqualTo("bad");
-                assertThat(header(record, "milena.dead-letter.attempts")).isEqualTo("2");
-                assertThat(header(record, "milena.dead-letter.cause")).isEqualTo("java.lang.IllegalArgumentException");
-                assertThat(header(record, "milena.dead-letter.cause.message")).isEqualTo("bad!");
-                assertThat(header(record, "milena.dead-letter.group")).isEqualTo("released-single");
-            });
-            assertThat(await("released-batches", 2)).extracting(ConsumerRecord::value).containsExactly("hello", "bad");
+        assertThat(await("released-out", 2)).extracting(ConsumerRecord::value)
+                .containsExactly("released-in 0 0 1767225600000 key hello! source servlet 1", "sum");
+        assertThat(await("released-in.dead", 1)).singleElement().satisfies(record -> {
+            assertThat(record.value()).isEqualTo("bad");
+            assertThat(header(record, "milena.dead-letter.attempts")).isEqualTo("2");
+            assertThat(header(record, "milena.dead-letter.cause")).isEqualTo("java.lang.IllegalArgumentException");
+            assertThat(header(record, "milena.dead-letter.cause.message")).isEqualTo("bad!");
+            assertThat(header(record, "milena.dead-letter.group")).isEqualTo("released-single");
+        });
+        assertThat(await("released-batches", 2)).extracting(ConsumerRecord::value).containsExactly("hello", "bad");
 
-            assertThat(get("/milena/")).contains("Milena", "Ready.");
-            for (String route : List.of("/milena/health", "/milena/health/ready", "/milena/health/live")) {
-                assertThat(get(route)).startsWith("{\"status\":\"UP\",\"checks\":[");
-            }
-            assertThat(missing(get("/milena/metrics"))).as("metrics of the first release that are gone").isEmpty();
-        } finally {
-            deployer.undeploy("released");
-            deployer.undeploy("broker");
+        assertThat(get("/milena/")).contains("Milena", "Ready.");
+        for (String route : List.of("/milena/health", "/milena/health/ready", "/milena/health/live")) {
+            assertThat(get(route)).startsWith("{\"status\":\"UP\",\"checks\":[");
         }
+        assertThat(missing(get("/milena/metrics"))).as("metrics of the first release that are gone").isEmpty();
     }
 
     private static String header(ConsumerRecord<String, String> record, String name) {
         return new String(record.headers().lastHeader(name).value(), StandardCharsets.UTF_8);
     }
 
-    private static String get(String path) throws IOException, InterruptedException {
-        HttpRequest request = HttpRequest.newBuilder(URI.create(URL + path)).timeout(Duration.ofSeconds(60)).build();
-        HttpResponse<String> answer = HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString());
+    private String get(String path) throws IOException, InterruptedException {
+        HttpResponse<String> answer = server.get(path);
         assertThat(answer.statusCode()).as(path + ": " + answer.body()).isEqualTo(200);
         return answer.body();
     }
 
     /** The first records of a topic that nobody has made yet. */
-    private static List<ConsumerRecord<String, String>> await(String topic, int count) {
+    private List<ConsumerRecord<String, String>> await(String topic, int count) {
         List<ConsumerRecord<String, String>> read = new ArrayList<>();
-        try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(Map.of("bootstrap.servers", BOOTSTRAP,
+        try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(Map.of("bootstrap.servers", server.bootstrap(),
                 "group.id", "reader-of-" + topic, "auto.offset.reset", "earliest", "isolation.level", "read_committed", "metadata.max.age.ms", "500"),
                 new StringDeserializer(), new StringDeserializer())) {
             consumer.subscribe(List.of(topic));
-            long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-            while (read.size() < count) {
-                assertThat(System.nanoTime()).as("%s of %s records of %s", read.size(), count, topic).isLessThan(deadline);
+            server.await(count + " records of " + topic, () -> {
                 consumer.poll(Duration.ofMillis(100)).forEach(read::add);
-            }
+                return read.size() >= count;
+            });
         }
         return read;
     }

@@ -16,11 +16,18 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
+import org.milena.testing.CheapJvm;
+import org.milena.testing.Seeds;
+import org.milena.testing.server.ServerStarts;
 
 /** Several servers, each a host of its own, that are one cluster over one PostgreSQL: {@code arquillian-tests/cluster/nodes}. Needs root. */
 public final class Nodes implements AutoCloseable {
 
     private static final Path SCRIPT = Path.of("../cluster/nodes").toAbsolutePath().normalize();
+    /** Shorter waits and fewer idle partitions than by default. Each of three brokers still coordinates groups and transactions. */
+    private static final String SHORT_RUN = Stream.of("group.initial.rebalance.delay.ms=0", "group.consumer.heartbeat.interval.ms=1000",
+            "group.consumer.min.heartbeat.interval.ms=1000", "offsets.topic.num.partitions=6", "transaction.state.log.num.partitions=6")
+            .map(config -> " -Dmilena." + config).collect(Collectors.joining());
 
     private final Path dir;
     private final int count;
@@ -175,10 +182,13 @@ public final class Nodes implements AutoCloseable {
         ProcessBuilder process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
         process.environment().put("SERVER", server);
         process.environment().put("HOSTS", "1");
-        process.environment().put("NODE_OPTS", "-Dmilena.min.insync.replicas=2");
+        process.environment().put("NODE_OPTS", "-Dmilena.min.insync.replicas=2" + (Seeds.isLongRun() ? "" : SHORT_RUN));
         process.environment().put("EAR", ear);
-        // The optimizing compiler would take half of the machine after each start.
-        process.environment().put("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1");
+        process.environment().put("MILENA_TEST_STARTS", ServerStarts.FILE.toString());
+        // The optimizing compiler alone would take half of the machine after each start.
+        process.environment().put("JAVA_TOOL_OPTIONS", String.join(" ", CheapJvm.OPTIONS)
+                + " -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:MetaspaceSize=512m");
+        process.environment().put("MIN_HEAP", "512m");
         Process running = process.start();
         boolean ended = running.waitFor(10, TimeUnit.MINUTES);
         String said = Files.readString(output);

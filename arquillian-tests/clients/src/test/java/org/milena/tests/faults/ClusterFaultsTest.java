@@ -15,28 +15,25 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.milena.broker.faults.Replicas;
+import org.milena.testing.NeedsMachine;
+import org.milena.testing.SecondTier;
+import org.milena.testing.Seeds;
 import org.milena.tests.broker.Cluster;
 import org.milena.tests.broker.Nodes;
 
 /**
- * Three WildFly servers that are one cluster, and faults at random moments, while applications of all kinds are at work ({@link Loads}). Nothing
+ * Three WildFly servers that are one cluster, and faults that the seed orders, while applications of all kinds are at work ({@link Loads}). Nothing
  * that was acknowledged is lost, doubled or torn, and all replicas are the same. {@code -Dseed=} repeats a run,
  * {@code -Dmilena.cluster.minutes=60} goes on for an hour; see also {@link SegmentCaches}.
  */
-@Isolated("servers that are started again and again need the machine")
+@SecondTier
+@NeedsMachine
 class ClusterFaultsTest {
 
     private static final int NODES = 3;
 
-    private final Random random = new Random(seed());
-
-    private static long seed() {
-        long seed = Long.getLong("seed", System.nanoTime());
-        System.out.println("ClusterFaultsTest: -Dseed=" + seed);
-        return seed;
-    }
+    private final Random random = Seeds.random();
 
     @Test
     void whatWasAcknowledgedSurvivesSomeFaults() throws Exception {

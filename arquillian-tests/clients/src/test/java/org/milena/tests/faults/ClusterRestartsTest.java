@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -28,8 +29,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.milena.broker.faults.DefaultClients;
+import org.milena.testing.NeedsMachine;
+import org.milena.testing.Wait;
+import org.milena.testing.process.ExternalProcess;
 import org.milena.tests.broker.Cluster;
 import org.milena.tests.broker.NextRelease;
 import org.milena.tests.broker.Nodes;
@@ -39,7 +42,7 @@ import org.milena.tests.broker.Nodes;
  * in turn, or one hangs. Kafka's clients have the settings they have by default.
  */
 @Tag("long")
-@Isolated("servers that are started again and again need the machine")
+@NeedsMachine
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class) // no earlier build joins once the level is raised
 class ClusterRestartsTest {
 
@@ -179,24 +182,15 @@ class ClusterRestartsTest {
         await("all replicas are in sync", () -> partitions(admin).stream().allMatch(partition -> partition.isr().size() == NODES));
     }
 
-    private interface Condition {
-        boolean holds() throws Exception;
-    }
-
-    private static void await(String what, Condition condition) throws Exception {
-        long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(3);
-        while (!holds(condition)) {
-            assertThat(System.nanoTime()).as("Not within 3 minutes: " + what).isLessThan(deadline);
-            TimeUnit.MILLISECONDS.sleep(100);
-        }
-    }
-
-    private static boolean holds(Condition condition) throws Exception {
-        try {
-            return condition.holds();
-        } catch (TimeoutException askedTheOneThatHangs) {
-            return false;
-        }
+    /** A request to a broker that hangs times out, and the next one goes to another broker. */
+    private static void await(String what, Callable<Boolean> condition) {
+        Wait.until(what, ExternalProcess.PATIENCE, () -> {
+            try {
+                return condition.call();
+            } catch (TimeoutException hungBroker) {
+                return false;
+            }
+        });
     }
 
     /** The time is printed. What clients wait for that had asked the server when it hung is their own request.timeout.ms, and not measured here. */

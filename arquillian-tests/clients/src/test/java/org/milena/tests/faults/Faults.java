@@ -4,13 +4,14 @@ import java.io.IOException;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
-import org.apache.kafka.common.Node;
-import org.milena.broker.faults.Scene;
+import org.milena.testing.Wait;
+import org.milena.testing.process.ExternalProcess;
 import org.milena.tests.broker.Cluster;
 import org.milena.tests.broker.Nodes;
 
@@ -87,12 +88,9 @@ final class Faults {
         struck.merge(fault, 1, Integer::sum);
     }
 
-    private int leader() throws Exception {
-        Node leader;
-        do {
-            leader = Cluster.get(admin.describeTopics(List.of("t")).allTopicNames()).get("t").partitions().get(0).leader();
-        } while (leader == null);
-        return leader.id();
+    private int leader() {
+        return Wait.forValue("a leader of t-0",
+                () -> Cluster.get(admin.describeTopics(List.of("t")).allTopicNames()).get("t").partitions().get(0).leader(), Objects::nonNull).id();
     }
 
     private void killed(int node) throws Exception {
@@ -129,7 +127,7 @@ final class Faults {
     }
 
     private void withoutDatabase() throws Exception {
-        Scene.await("all replicas in sync, as nobody can change that meanwhile", this::isInSync);
+        Wait.until("full ISRs, which cannot change without the database", ExternalProcess.PATIENCE, this::isInSync);
         nodes.database(false);
         long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(2);
         do {

@@ -10,8 +10,8 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.milena.broker.faults.Load;
+import org.milena.testing.NeedsMachine;
 import org.milena.tests.broker.Cluster;
 import org.milena.tests.broker.Nodes;
 
@@ -20,7 +20,7 @@ import org.milena.tests.broker.Nodes;
  * closely: this is about what the server does with a broker that has others beside it.
  */
 @Tag("long")
-@Isolated("servers that are started again need the machine")
+@NeedsMachine
 class PayaraClusterTest {
 
     private static final int NODES = 3;

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData.AddPartitionsToTxnTopic;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData.AddPartitionsToTxnTopicCollection;
@@ -25,6 +24,7 @@ import org.apache.kafka.common.message.InitProducerIdResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.network.WireClient;
+import org.milena.testing.Wait;
 
 /** Speaks to a transaction coordinator, and says its answers as text: producer ids by the order in which they came. */
 final class TransactionClient implements AutoCloseable {
@@ -52,16 +52,8 @@ final class TransactionClient implements AutoCloseable {
     }
 
     private String last(Callable<Answer> question) throws Exception {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-        while (true) {
-            Answer answer = question.call();
-            if (!PASSING.contains(answer.error)) {
-                return answer.error + " " + answer.text;
-            }
-            if (System.nanoTime() > deadline) {
-                throw new AssertionError("Still " + answer.error + " after 60 s");
-            }
-        }
+        Answer answer = Wait.forValue("a response without a retriable error", question, response -> !PASSING.contains(response.error));
+        return answer.error + " " + answer.text;
     }
 
     private String producer(long id, short epoch) {

@@ -3,6 +3,7 @@ package org.milena.tests.broker;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,8 @@ import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -25,6 +28,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.milena.testing.Wait;
 import org.milena.testing.process.ExternalProcess;
 
 /** What tests prepare and check through the product's own release of the Java client. Thread-safe. */
@@ -57,17 +61,20 @@ public final class Cluster {
     /** Creates the topic and waits until each partition serves: Kafka answers a little earlier. */
     public static void create(String topic, int partitions, Map<String, String> configs) {
         get(admin().createTopics(List.of(new NewTopic(topic, Optional.of(partitions), Optional.empty()).configs(configs))).all());
-        Map<TopicPartition, OffsetSpec> latest = new HashMap<>();
-        for (int partition = 0; partition < partitions; partition++) latest.put(new TopicPartition(topic, partition), OffsetSpec.latest());
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
-        while (true) {
+        awaitLeaders(admin(), IntStream.range(0, partitions).mapToObj(partition -> new TopicPartition(topic, partition)).toList());
+    }
+
+    /** Waits until each of the partitions serves requests. */
+    public static void awaitLeaders(Admin admin, Collection<TopicPartition> partitions) {
+        Map<TopicPartition, OffsetSpec> latest = partitions.stream().collect(Collectors.toMap(each -> each, each -> OffsetSpec.latest()));
+        Wait.until("the leaders of " + partitions, () -> {
             try {
-                get(admin().listOffsets(latest).all());
-                return;
+                get(admin.listOffsets(latest).all());
+                return true;
             } catch (UnknownTopicOrPartitionException notYet) {
-                if (System.nanoTime() > deadline) throw notYet;
+                return false;
             }
-        }
+        });
     }
 
     /** The future's value; its error is thrown as it is. */
@@ -118,19 +125,24 @@ public final class Cluster {
 
     private static List<ConsumerRecord<byte[], byte[]>> readAll(String topic, Map<String, Object> config) {
         try (KafkaConsumer<byte[], byte[]> consumer = consumer(config)) {
-            List<TopicPartition> partitions = consumer.partitionsFor(topic, PATIENCE).stream()
-                .map(info -> new TopicPartition(topic, info.partition())).toList();
-            Map<TopicPartition, Long> ends = consumer.endOffsets(partitions, PATIENCE);
-            consumer.assign(partitions);
-            consumer.seekToBeginning(partitions);
-            List<ConsumerRecord<byte[], byte[]>> all = new ArrayList<>();
-            long deadline = System.nanoTime() + PATIENCE.toNanos();
-            while (ends.entrySet().stream().anyMatch(end -> consumer.position(end.getKey()) < end.getValue())) {
-                if (System.nanoTime() > deadline) throw new AssertionError("read " + all.size() + " records of " + topic + ", ends " + ends);
-                consumer.poll(Duration.ofMillis(100)).forEach(all::add);
-            }
-            return all;
+            return readAll(consumer, topic);
         }
+    }
+
+    /** The same by a consumer that has no subscription. */
+    public static <K, V> List<ConsumerRecord<K, V>> readAll(KafkaConsumer<K, V> consumer, String topic) {
+        List<TopicPartition> partitions = consumer.partitionsFor(topic, PATIENCE).stream()
+            .map(info -> new TopicPartition(topic, info.partition())).toList();
+        Map<TopicPartition, Long> ends = consumer.endOffsets(partitions, PATIENCE);
+        consumer.assign(partitions);
+        consumer.seekToBeginning(partitions);
+        List<ConsumerRecord<K, V>> all = new ArrayList<>();
+        Wait.until("the end offsets " + ends, PATIENCE, () -> {
+            if (ends.entrySet().stream().allMatch(end -> consumer.position(end.getKey()) >= end.getValue())) return true;
+            consumer.poll(Duration.ofMillis(100)).forEach(all::add);
+            return false;
+        }, () -> all.size() + " records read");
+        return all;
     }
 
     public static Map<TopicPartition, OffsetAndMetadata> committed(String group) {

@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.TransactionState;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
+import org.milena.testing.Wait;
 import org.milena.tests.broker.Cluster;
 
 /** What a library must also be able to do if it has a transactional producer. */
@@ -70,10 +71,8 @@ abstract class TransactionContract extends ClientContract {
 
     /** The answer to the end of a transaction comes before its markers are in the partitions; a reader has to wait for these. */
     private static void assertEnded(String id) {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
-        while (state(id) != TransactionState.COMPLETE_COMMIT && state(id) != TransactionState.COMPLETE_ABORT) {
-            assertThat(System.nanoTime()).as("the transaction ends").isLessThan(deadline);
-        }
+        Wait.forValue("the end of transaction " + id, () -> state(id),
+            state -> state == TransactionState.COMPLETE_COMMIT || state == TransactionState.COMPLETE_ABORT);
     }
 
     @Test

@@ -22,6 +22,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.milena.testing.Wait;
 import org.milena.testing.process.ExternalProcess;
 import org.milena.tests.broker.BrokerUnderTest;
 import org.milena.tests.broker.Cluster;
@@ -59,10 +60,10 @@ class ExactlyOnceStreamsTest {
 
     /** Waits for so many records in the output; they come while input goes on. */
     private void await(ExternalProcess application, KafkaConsumer<byte[], byte[]> output, long expected) {
-        long end = System.nanoTime() + ExternalProcess.PATIENCE.toNanos();
-        for (read(output); counted < expected; read(output)) {
-            if (System.nanoTime() > end) throw new AssertionError(application.describe(counted + " records instead of " + expected));
-        }
+        Wait.until(expected + " records", ExternalProcess.PATIENCE, () -> {
+            read(output);
+            return counted >= expected;
+        }, () -> application.describe("wrote " + counted + " records"));
     }
 
     /** Two words a line, until it is stopped. */

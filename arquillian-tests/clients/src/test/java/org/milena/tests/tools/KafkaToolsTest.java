@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.milena.testing.Wait;
 import org.milena.testing.process.Tools;
 import org.milena.tests.broker.BrokerUnderTest;
 import org.milena.tests.broker.Cluster;
@@ -82,9 +84,9 @@ class KafkaToolsTest {
     private KafkaConsumer<byte[], byte[]> member(String group, String topic) {
         KafkaConsumer<byte[], byte[]> consumer = Cluster.consumer(Map.of("group.id", group, "client.id", "tool-member"));
         consumer.subscribe(List.of(topic));
-        int read = 0;
-        for (long end = System.nanoTime() + 30_000_000_000L; read < 10 && System.nanoTime() < end; ) read += consumer.poll(Duration.ofMillis(200)).count();
-        assertThat(read).isEqualTo(10);
+        AtomicInteger read = new AtomicInteger();
+        Wait.until("10 records of " + topic, () -> read.addAndGet(consumer.poll(Duration.ofMillis(200)).count()) >= 10);
+        assertThat(read).hasValue(10);
         consumer.commitSync(Map.of(new TopicPartition(topic, 0), new OffsetAndMetadata(4)));
         return consumer;
     }

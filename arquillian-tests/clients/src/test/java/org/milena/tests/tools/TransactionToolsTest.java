@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.milena.testing.process.ExternalProcess;
+import org.milena.testing.Wait;
 import org.milena.testing.process.Tools;
 import org.milena.tests.broker.BrokerUnderTest;
 import org.milena.tests.broker.Cluster;
@@ -77,11 +77,8 @@ class TransactionToolsTest {
 
     /** The end is answered before the markers are written. */
     private static String awaitState(String id) {
-        long deadline = System.nanoTime() + ExternalProcess.PATIENCE.toNanos();
-        while (true) {
-            String state = tools.run(TOOL, "describe", "--transactional-id", id).ok().table().get(1).get(4);
-            if (!state.startsWith("Prepare") || System.nanoTime() > deadline) return state;
-        }
+        return Wait.forValue("the markers of " + id, () -> tools.run(TOOL, "describe", "--transactional-id", id).ok().table().get(1).get(4),
+            state -> !state.startsWith("Prepare"));
     }
 
     @Test

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.milena.testing.Wait;
 import org.milena.tests.broker.BrokerUnderTest;
 import org.milena.tests.broker.Cluster;
 
@@ -159,9 +160,8 @@ class AbsurdStringsTest {
 
     /** Until every coordinator serves: the first request of a new cluster creates their topic. */
     private void awaitTransactions() {
-        long deadline = System.nanoTime() + 60_000_000_000L;
         List<String> ids = List.of(NUL, LONGEST, "\uFFFD".repeat(11));
-        while (!ids.stream().allMatch(this::hasCoordinator)) assertThat(System.nanoTime()).as("no coordinator").isLessThan(deadline);
+        Wait.until("the transaction coordinators", () -> ids.stream().allMatch(this::hasCoordinator));
     }
 
     private boolean hasCoordinator(String id) {

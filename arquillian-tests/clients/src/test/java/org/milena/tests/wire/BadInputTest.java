@@ -17,7 +17,6 @@ import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
 import org.apache.kafka.common.message.MetadataRequestData;
-import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -33,6 +32,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.milena.testing.Seeds;
+import org.milena.testing.Wait;
 import org.milena.tests.broker.BrokerUnderTest;
 import org.milena.tests.broker.Cluster;
 
@@ -71,8 +72,7 @@ class BadInputTest {
 
     @Test
     void garbageClosesTheConnection() {
-        long seed = Long.getLong("seed", System.nanoTime());
-        System.out.println("garbage: -Dseed=" + seed);
+        long seed = Seeds.one();
         Random random = new Random(seed);
         for (int i = 0; i < 20; i++) {
             byte[] garbage = new byte[4 + 60];
@@ -182,18 +182,17 @@ class BadInputTest {
         assertThat(System.nanoTime() - begin).as("the fetch really waited").isGreaterThan(400_000_000L);
     }
 
+    /** The client would give up long before the fetch ends by itself. */
     @Test
     void aFetchThatWaitsIsWokenByRecords() {
         String topic = Cluster.topic("wake", 1);
-        FetchRequestData fetch = new FetchRequestData().setMaxWaitMs(15_000).setMinBytes(1).setMaxBytes(1000).setSessionEpoch(-1).setTopics(List.of(
+        FetchRequestData fetch = new FetchRequestData().setMaxWaitMs(600_000).setMinBytes(1).setMaxBytes(1000).setSessionEpoch(-1).setTopics(List.of(
             new FetchRequestData.FetchTopic().setTopic(topic).setPartitions(List.of(
                 new FetchRequestData.FetchPartition().setPartition(0).setPartitionMaxBytes(1000)))));
         client.write(RawClient.frame(fetch, 12, 3));
-        long begin = System.nanoTime();
         Requests.produce(bystander, topic, 0, Requests.records("wake up"));
         FetchResponseData answer = (FetchResponseData) client.read(fetch, 12, 3);
         assertThat(((MemoryRecords) answer.responses().get(0).partitions().get(0).records()).records()).hasSize(1);
-        assertThat(System.nanoTime() - begin).isLessThan(10_000_000_000L);
     }
 
     /** The bystander's round trips are the clock: what the other has written stands still for many of them. */
@@ -213,15 +212,11 @@ class BadInputTest {
         }, "never-reads");
         greedy.start();
         try {
-            long deadline = System.nanoTime() + 60_000_000_000L;
-            long seen = -1;
-            for (int still = 0; still < 2_000; ) {
-                assertThat(bystander.answers()).isTrue();
-                long now = asked.get();
-                still = now > 0 && now == seen ? still + 1 : 0;
-                seen = now;
-                assertThat(System.nanoTime()).as("it still takes requests whose answers nobody reads: " + now).isLessThan(deadline);
-            }
+            Wait.until("the broker to stop reading requests whose responses are not read", () -> {
+                long before = asked.get();
+                for (int roundTrip = 0; roundTrip < 2_000 && asked.get() == before; roundTrip++) assertThat(bystander.answers()).isTrue();
+                return before > 0 && asked.get() == before;
+            });
             assertThat(greedy.isAlive()).as("it is slowed, not closed").isTrue();
         } finally {
             client.close();

@@ -9,7 +9,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.IntFunction;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -47,6 +46,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.milena.tests.broker.Cluster;
 
 /**
  * Requests whose answers must be Kafka's: good ones, and every way of being wrong that has an error code. None changes
@@ -83,14 +83,7 @@ final class DifferentialCases {
             admin.createTopics(List.of(new NewTopic(TOPIC, 2, (short) 1), new NewTopic(EMPTY, 1, (short) 1), new NewTopic(WRITTEN, 1, (short) 1)))
                 .all().get(30, TimeUnit.SECONDS);
             TopicPartition first = new TopicPartition(TOPIC, 0);
-            for (long end = System.nanoTime() + 30_000_000_000L; ; ) {
-                try {
-                    admin.listOffsets(Map.of(first, OffsetSpec.latest(), new TopicPartition(EMPTY, 0), OffsetSpec.latest())).all().get(30, TimeUnit.SECONDS);
-                    break;
-                } catch (ExecutionException notYet) {
-                    if (System.nanoTime() > end) throw notYet;
-                }
-            }
+            Cluster.awaitLeaders(admin, List.of(first, new TopicPartition(EMPTY, 0)));
             Requests.produce(client, TOPIC, 0, MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(BASE, new byte[3]),
                 new SimpleRecord(BASE + 5, new byte[3]), new SimpleRecord(BASE + 2, new byte[3])));
             Requests.awaitCoordinator(client, GROUP);

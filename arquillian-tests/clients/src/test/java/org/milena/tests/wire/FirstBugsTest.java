@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.milena.testing.Wait;
 import org.milena.tests.broker.BrokerUnderTest;
 import org.milena.tests.broker.Cluster;
 
@@ -74,12 +75,8 @@ class FirstBugsTest {
     }
 
     private void awaitLeader(String topic, int partition) {
-        long end = System.nanoTime() + 60_000_000_000L;
-        while (System.nanoTime() < end) {
-            MetadataResponseData.MetadataResponseTopic found = metadata(topic, false, 9);
-            if (found.errorCode() == 0 && found.partitions().stream().anyMatch(p -> p.partitionIndex() == partition && p.leaderId() >= 0)) return;
-        }
-        throw new AssertionError("no leader for " + topic + "-" + partition);
+        Wait.forValue("a leader of " + topic + "-" + partition, () -> metadata(topic, false, 9),
+            found -> found.errorCode() == 0 && found.partitions().stream().anyMatch(p -> p.partitionIndex() == partition && p.leaderId() >= 0));
     }
 
     @Test

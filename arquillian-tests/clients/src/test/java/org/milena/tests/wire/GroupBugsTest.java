@@ -17,6 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.milena.testing.Wait;
 import org.milena.tests.broker.BrokerUnderTest;
 import org.milena.tests.broker.Cluster;
 
@@ -93,9 +94,7 @@ class GroupBugsTest {
         String second = memberId(two);
         JoinGroupRequestData join = Requests.join(group, second);
         two.write(RawClient.frame(join, JOIN, 77)); // is answered when the first one joins again
-        long end = System.nanoTime() + 60_000_000_000L;
-        Errors error = Errors.NONE;
-        while (error == Errors.NONE && System.nanoTime() < end) error = heartbeat(one, first, joined.generationId());
+        Errors error = Wait.forValue("the rebalance", () -> heartbeat(one, first, joined.generationId()), seen -> seen != Errors.NONE);
         assertThat(error).isEqualTo(Errors.REBALANCE_IN_PROGRESS);
         JoinGroupResponseData rejoined = one.send(Requests.join(group, first), JOIN);
         JoinGroupResponseData other = (JoinGroupResponseData) two.read(join, JOIN, 77);

@@ -5,6 +5,8 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
+import org.apache.kafka.common.message.HeartbeatRequestData;
+import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.InitProducerIdResponseData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
@@ -17,6 +19,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.BaseRecords;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.milena.testing.Wait;
 
 /** Requests that many tests send. */
 public final class Requests {
@@ -53,28 +56,21 @@ public final class Requests {
 
     /** Waits until the group's coordinator serves: the first request of a new cluster creates its topic. */
     public static void awaitCoordinator(RawClient client, String group) {
-        long end = System.nanoTime() + 30_000_000_000L;
-        Errors error;
-        do {
-            FindCoordinatorResponseData found = client.send(new FindCoordinatorRequestData().setKey(group), 3);
-            error = Errors.forCode(found.errorCode());
-            if (error == Errors.NONE) {
-                org.apache.kafka.common.message.HeartbeatRequestData probe = new org.apache.kafka.common.message.HeartbeatRequestData()
-                    .setGroupId(group).setMemberId("nobody").setGenerationId(1);
-                error = Errors.forCode(((org.apache.kafka.common.message.HeartbeatResponseData) client.send(probe, 4)).errorCode());
-                if (error == Errors.UNKNOWN_MEMBER_ID) return;
-            }
-        } while (System.nanoTime() < end);
-        throw new AssertionError("no coordinator for " + group + ": " + error);
+        Wait.forValue("the coordinator of " + group, () -> heartbeatOfUnknownMember(client, group), Errors.UNKNOWN_MEMBER_ID::equals);
+    }
+
+    private static Errors heartbeatOfUnknownMember(RawClient client, String group) {
+        FindCoordinatorResponseData found = client.send(new FindCoordinatorRequestData().setKey(group), 3);
+        if (found.errorCode() != 0) return Errors.forCode(found.errorCode());
+        HeartbeatResponseData response = client.send(new HeartbeatRequestData().setGroupId(group).setMemberId("nobody").setGenerationId(1), 4);
+        return Errors.forCode(response.errorCode());
     }
 
     /** A producer id of its own; waits while the broker fetches its first block of them. */
     public static long producerId(RawClient client) {
-        long end = System.nanoTime() + 60_000_000_000L;
-        InitProducerIdResponseData answer;
-        do {
-            answer = client.send(new InitProducerIdRequestData().setTransactionalId(null).setTransactionTimeoutMs(1), 4);
-        } while (answer.errorCode() == Errors.COORDINATOR_LOAD_IN_PROGRESS.code() && System.nanoTime() < end);
+        InitProducerIdResponseData answer = Wait.<InitProducerIdResponseData>forValue("a producer id",
+            () -> client.send(new InitProducerIdRequestData().setTransactionalId(null).setTransactionTimeoutMs(1), 4),
+            response -> response.errorCode() != Errors.COORDINATOR_LOAD_IN_PROGRESS.code());
         if (answer.errorCode() != 0) throw new AssertionError("no producer id: " + Errors.forCode(answer.errorCode()));
         return answer.producerId();
     }

@@ -5,6 +5,7 @@
   <parent><groupId>org.milena</groupId><artifactId>milena-arquillian-tests</artifactId><version>0.1.0-SNAPSHOT</version></parent>
   <artifactId>milena-kafka-compat</artifactId>
   <name>Milena: our log and Apache Kafka's tools and files</name>
+  <properties><milena.first-tier-only>true</milena.first-tier-only></properties>
   <dependencies>
     <!-- only for the order of the build: its class path must never reach this one -->
     <dependency><groupId>org.milena</groupId><artifactId>milena-kafka-libs</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
@@ -13,6 +14,8 @@
       <groupId>org.milena</groupId><artifactId>milena-broker-core</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
+    <!-- An application server provides it. Without it, the segment caches of a cluster fail to start and retry for ever. -->
+    <dependency><groupId>jakarta.platform</groupId><artifactId>jakarta.jakartaee-api</artifactId></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-test-support</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId></dependency>

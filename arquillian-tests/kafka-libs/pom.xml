@@ -9,7 +9,7 @@
   </parent>
   <artifactId>milena-kafka-libs</artifactId>
   <packaging>pom</packaging>
-  <name>Milena :: tests :: jars of other Kafka releases, for JVMs of their own</name>
+  <name>Milena :: tests :: jars of other Kafka releases, for JVMs and class loaders of their own</name>
   <description>
     target/tools: Apache Kafka's tools, streams and broker of one release; target/clients-VERSION: an old client.
     They never share a class path with the tests, whose kafka-clients is the product's.

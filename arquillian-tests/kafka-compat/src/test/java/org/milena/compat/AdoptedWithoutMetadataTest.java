@@ -40,6 +40,7 @@ import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.testing.KafkaPeer;
 import org.milena.broker.testing.Logged;
+import org.milena.testing.Wait;
 
 /**
  * A whole broker on a directory that a real Apache Kafka wrote, without the metadata that said what its topics were: it loses no
@@ -47,7 +48,6 @@ import org.milena.broker.testing.Logged;
  */
 class AdoptedWithoutMetadataTest {
 
-    private static final int PORT = Integer.getInteger("kafka.peer.port", 21030);
     private static final long DAY_MS = TimeUnit.DAYS.toMillis(1);
     private static final String COMPACTED = "compacted";
     private static final String FOREVER = "forever";
@@ -94,7 +94,7 @@ class AdoptedWithoutMetadataTest {
 
     /** Compacted, but not yet as long as Kafka's own settings forbid; older than our defaults keep it; in several segments. */
     private Map<String, List<Seen>> writeWithKafka() throws Exception {
-        try (KafkaPeer kafka = new KafkaPeer(directory.resolve("kafka"), PORT)) {
+        try (KafkaPeer kafka = new KafkaPeer(directory.resolve("kafka"))) {
             kafka.start();
             logs = kafka.logDirectory();
             try (Admin admin = Admin.create(client(kafka.bootstrap()))) {
@@ -209,6 +209,8 @@ class AdoptedWithoutMetadataTest {
         Properties properties = new Properties();
         properties.put("bootstrap.servers", bootstrap);
         properties.put("default.api.timeout.ms", "90000");
+        properties.put("fetch.max.wait.ms", "50"); // closing a consumer waits for its last fetch
+        properties.put("max.poll.records", String.valueOf(RECORDS));
         return properties;
     }
 
@@ -219,13 +221,14 @@ class AdoptedWithoutMetadataTest {
             consumer.assign(List.of(partition));
             consumer.seekToBeginning(List.of(partition));
             long end = consumer.endOffsets(List.of(partition)).get(partition);
-            long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(120);
-            while (consumer.position(partition) < end) {
-                assertThat(System.nanoTime()).as("reading " + topic + " takes too long").isLessThan(deadline);
-                for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofSeconds(1))) {
-                    seen.add(new Seen(record.offset(), record.timestamp(), record.key(), record.value()));
+            Wait.until("offset " + end + " of " + topic, () -> {
+                if (consumer.position(partition) < end) {
+                    for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofSeconds(1))) {
+                        seen.add(new Seen(record.offset(), record.timestamp(), record.key(), record.value()));
+                    }
                 }
-            }
+                return consumer.position(partition) >= end;
+            });
         }
         return seen;
     }

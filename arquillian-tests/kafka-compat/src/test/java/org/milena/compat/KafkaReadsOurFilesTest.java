@@ -17,6 +17,7 @@ import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.log.AppendOrigin;
@@ -25,13 +26,16 @@ import org.milena.broker.log.PartitionLog;
 import org.milena.broker.log.TransactionEnd;
 import org.milena.broker.log.TransactionGuard;
 import org.milena.broker.log.clean.CleanerSettings;
-import org.milena.broker.testing.KafkaPeer;
+import org.milena.testing.process.Tools;
 
 /** Apache Kafka's DumpLogSegments reads what our log wrote: records, indexes, producer snapshots, aborted transactions. */
 class KafkaReadsOurFilesTest {
-    private static final String DUMP = "org.apache.kafka.tools.DumpLogSegments";
+    private static final String DUMP = "DumpLogSegments";
     private static final TopicPartition PLAIN = new TopicPartition("plain", 0);
     private static final TopicPartition COMPACTED = new TopicPartition("compacted", 0);
+
+    @AutoClose
+    private static final Tools TOOLS = new Tools();
 
     @TempDir
     private Path directory;
@@ -94,9 +98,9 @@ class KafkaReadsOurFilesTest {
         clean(dump(indexes));
     }
 
-    private static String dump(List<String> files, String... options) throws Exception {
-        String list = String.join(",", files);
-        return KafkaPeer.tool(DUMP, Stream.concat(Stream.of(options), Stream.of("--files", list)).toArray(String[]::new));
+    private static String dump(List<String> files, String... options) {
+        Tools.Result result = TOOLS.run(DUMP, Stream.concat(Stream.of(options), Stream.of("--files", String.join(",", files))).toArray(String[]::new));
+        return result.ok().out() + result.err();
     }
 
     private static void clean(String dump) {

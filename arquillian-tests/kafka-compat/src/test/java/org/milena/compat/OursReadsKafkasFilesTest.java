@@ -14,7 +14,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -39,13 +38,13 @@ import org.milena.broker.log.FileLogManager;
 import org.milena.broker.log.LogAppendInfo;
 import org.milena.broker.log.PartitionLog;
 import org.milena.broker.testing.KafkaPeer;
+import org.milena.testing.Wait;
 
 /**
  * A directory that a real Apache Kafka wrote, killed and stopped in order: our log manager serves every record at its
  * offset, and the producers go on where they were.
  */
 class OursReadsKafkasFilesTest {
-    private static final int PORT = Integer.getInteger("kafka.peer.port", 21010);
     private static final TopicPartition CODECS = new TopicPartition("codecs", 0);
     private static final TopicPartition COMPACTED = new TopicPartition("compacted", 0);
     private static final TopicPartition TRANSACTIONS = new TopicPartition("transactions", 0);
@@ -62,7 +61,7 @@ class OursReadsKafkasFilesTest {
 
     @Test
     void killedAndStopped() throws Exception {
-        try (KafkaPeer kafka = new KafkaPeer(directory.resolve("kafka"), PORT)) {
+        try (KafkaPeer kafka = new KafkaPeer(directory.resolve("kafka"))) {
             kafka.start();
             createTopics(kafka);
             writeCodecs(kafka);
@@ -72,8 +71,8 @@ class OursReadsKafkasFilesTest {
             kafka.kill();
             Path killed = copy(kafka.logDirectory(), directory.resolve("killed"));
 
-            kafka.start();
-            awaitUp(kafka);
+            // The broker cannot register again until the session of the killed one has expired.
+            kafka.configure(Map.of("broker.session.timeout.ms", "3000", "broker.heartbeat.interval.ms", "200")).start();
             writeTransactions(kafka);
             Consumed beforeStop = consume(kafka);
             kafka.stop();
@@ -131,20 +130,11 @@ class OursReadsKafkasFilesTest {
         Map<String, String> segments = Map.of("segment.bytes", String.valueOf(SEGMENT_BYTES));
         Map<String, String> compact = Map.of("segment.bytes", String.valueOf(SEGMENT_BYTES), "cleanup.policy", "compact",
             "min.cleanable.dirty.ratio", "0.01", "delete.retention.ms", "100000000");
-        awaitUp(kafka);
         try (Admin admin = Admin.create(client(kafka))) {
             admin.createTopics(List.of(new NewTopic("codecs", 1, (short) 1).configs(segments),
                 new NewTopic("compacted", 1, (short) 1).configs(compact), new NewTopic("transactions", 1, (short) 1).configs(segments),
                 new NewTopic("empty", 1, (short) 1)))
                 .all().get(60, TimeUnit.SECONDS);
-        }
-    }
-
-    private static void awaitUp(KafkaPeer kafka) throws Exception {
-        try (Admin admin = Admin.create(client(kafka))) {
-            admin.describeCluster().nodes().get(90, TimeUnit.SECONDS);
-        } catch (ExecutionException e) {
-            throw new AssertionError("Kafka did not come up (alive: " + kafka.isAlive() + "): " + Files.readString(kafka.output()), e);
         }
     }
 
@@ -201,10 +191,7 @@ class OursReadsKafkasFilesTest {
                 producer.send(new ProducerRecord<>("compacted", "key" + random.nextInt(20), i % 9 == 0 ? null : value(1000)));
             }
         }
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-        while (read(kafka, COMPACTED, "read_uncommitted").size() > written / 2) {
-            assertThat(System.nanoTime()).as("Kafka's cleaner takes too long").isLessThan(deadline);
-        }
+        Wait.until("Kafka's cleaner", () -> read(kafka, COMPACTED, "read_uncommitted").size() <= written / 2);
     }
 
     private String value(int length) {

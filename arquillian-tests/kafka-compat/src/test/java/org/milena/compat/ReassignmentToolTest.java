@@ -21,17 +21,19 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
-import org.milena.broker.testing.KafkaPeer;
+import org.milena.testing.Wait;
+import org.milena.testing.process.Tools;
 
 /** Kafka's own tool moves a partition between three brokers and keeps to a limit meanwhile; it says what it says beside Apache Kafka. */
 class ReassignmentToolTest {
 
-    private static final String TOOL = "org.apache.kafka.tools.reassign.ReassignPartitionsCommand";
+    private static final String TOOL = "reassign.ReassignPartitionsCommand";
     private static final String MOVED = "{\"version\":1,\"partitions\":[{\"topic\":\"orders\",\"partition\":0,\"replicas\":[3,1]}]}";
     private static final String BACK = "{\"version\":1,\"partitions\":[{\"topic\":\"orders\",\"partition\":0,\"replicas\":[1,2]}]}";
     private static final int RECORDS = 50;
@@ -41,13 +43,17 @@ class ReassignmentToolTest {
     private final InMemoryMetadataStore store = new InMemoryMetadataStore();
     private List<EmbeddedBroker> brokers = List.of();
     private Admin admin;
+    @AutoClose
+    private Tools tools;
 
     @BeforeEach
     void start() throws Exception {
         brokers = IntStream.rangeClosed(1, 3).mapToObj(id -> EmbeddedBroker.startMember(directory.resolve("node-" + id), store.forAnother(),
                 Map.of("node.id", String.valueOf(id), "milena.log.dir.min.free", "0", "replica.fetch.max.bytes", "1000"))).toList();
         admin = Admin.create(Map.of("bootstrap.servers", bootstrap()));
-        await(() -> brokers.stream().allMatch(broker -> broker.broker().metadata().image().brokers().size() == 3)); // the controller, too
+        tools = new Tools("--bootstrap-server", bootstrap());
+        Wait.until("three brokers in the metadata of each", // the controller, too
+                () -> brokers.stream().allMatch(broker -> broker.broker().metadata().image().brokers().size() == 3));
         admin.createTopics(List.of(new NewTopic("orders", Map.of(0, List.of(1, 2))))).all().get(60, TimeUnit.SECONDS);
         try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(Map.of("bootstrap.servers", bootstrap(), "batch.size", "0"),
                 new ByteArraySerializer(), new ByteArraySerializer())) {
@@ -69,23 +75,16 @@ class ReassignmentToolTest {
         return brokers.stream().map(EmbeddedBroker::bootstrap).collect(Collectors.joining(","));
     }
 
-    private interface Condition {
-        boolean holds() throws Exception;
+    private void awaitReassignment() {
+        Wait.until("the end of the reassignment", () -> admin.listPartitionReassignments().reassignments().get(60, TimeUnit.SECONDS).isEmpty());
     }
 
-    private static void await(Condition condition) throws Exception {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-        while (!condition.holds()) {
-            assertThat(System.nanoTime() - deadline).as("waited for 60 s").isNegative();
-            TimeUnit.MILLISECONDS.sleep(20);
-        }
+    private String tool(String... arguments) {
+        Tools.Result result = tools.run(TOOL, arguments);
+        return result.ok().out() + result.err();
     }
 
-    private String tool(String... arguments) throws IOException, InterruptedException {
-        return KafkaPeer.tool(TOOL, Stream.concat(Stream.of("--bootstrap-server", bootstrap()), Stream.of(arguments)).toArray(String[]::new));
-    }
-
-    private String with(String plan, String... arguments) throws IOException, InterruptedException {
+    private String with(String plan, String... arguments) throws IOException {
         Path file = Files.writeString(directory.resolve("plan.json"), plan);
         return tool(Stream.concat(Stream.of(arguments), Stream.of("--reassignment-json-file", file.toString())).toArray(String[]::new));
     }
@@ -121,7 +120,7 @@ class ReassignmentToolTest {
         assertThatThrownBy(() -> with(BACK, "--execute")).hasMessageContaining("Cannot execute because there is an existing partition assignment.");
 
         assertThat(with(MOVED, "--execute", "--additional", "--throttle", "100000000")).contains("Successfully started");
-        await(() -> admin.listPartitionReassignments().reassignments().get(60, TimeUnit.SECONDS).isEmpty());
+        awaitReassignment();
         assertThat(with(MOVED, "--verify")).contains("Reassignment of partition orders-0 is completed.",
                 "Clearing broker-level throttles on brokers 1,2,3", "Clearing topic-level throttles on topic orders");
         assertThat(throttles()).isEmpty();
@@ -135,7 +134,7 @@ class ReassignmentToolTest {
         String rollback = executed.lines().filter(line -> line.startsWith("{")).findFirst().orElseThrow();
         assertThat(with(rollback, "--execute", "--timeout", "60000"))
                 .contains("Successfully started moving log directory to " + directory.resolve("node-2/logs"));
-        await(() -> admin.listPartitionReassignments().reassignments().get(60, TimeUnit.SECONDS).isEmpty());
+        awaitReassignment();
         assertThat(with(rollback, "--verify")).contains("Reassignment of partition orders-0 is completed.",
                 "Reassignment of replica orders-0-2 completed successfully.");
     }

@@ -19,6 +19,7 @@ import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.testing.KafkaPeer;
 import org.milena.compat.TransactionClient.Producer;
+import org.milena.testing.Seeds;
 
 /**
  * The same random requests to our transaction coordinator and to a real Apache Kafka's, with right, old, coming and strange producer ids and
@@ -27,7 +28,6 @@ import org.milena.compat.TransactionClient.Producer;
  */
 class TransactionsAsKafkaTest {
 
-    private static final int PORT = Integer.getInteger("kafka.peer.port", 21020);
     private static final int STEPS = Integer.getInteger("transaction.steps", 600);
     private static final List<String> IDS = List.of("x", "y");
 
@@ -44,14 +44,14 @@ class TransactionsAsKafkaTest {
 
     @Test
     void ourCoordinatorAnswersAsKafkas() throws Exception {
-        long seed = Long.getLong("seed", new Random().nextLong());
+        long seed = Seeds.one();
         Path kafkasLogs;
-        try (KafkaPeer kafka = new KafkaPeer(directory.resolve("kafka"), PORT); EmbeddedBroker ours = EmbeddedBroker.start(directory.resolve("ours"))) {
+        try (KafkaPeer kafka = new KafkaPeer(directory.resolve("kafka")); EmbeddedBroker ours = EmbeddedBroker.start(directory.resolve("ours"))) {
             kafka.start();
             kafkasLogs = kafka.logDirectory();
             createTopic(kafka.bootstrap());
             createTopic(ours.bootstrap());
-            try (TransactionClient theirs = new TransactionClient(PORT); TransactionClient mine = new TransactionClient(ours.port())) {
+            try (TransactionClient theirs = new TransactionClient(kafka.port()); TransactionClient mine = new TransactionClient(ours.port())) {
                 for (String id : IDS) {
                     theirs.findCoordinator(id);
                     mine.findCoordinator(id);

@@ -1,8 +1,11 @@
 package org.milena.tests.broker;
 
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.milena.broker.testing.KafkaPeer;
 
 /**
  * The one broker all tests of a run share. System property {@code milena.bootstrap} says which: an address, or
@@ -10,6 +13,14 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * here is stopped after the last test.
  */
 public final class BrokerUnderTest implements BeforeAllCallback {
+    /** Short timers and small internal topics, for every single broker of these tests: ours and Apache Kafka. */
+    public static final Map<String, String> CONFIG = Map.of(
+        "group.initial.rebalance.delay.ms", "0",
+        "group.consumer.heartbeat.interval.ms", "500",
+        "group.consumer.min.heartbeat.interval.ms", "500",
+        "log.segment.delete.delay.ms", "1000",
+        "offsets.topic.num.partitions", "4",
+        "transaction.state.log.num.partitions", "4");
     private static final ExtensionContext.Namespace SPACE = ExtensionContext.Namespace.create(BrokerUnderTest.class);
     private static volatile String bootstrap;
 
@@ -34,20 +45,21 @@ public final class BrokerUnderTest implements BeforeAllCallback {
     private static Running tryToStart() {
         try {
             return start();
-        } catch (RuntimeException | AssertionError e) {
+        } catch (IOException | RuntimeException | AssertionError e) {
             return new Running(null, () -> { }, e);
         }
     }
 
-    private static Running start() {
+    private static Running start() throws IOException {
         String given = System.getProperty("milena.bootstrap", "");
         Path target = Path.of(System.getProperty("milena.test.target", "target"));
         if (given.isEmpty()) {
-            WildFly server = new WildFly(target.resolve("wildfly-run"));
+            Standalone server = new Standalone("clients");
             return new Running(server.bootstrap(), server, null);
         }
         if (given.equals("kafka")) {
-            Kafka kafka = new Kafka(target.resolve("kafka-" + ProcessHandle.current().pid()));
+            KafkaPeer kafka = new KafkaPeer(target.resolve("kafka-" + ProcessHandle.current().pid())).configure(CONFIG);
+            kafka.start();
             return new Running(kafka.bootstrap(), kafka, null);
         }
         return new Running(given, () -> { }, null);

@@ -1,12 +1,13 @@
 package org.milena.tests.clients;
 
-import org.milena.testing.process.Jvm;
+import org.milena.testing.SecondTier;
 
 /** The last release of the 2.x line. */
+@SecondTier
 class Java282Test extends TransactionContract {
     @Override
     Driver driver() {
-        return Drivers.java("java-2.8.2", Drivers.ALL_CODECS, Jvm.libs("clients-2.8.2"));
+        return Drivers.oldJava("2.8.2", Drivers.ALL_CODECS);
     }
 
     @Override

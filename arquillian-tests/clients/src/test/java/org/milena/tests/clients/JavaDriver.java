@@ -2,6 +2,7 @@ package org.milena.tests.clients;
 
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.UUID;
 import java.util.concurrent.Future;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -27,15 +29,19 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.header.Header;
 
 /**
- * The driver of the Java client (the contract is in drivers/README.md). It runs in a JVM of its own with the jars of
+ * The driver of the Java client (the contract is in drivers/README.md). It runs with the jars of
  * some release, from 2.0.1 up, so it uses only what was there in 2.0.1. Arguments named {@code config.KEY} go to the client.
  */
 public final class JavaDriver {
-    static final PrintStream OUT = new PrintStream(System.out, true, StandardCharsets.UTF_8);
+    final BufferedReader in;
+    final PrintStream out;
     final Map<String, String> options = new HashMap<>();
 
-    private JavaDriver(String bootstrap, List<String> arguments) {
+    private JavaDriver(String bootstrap, List<String> arguments, InputStream in, PrintStream out) {
+        this.in = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
+        this.out = out;
         options.put("config.bootstrap.servers", bootstrap);
+        options.put("config.client.id", "driver-" + UUID.randomUUID()); // releases in one JVM would register the same MBean names
         for (String argument : arguments) {
             int equals = argument.indexOf('=');
             options.put(argument.substring(0, equals), argument.substring(equals + 1));
@@ -43,15 +49,19 @@ public final class JavaDriver {
     }
 
     public static void main(String[] args) throws Exception {
-        JavaDriver driver = new JavaDriver(args[1], Arrays.asList(args).subList(2, args.length));
-        switch (args[0]) {
+        run(List.of(args), System.in, new PrintStream(System.out, true, StandardCharsets.UTF_8));
+    }
+
+    public static void run(List<String> args, InputStream in, PrintStream out) throws Exception {
+        JavaDriver driver = new JavaDriver(args.get(1), args.subList(2, args.size()), in, out);
+        switch (args.get(0)) {
             case "produce" -> driver.produce();
             case "consume" -> driver.consume();
             case "member" -> driver.member();
             case "time" -> driver.time();
             case "transact" -> new JavaTransactions(driver).transact();
             case "transform" -> new JavaTransactions(driver).transform();
-            default -> throw new IllegalArgumentException(args[0]);
+            default -> throw new IllegalArgumentException(args.get(0));
         }
     }
 
@@ -66,7 +76,6 @@ public final class JavaDriver {
 
     private void produce() throws Exception {
         List<String> lines = new ArrayList<>();
-        BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = in.readLine(); line != null; line = in.readLine()) lines.add(line);
         for (String codec : options.get("codecs").split(",")) {
             String bytes = "org.apache.kafka.common.serialization.ByteArraySerializer";
@@ -118,7 +127,7 @@ public final class JavaDriver {
 
     private void member() throws Exception {
         try (KafkaConsumer<byte[], byte[]> consumer = consumer()) {
-            consumer.subscribe(Arrays.asList(options.get("topics").split(",")), new Assignments(consumer));
+            consumer.subscribe(Arrays.asList(options.get("topics").split(",")), new Assignments(consumer, out));
             while (!inputEnded()) {
                 ConsumerRecords<byte[], byte[]> records = consumer.poll(Duration.ofMillis(200));
                 for (ConsumerRecord<byte[], byte[]> record : records) show(record);
@@ -133,7 +142,7 @@ public final class JavaDriver {
         if (input == null) {
             input = new Thread(() -> {
                 try {
-                    while (System.in.read() >= 0) continue;
+                    while (in.read() >= 0) continue;
                 } catch (IOException end) {
                     // as good as its end
                 }
@@ -148,14 +157,14 @@ public final class JavaDriver {
         try (KafkaConsumer<byte[], byte[]> consumer = consumer()) {
             TopicPartition partition = new TopicPartition(options.get("topic"), Integer.parseInt(options.get("partition")));
             OffsetAndTimestamp found = consumer.offsetsForTimes(Map.of(partition, Long.valueOf(options.get("timestamp")))).get(partition);
-            OUT.println("offset\t" + (found == null ? -1 : found.offset()));
+            out.println("offset\t" + (found == null ? -1 : found.offset()));
         }
     }
 
-    private static void show(ConsumerRecord<byte[], byte[]> record) {
+    private void show(ConsumerRecord<byte[], byte[]> record) {
         List<String> headers = new ArrayList<>();
         for (Header header : record.headers()) headers.add(header.key() + ":" + encode(header.value()));
-        OUT.println(String.join("\t", "record", record.topic(), Integer.toString(record.partition()), Long.toString(record.offset()),
+        out.println(String.join("\t", "record", record.topic(), Integer.toString(record.partition()), Long.toString(record.offset()),
             Long.toString(record.timestamp()), encode(record.key()), encode(record.value()), String.join(";", headers)));
     }
 
@@ -168,7 +177,7 @@ public final class JavaDriver {
     }
 
     /** Prints the whole assignment after each change of it, also where an assignor hands out only the difference. */
-    private record Assignments(KafkaConsumer<?, ?> consumer) implements ConsumerRebalanceListener {
+    private record Assignments(KafkaConsumer<?, ?> consumer, PrintStream out) implements ConsumerRebalanceListener {
         @Override
         public void onPartitionsRevoked(Collection<TopicPartition> revoked) { }
 
@@ -178,7 +187,7 @@ public final class JavaDriver {
             for (TopicPartition partition : consumer.assignment()) all.add(partition.toString());
             all.sort(null);
             all.add(0, "assigned");
-            OUT.println(String.join("\t", all));
+            out.println(String.join("\t", all));
         }
     }
 }

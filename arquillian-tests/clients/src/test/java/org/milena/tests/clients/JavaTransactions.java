@@ -1,8 +1,5 @@
 package org.milena.tests.clients;
 
-import java.io.BufferedReader;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -31,20 +28,23 @@ final class JavaTransactions {
     }
 
     void transact() throws Exception {
-        JavaDriver.OUT.println("ready");
-        BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-        for (String line = in.readLine(); line != null; line = in.readLine()) {
-            String answer = "ok";
-            try {
-                step(line.split("\t", -1));
-            } catch (KafkaException e) {
-                answer = "error\t" + e.getClass().getSimpleName();
-            } catch (ExecutionException e) {
-                answer = "error\t" + e.getCause().getClass().getSimpleName();
+        try (producer) {
+            driver.out.println("ready");
+            for (String line = driver.in.readLine(); line != null; line = driver.in.readLine()) {
+                driver.out.println(answer(line.split("\t", -1)));
             }
-            JavaDriver.OUT.println(answer);
         }
-        producer.close();
+    }
+
+    private String answer(String[] fields) throws Exception {
+        try {
+            step(fields);
+            return "ok";
+        } catch (KafkaException e) {
+            return "error\t" + e.getClass().getSimpleName();
+        } catch (ExecutionException e) {
+            return "error\t" + e.getCause().getClass().getSimpleName();
+        }
     }
 
     private void step(String[] fields) throws Exception {
@@ -60,7 +60,7 @@ final class JavaTransactions {
     void transform() throws Exception {
         int left = Integer.parseInt(driver.options.get("count"));
         driver.options.put("isolation", "read_committed");
-        try (KafkaConsumer<byte[], byte[]> consumer = driver.consumer()) {
+        try (producer; KafkaConsumer<byte[], byte[]> consumer = driver.consumer()) {
             consumer.subscribe(List.of(driver.options.get("input")));
             while (left > 0) {
                 List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
@@ -73,7 +73,6 @@ final class JavaTransactions {
                 }
             }
         }
-        producer.close();
     }
 
     private void transform(KafkaConsumer<byte[], byte[]> consumer, List<ConsumerRecord<byte[], byte[]>> records, boolean crash) throws Exception {
@@ -87,7 +86,7 @@ final class JavaTransactions {
         if (crash) {
             producer.flush();
             consumer.close();
-            JavaDriver.OUT.println("left open\t" + records.size());
+            driver.out.println("left open\t" + records.size());
             Runtime.getRuntime().halt(0);
         }
         producer.commitTransaction();

@@ -2,8 +2,10 @@ package org.milena.tests.clients;
 
 import java.util.List;
 import java.util.Map;
+import org.milena.testing.SecondTier;
 
 /** kafka-python as Debian packages it, 2.0.2: it has neither an idempotent nor a transactional producer (both came with 2.1). */
+@SecondTier
 class KafkaPythonTest extends ClientContract {
     @Override
     Driver driver() {

@@ -1,51 +1,64 @@
 package org.milena.tests.faults;
 
-import java.nio.file.Path;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.milena.broker.faults.Load;
+import org.milena.broker.history.Checker;
+import org.milena.broker.history.Workload;
+import org.milena.testing.NeedsMachine;
+import org.milena.testing.SecondTier;
+import org.milena.testing.Seeds;
+import org.milena.testing.process.ExternalProcess;
 import org.milena.tests.broker.Cluster;
-import org.milena.tests.broker.WildFly;
+import org.milena.tests.broker.Standalone;
 
 /**
- * {@code kill -9} of WildFly with the EAR at random moments, while idempotent producers send with acks=all and a group commits:
- * every acknowledged record is there once, in order, at its offset, and so is every acknowledged commit. {@code -Dseed=} repeats a
- * run, {@code -Dmilena.long=true} kills 20 times.
+ * {@code kill -9} of WildFly under two loads, after a number of transactions that the seed decides: 3 times, or 20 times with {@code -Plong}.
+ *
+ * <p>Idempotent producers send with acks=all and a group commits offsets: every acknowledged record is there once, in order and at its offset, and
+ * so is every acknowledged commit. Transactional clients read and write: no committed transaction is lost or torn, no aborted one is visible, and
+ * the group's offsets agree with what it wrote.
  */
-@Isolated("a server that is started again and again needs the machine")
+@SecondTier
+@NeedsMachine
 class KilledServerTest {
     private static final int PARTITIONS = 4;
+    private static final int TRANSACTIONS = 100;
+    /** Without a pause, the idempotent producers would leave no CPU time for the transactions. */
+    private static final int PRODUCER_PAUSE_MS = 100;
 
     @Test
-    void whatWasAcknowledgedSurvivesAKilledServer() throws Exception {
-        Assumptions.assumeTrue(System.getProperty("milena.bootstrap", "").isEmpty(), "only a server of our own is killed");
-        long seed = Long.getLong("seed", System.nanoTime());
-        System.out.println("KilledServerTest: -Dseed=" + seed);
+    void acknowledgedRecordsOffsetsAndTransactionsSurvive() throws Exception {
+        long seed = Seeds.one();
         Random random = new Random(seed);
-        int kills = Boolean.getBoolean("milena.long") ? 20 : 3;
-        try (WildFly server = new WildFly(Path.of(System.getProperty("milena.test.target", "target"), "wildfly-killed"))) {
-            int port = Integer.parseInt(server.bootstrap().substring(server.bootstrap().indexOf(':') + 1));
-            try (Admin admin = Admin.create(Map.of("bootstrap.servers", server.bootstrap()))) {
-                Cluster.get(admin.createTopics(List.of(new NewTopic("t", PARTITIONS, (short) 1))).all());
+        int kills = Seeds.isLongRun() ? 20 : 3;
+        try (Standalone server = new Standalone("killed")) {
+            String bootstrap = server.bootstrap();
+            try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap))) {
+                Cluster.get(admin.createTopics(List.of(new NewTopic("records", PARTITIONS, (short) 1),
+                        new NewTopic("transactions", PARTITIONS, (short) 1))).all());
             }
-            try (Load load = new Load(port, "t", PARTITIONS, 3)) {
+            try (Load records = new Load(bootstrap, "records", PARTITIONS, 3, PRODUCER_PAUSE_MS);
+                    Workload transactions = new Workload(bootstrap, "transactions", PARTITIONS, 4, "classic", 6000, ExternalProcess.PATIENCE, seed)) {
                 for (int kill = 0; kill < kills; kill++) {
-                    load.awaitProgress();
-                    TimeUnit.MILLISECONDS.sleep(random.nextInt(3000)); // the random moment
+                    records.awaitProgress();
+                    transactions.awaitProgress(TRANSACTIONS + random.nextInt(TRANSACTIONS));
                     server.killAndRestart();
                 }
-                load.awaitProgress();
-                load.finish();
-                load.verify();
-                System.out.println("KilledServerTest: " + kills + " kills, " + load.acknowledged() + " records and " + load.commits()
-                    + " commits acknowledged");
+                records.awaitProgress();
+                transactions.awaitProgress(TRANSACTIONS);
+                records.finish();
+                var history = transactions.finish();
+                System.out.println("KilledServerTest: " + kills + " kills; " + records.acknowledged() + " records and " + records.commits()
+                        + " commits acknowledged; " + transactions);
+                records.verify();
+                assertThat(Checker.anomalies(history)).isEmpty();
             }
         }
     }

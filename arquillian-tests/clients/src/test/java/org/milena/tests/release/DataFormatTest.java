@@ -8,10 +8,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,26 +28,26 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.milena.client.Cluster;
 import org.milena.client.ResourceManager;
-import org.milena.tests.broker.WildFly;
+import org.milena.testing.SecondTier;
+import org.milena.tests.broker.Standalone;
 
 /**
  * Opens a data directory of format 1 as the first release, 5d2ac41, left it when it was killed: logs, internal topics, metadata database and
  * settings. {@link ReleaseWriter} filled it.
  */
+@SecondTier
 class DataFormatTest {
 
-    private static WildFly server;
+    private static Standalone server;
     private static Admin admin;
 
     @BeforeAll
-    static void open() {
-        Assumptions.assumeTrue(System.getProperty("milena.bootstrap", "").isEmpty(), "needs a server of its own");
-        server = new WildFly(Path.of(System.getProperty("milena.test.target", "target"), "wildfly-format-1"), DataFormatTest::unpack);
+    static void open() throws IOException {
+        server = new Standalone("format-1", DataFormatTest::unpack);
         admin = Admin.create(Map.of("bootstrap.servers", server.bootstrap()));
     }
 
@@ -177,18 +174,7 @@ class DataFormatTest {
     private static List<ConsumerRecord<String, String>> read(String topic, boolean committed) {
         try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(Map.of("bootstrap.servers", server.bootstrap(),
                 "isolation.level", committed ? "read_committed" : "read_uncommitted"), new StringDeserializer(), new StringDeserializer())) {
-            Set<TopicPartition> partitions = new HashSet<>();
-            consumer.partitionsFor(topic).forEach(info -> partitions.add(new TopicPartition(topic, info.partition())));
-            Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
-            consumer.assign(partitions);
-            consumer.seekToBeginning(partitions);
-            List<ConsumerRecord<String, String>> all = new ArrayList<>();
-            long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-            while (ends.entrySet().stream().anyMatch(end -> consumer.position(end.getKey()) < end.getValue())) {
-                assertThat(System.nanoTime()).as("deadline; read " + all.size() + " records of " + topic).isLessThan(deadline);
-                consumer.poll(Duration.ofMillis(100)).forEach(all::add);
-            }
-            return all;
+            return org.milena.tests.broker.Cluster.readAll(consumer, topic);
         }
     }
 }

@@ -2,7 +2,6 @@ package org.milena.tests.streams;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.File;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,6 +13,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.milena.testing.Wait;
 import org.milena.testing.process.ExternalProcess;
 import org.milena.testing.process.Jvm;
 import org.milena.tests.broker.BrokerUnderTest;
@@ -29,8 +29,7 @@ class StreamsTest {
     }
 
     static ExternalProcess start(String application, Path state, String input, String output, String guarantee) {
-        return Jvm.start(Jvm.testClasses() + File.pathSeparator + Jvm.libs("tools"),
-            List.of("-Dlog4j2.configurationFile=" + Jvm.testClasses() + "/log4j2-quiet.properties"), WordCount.class.getName(),
+        return Jvm.start(Jvm.kafkaClassPath("tools", WordCount.class), WordCount.class.getName(),
             List.of(BrokerUnderTest.bootstrap(), application, state.toString(), input, output, guarantee));
     }
 
@@ -45,10 +44,8 @@ class StreamsTest {
     }
 
     private static void awaitCounts(ExternalProcess application, String output, Map<String, Long> expected) {
-        long end = System.nanoTime() + PATIENCE.toNanos();
-        while (!counts(output).equals(expected)) {
-            if (System.nanoTime() > end) throw new AssertionError(application.describe(counts(output) + " instead of " + expected));
-        }
+        Wait.until("the counts " + expected, PATIENCE, () -> counts(output).equals(expected),
+            () -> application.describe("counted " + counts(output)));
     }
 
     @Test

@@ -17,27 +17,26 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
+import org.milena.testing.SecondTier;
+import org.milena.testing.Wait;
 import org.milena.testing.process.ExternalProcess;
 import org.milena.testing.process.Tools;
 import org.milena.tests.broker.Cluster;
-import org.milena.tests.broker.WildFly;
+import org.milena.tests.broker.Standalone;
 
 /**
  * A transaction that no coordinator knows of any more: since KIP-890 no client can begin one, so the server is killed and loses the log
  * of its transactions, as in a power cut. The broker ends by itself what Apache Kafka leaves to {@code kafka-transactions} (KIP-664).
  */
-@Isolated("a server that is started again needs the machine")
+@SecondTier
 class HangingTransactionTest {
     private static final TopicPartition PARTITION = new TopicPartition("t", 0);
     private String bootstrap;
 
     @Test
     void whatHangsIsAbortedAndReadersGoOn() throws Exception {
-        Assumptions.assumeTrue(System.getProperty("milena.bootstrap", "").isEmpty(), "only a server of our own is harmed");
-        try (WildFly server = new WildFly(Path.of(System.getProperty("milena.test.target", "target"), "wildfly-hanging")); Tools tools = new Tools()) {
+        try (Standalone server = new Standalone("hanging"); Tools tools = new Tools()) {
             bootstrap = server.bootstrap();
             try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap))) {
                 Cluster.get(admin.createTopics(List.of(new NewTopic("t", 1, (short) 1))).all());
@@ -103,11 +102,10 @@ class HangingTransactionTest {
         List<String> values = new ArrayList<>();
         try (KafkaConsumer<byte[], byte[]> consumer = consumer()) {
             consumer.assign(List.of(PARTITION));
-            long deadline = System.nanoTime() + ExternalProcess.PATIENCE.toNanos();
-            while (values.size() < count || consumer.position(PARTITION) < consumer.endOffsets(List.of(PARTITION)).get(PARTITION)) {
-                assertThat(System.nanoTime()).as("read " + values).isLessThan(deadline);
+            Wait.until(count + " committed records", ExternalProcess.PATIENCE, () -> {
                 consumer.poll(Duration.ofMillis(100)).forEach(record -> values.add(new String(record.value())));
-            }
+                return values.size() >= count && consumer.position(PARTITION) >= consumer.endOffsets(List.of(PARTITION)).get(PARTITION);
+            }, () -> values);
         }
         return values;
     }

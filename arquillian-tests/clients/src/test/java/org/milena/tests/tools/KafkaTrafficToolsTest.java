@@ -2,7 +2,7 @@ package org.milena.tests.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.File;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -65,15 +65,15 @@ class KafkaTrafficToolsTest {
     void theVerifiableProducerGetsAnAcknowledgementForEachAndTheVerifiableConsumerSeesThemInOrder() {
         String topic = Cluster.topic("tool-verifiable", 1);
         // They say their last words when they are told to stop, by a signal: each needs a JVM of its own.
-        String jars = Jvm.testClasses() + File.pathSeparator + Jvm.libs("tools");
+        List<Path> jars = Jvm.kafkaClassPath("tools");
         List<String> send = with("--topic", topic, "--max-messages", "500", "--acks", "-1");
-        try (ExternalProcess producer = Jvm.start(jars, List.of(), "org.apache.kafka.tools.VerifiableProducer", send)) {
+        try (ExternalProcess producer = Jvm.start(jars, "org.apache.kafka.tools.VerifiableProducer", send)) {
             List<String> said = producer.awaitSuccess(PATIENCE);
             assertThat(said).filteredOn(line -> line.contains("producer_send_success")).hasSize(500);
             assertThat(said).anyMatch(line -> line.contains("\"name\":\"tool_data\"") && line.contains("\"acked\":500"));
         }
         List<String> arguments = with("--topic", topic, "--group-id", topic, "--max-messages", "500", "--reset-policy", "earliest");
-        try (ExternalProcess consumer = Jvm.start(jars, List.of(), "org.apache.kafka.tools.VerifiableConsumer", arguments)) {
+        try (ExternalProcess consumer = Jvm.start(jars, "org.apache.kafka.tools.VerifiableConsumer", arguments)) {
             consumer.await("offsets committed", PATIENCE, out -> out.stream().anyMatch(
                 line -> line.contains("offsets_committed") && line.contains("\"offset\":500") && line.contains("\"success\":true")));
             consumer.terminate();

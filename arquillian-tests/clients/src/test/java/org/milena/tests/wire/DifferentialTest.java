@@ -2,6 +2,7 @@ package org.milena.tests.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,19 +19,23 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.milena.broker.testing.KafkaPeer;
 import org.milena.tests.broker.BrokerUnderTest;
 import org.milena.tests.broker.Cluster;
-import org.milena.tests.broker.Kafka;
 
 /** Every request of {@link DifferentialCases}, in every version we advertise, answered as Apache Kafka answers it. */
 @Tag("long")
+@Isolated("some requests name the empty group id, which AbsurdStringsTest commits offsets for")
 @ExtendWith(BrokerUnderTest.class)
 class DifferentialTest {
-    private static Kafka kafka;
+    private static KafkaPeer kafka;
 
     @BeforeAll
-    static void start() {
-        kafka = new Kafka(Path.of(System.getProperty("milena.test.target", "target"), "kafka-peer-" + ProcessHandle.current().pid()));
+    static void start(@TempDir Path directory) throws IOException {
+        kafka = new KafkaPeer(directory).configure(BrokerUnderTest.CONFIG);
+        kafka.start();
         for (String bootstrap : List.of(kafka.bootstrap(), BrokerUnderTest.bootstrap())) DifferentialCases.prepare(bootstrap);
     }
 

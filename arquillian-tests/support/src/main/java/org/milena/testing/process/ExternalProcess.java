@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import org.milena.testing.Wait;
 
 /**
  * A program started by a test: everything it prints is kept and shown when something goes wrong, nothing waits without
@@ -27,7 +28,8 @@ public final class ExternalProcess implements AutoCloseable {
     private final List<String> err = new ArrayList<>();
     private final List<Thread> readers;
 
-    private ExternalProcess(String name, Process process) {
+    /** @param name what failure messages call the process */
+    public ExternalProcess(String name, Process process) {
         this.name = name;
         this.process = process;
         readers = List.of(reader(process.getInputStream(), out), reader(process.getErrorStream(), err));
@@ -50,7 +52,7 @@ public final class ExternalProcess implements AutoCloseable {
             } catch (IOException closed) {
                 add(lines, "(" + closed + ")");
             }
-        }, "output of " + process.pid());
+        }, "process output");
         thread.setDaemon(true);
         thread.start();
         return thread;
@@ -59,7 +61,6 @@ public final class ExternalProcess implements AutoCloseable {
     private void add(List<String> lines, String line) {
         synchronized (out) {
             lines.add(line);
-            out.notifyAll();
         }
     }
 
@@ -84,19 +85,12 @@ public final class ExternalProcess implements AutoCloseable {
 
     /** Waits until what has been printed satisfies the condition; fails with all of the output at the deadline or the program's end. */
     public void await(String what, Duration patience, Predicate<List<String>> condition) {
-        long end = System.nanoTime() + patience.toNanos();
-        synchronized (out) {
-            while (!condition.test(out)) {
-                long left = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime());
-                boolean over = !process.isAlive() && readers.stream().noneMatch(Thread::isAlive);
-                if (left <= 0 || over) throw new AssertionError(describe("did not come to: " + what));
-                try {
-                    out.wait(Math.min(left, 100));
-                } catch (InterruptedException e) {
-                    throw new AssertionError(e);
-                }
-            }
-        }
+        Wait.until(what, patience, () -> {
+            boolean ended = !process.isAlive() && readers.stream().noneMatch(Thread::isAlive);
+            boolean satisfied = condition.test(out());
+            if (ended && !satisfied) throw new AssertionError(describe("ended before: " + what));
+            return satisfied;
+        }, () -> describe("is still running"));
     }
 
     /** Waits for the program's end and for all of its output. */
@@ -129,6 +123,10 @@ public final class ExternalProcess implements AutoCloseable {
         synchronized (out) {
             return List.copyOf(err);
         }
+    }
+
+    public long pid() {
+        return process.pid();
     }
 
     public boolean isAlive() {

@@ -1,47 +1,50 @@
 package org.milena.testing.process;
 
 import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.milena.testing.CheapJvm;
 
-/** Starts JVMs beside the test's: with the jars of another Kafka release, or with the test's own. */
+/** Starts short-lived JVMs with the jars of a Kafka release. */
 public final class Jvm {
+    /** Verifying bytecode takes a fifth of a tool's run, and so does configuring Log4j; its simple logger prints to standard error. */
+    private static final List<String> OPTIONS = List.of("-Xmx512m", "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote",
+            "-Dlog4j2.loggerContextFactory=org.apache.logging.log4j.simple.SimpleLoggerContextFactory", "-Dlog4j2.simplelogLevel=WARN");
+
     private Jvm() { }
 
-    /** Jars of another release as module kafka-libs laid them out: {@code tools}, {@code clients-2.0.1}, … */
-    public static String libs(String name) {
-        Path dir = Path.of(System.getProperty("milena.test.kafka.libs", "../kafka-libs/target"), name).toAbsolutePath().normalize();
-        if (!Files.isDirectory(dir)) {
-            throw new IllegalStateException("no jars in " + dir + ": build module arquillian-tests/kafka-libs first (mvn -am does)");
+    /**
+     * The jars in one directory of module kafka-libs, whose {@code target} the system property {@code milena.test.kafka.libs} names.
+     *
+     * @param release {@code tools} for a whole Apache Kafka, or a client such as {@code clients-2.0.1}
+     * @param own     classes of the tests that must be on the class path too
+     */
+    public static List<Path> kafkaClassPath(String release, Class<?>... own) {
+        Path directory = Path.of(System.getProperty("milena.test.kafka.libs", "../kafka-libs/target"), release).toAbsolutePath().normalize();
+        try (Stream<Path> jars = Files.list(directory)) {
+            return Stream.concat(Stream.of(own).map(Jvm::location), jars.sorted()).toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException("No jars in " + directory + ": build module arquillian-tests/kafka-libs first (mvn -am does)", e);
         }
-        return dir + File.separator + "*";
     }
 
-    /** The test classes alone. */
-    public static String testClasses() {
-        return Path.of(java.net.URI.create(Jvm.class.getProtectionDomain().getCodeSource().getLocation().toString())).toString();
+    private static Path location(Class<?> type) {
+        return Path.of(URI.create(type.getProtectionDomain().getCodeSource().getLocation().toString()));
     }
 
-    /** The test JVM's own kafka-clients, the product's release, with what it needs. */
-    public static String ownClients() {
-        String path = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
-        return String.join(File.pathSeparator, Stream.of(path.split(File.pathSeparator)).filter(entry -> entry.endsWith(".jar")).toList());
-    }
-
-    public static ExternalProcess start(String classPath, List<String> options, String mainClass, List<String> arguments) {
-        List<String> command = new ArrayList<>(List.of(java(), "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xshare:auto"));
-        command.add("-Djava.util.logging.config.file=" + testClasses() + "/logging.properties");
-        command.addAll(options);
-        command.addAll(List.of("-cp", classPath, mainClass));
+    public static ExternalProcess start(List<Path> classPath, String mainClass, List<String> arguments) {
+        List<String> command = CheapJvm.command(OPTIONS.toArray(String[]::new));
+        command.add(mainClass);
         command.addAll(arguments);
-        return ExternalProcess.start(command, Map.of());
-    }
-
-    public static String java() {
-        return Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        // In the environment, a hundred jars stay out of the command that failure messages show.
+        return ExternalProcess.start(command,
+                Map.of("CLASSPATH", classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator))));
     }
 }

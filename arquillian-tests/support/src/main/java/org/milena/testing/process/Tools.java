@@ -1,6 +1,5 @@
 package org.milena.testing.process;
 
-import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -9,12 +8,11 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.assertj.core.api.Assertions;
 
-/** A JVM that runs Kafka's tools; not thread-safe. */
+/** A JVM that runs Kafka's command-line tools one after the other, so that their classes are loaded once. Not thread-safe. */
 public final class Tools implements AutoCloseable {
     private static final Duration PATIENCE = ExternalProcess.PATIENCE;
     private static final String PACKAGE = "org.apache.kafka.tools.";
-    private final ExternalProcess process = Jvm.start(Jvm.testClasses() + File.pathSeparator + Jvm.libs("tools"),
-        List.of("-Dlog4j2.configurationFile=" + Jvm.testClasses() + "/log4j2-quiet.properties"), ToolRunner.class.getName(), List.of());
+    private final ExternalProcess process = Jvm.start(Jvm.kafkaClassPath("tools", ToolRunner.class), ToolRunner.class.getName(), List.of());
     private final List<String> commonArguments;
     private int answered;
 

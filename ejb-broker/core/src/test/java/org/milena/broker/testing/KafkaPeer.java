@@ -1,118 +1,119 @@
 package org.milena.broker.testing;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeClusterOptions;
+import org.milena.testing.Ports;
+import org.milena.testing.Wait;
+import org.milena.testing.process.ExternalProcess;
+import org.milena.testing.process.Jvm;
 
-/**
- * A whole Apache Kafka in JVMs of its own: one KRaft node, and the tools. The jars are those of module kafka-libs, whose {@code target} the system property
- * {@code milena.test.kafka.libs} names.
- */
+/** Apache Kafka as one KRaft node in a JVM of its own, from the jars of module kafka-libs. It can be restarted on the same port and data. */
 public final class KafkaPeer implements AutoCloseable {
     private static final String CLUSTER_ID = "AAAAAAAAQACAAAAAAAAAAQ";
-    private static final long TOOL_SECONDS = 120;
+    private static final String PROPERTIES = """
+            process.roles=broker,controller
+            node.id=1
+            listeners=PLAINTEXT://127.0.0.1:%1$d,CONTROLLER://127.0.0.1:%2$d
+            controller.listener.names=CONTROLLER
+            listener.security.protocol.map=CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT
+            controller.quorum.voters=1@127.0.0.1:%2$d
+            log.dirs=%3$s
+            offsets.topic.replication.factor=1
+            transaction.state.log.replication.factor=1
+            transaction.state.log.min.isr=1
+            transaction.state.log.num.partitions=1
+            share.coordinator.state.topic.replication.factor=1
+            share.coordinator.state.topic.min.isr=1
+            group.initial.rebalance.delay.ms=0
+            log.cleaner.backoff.ms=200
+            """;
 
     private final Path directory;
     private final int port;
-    private Process broker;
+    private final int controllerPort = Ports.reserve();
+    private final Map<String, String> config = new TreeMap<>();
+    private ExternalProcess broker;
 
-    /**
-     * @param directory for data and output; formatted when new
-     * @param port      the controller has the next one
-     */
+    /** @param directory for the config file and the data, which is formatted when it is new */
+    public KafkaPeer(Path directory) {
+        this(directory, Ports.reserve());
+    }
+
     public KafkaPeer(Path directory, int port) {
-        this.directory = directory;
+        this.directory = directory.toAbsolutePath();
         this.port = port;
+    }
+
+    /** Adds or overrides broker configs for the next start. */
+    public KafkaPeer configure(Map<String, String> more) {
+        config.putAll(more);
+        return this;
     }
 
     public Path logDirectory() {
         return directory.resolve("data");
     }
 
+    public int port() {
+        return port;
+    }
+
     public String bootstrap() {
         return "127.0.0.1:" + port;
     }
 
-    public void start() throws Exception {
-        Files.createDirectories(directory);
-        Path properties = directory.resolve("server.properties");
-        Files.writeString(properties, """
-            process.roles=broker,controller
-            node.id=1
-            listeners=PLAINTEXT://127.0.0.1:%d,CONTROLLER://127.0.0.1:%d
-            controller.listener.names=CONTROLLER
-            listener.security.protocol.map=CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT
-            controller.quorum.voters=1@127.0.0.1:%d
-            log.dirs=%s
-            offsets.topic.replication.factor=1
-            transaction.state.log.replication.factor=1
-            transaction.state.log.min.isr=1
-            transaction.state.log.num.partitions=1
-            log.cleaner.backoff.ms=200
-            """.formatted(port, port + 1, port + 1, logDirectory()));
+    /** Returns when the broker serves clients. */
+    public void start() throws IOException {
+        StringBuilder text = new StringBuilder(PROPERTIES.formatted(port, controllerPort, logDirectory()));
+        config.forEach((key, value) -> text.append(key).append('=').append(value).append('\n'));
+        String properties = Files.writeString(Files.createDirectories(directory).resolve("server.properties"), text).toString();
+        List<Path> jars = Jvm.kafkaClassPath("tools");
         if (!Files.exists(logDirectory().resolve("meta.properties"))) {
-            tool("kafka.tools.StorageTool", "format", "-t", CLUSTER_ID, "-c", properties.toString());
+            try (ExternalProcess format = Jvm.start(jars, "kafka.tools.StorageTool", List.of("format", "-t", CLUSTER_ID, "-c", properties))) {
+                format.awaitSuccess(ExternalProcess.PATIENCE);
+            }
         }
-        broker = java("kafka.Kafka", properties.toString()).redirectOutput(ProcessBuilder.Redirect.appendTo(output().toFile())).start();
+        broker = Jvm.start(jars, "kafka.Kafka", List.of(properties));
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap(), "reconnect.backoff.max.ms", 100))) {
+            Wait.until("Apache Kafka at " + bootstrap(), ExternalProcess.PATIENCE, () -> isServing(admin), () -> broker.describe("is not serving"));
+        }
     }
 
-    /** What the broker has printed, for messages. */
-    public Path output() {
-        return directory.resolve("broker.out");
+    private boolean isServing(Admin admin) throws InterruptedException {
+        if (!broker.isAlive()) {
+            throw new AssertionError(broker.describe("ended instead of serving"));
+        }
+        try {
+            return !admin.describeCluster(new DescribeClusterOptions().timeoutMs(2_000)).nodes().get().isEmpty();
+        } catch (ExecutionException notYet) {
+            return false;
+        }
     }
 
     public long pid() {
         return broker.pid();
     }
 
-    public boolean isAlive() {
-        return broker.isAlive();
+    /** A controlled shutdown. */
+    public void stop() {
+        broker.terminate();
+        broker.awaitExit(ExternalProcess.PATIENCE);
     }
 
-    public void stop() throws InterruptedException {
-        broker.destroy();
-        if (!broker.waitFor(60, TimeUnit.SECONDS)) {
-            throw new AssertionError("Kafka did not stop within 60 s, see " + output());
-        }
-    }
-
-    public void kill() throws InterruptedException {
-        broker.destroyForcibly().waitFor(60, TimeUnit.SECONDS);
-    }
-
-    /** Runs one of Kafka's main classes to its end; fails with its output when it fails. */
-    public static String tool(String main, String... arguments) throws IOException, InterruptedException {
-        Path output = Files.createTempFile("kafka-tool", ".out");
-        try {
-            Process process = java(main, arguments).redirectOutput(output.toFile()).start();
-            if (!process.waitFor(TOOL_SECONDS, TimeUnit.SECONDS)) {
-                process.destroyForcibly();
-                throw new AssertionError(main + " did not end within " + TOOL_SECONDS + " s: " + Files.readString(output));
-            }
-            String text = Files.readString(output);
-            if (process.exitValue() != 0) {
-                throw new AssertionError(main + " ended with " + process.exitValue() + ": " + text);
-            }
-            return text;
-        } finally {
-            Files.delete(output);
-        }
-    }
-
-    private static ProcessBuilder java(String main, String... arguments) {
-        String classPath = Path.of(System.getProperty("milena.test.kafka.libs"), "tools") + File.separator + "*";
-        List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + File.separator + "bin" + File.separator + "java",
-            "-Xmx512m", "-XX:TieredStopAtLevel=1", "-Dlog4j2.level=WARN", "-cp", classPath, main));
-        command.addAll(List.of(arguments));
-        return new ProcessBuilder(command).redirectErrorStream(true);
+    public void kill() {
+        broker.close();
+        broker.awaitExit(ExternalProcess.PATIENCE);
     }
 
     @Override
-    public void close() throws InterruptedException {
+    public void close() {
         if (broker != null) {
             kill();
         }

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;
-import org.assertj.core.api.Assertions;
 
 /** A JVM that runs Kafka's command-line tools one after the other, so that their classes are loaded once. Not thread-safe. */
 public final class Tools implements AutoCloseable {
@@ -25,7 +24,7 @@ public final class Tools implements AutoCloseable {
     public record Result(String command, int code, String out, String err) {
         /** Fails, with everything the tool said, unless it ended well. */
         public Result ok() {
-            Assertions.assertThat(code).as(this::toString).isZero();
+            if (code != 0) throw new AssertionError(toString());
             return this;
         }
 

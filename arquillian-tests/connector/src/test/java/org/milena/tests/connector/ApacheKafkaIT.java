@@ -114,8 +114,6 @@ class ApacheKafkaIT {
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", BOOTSTRAP, "default.api.timeout.ms", 90_000))) {
             admin.createTopics(List.of(new NewTopic(TOPIC.topic(), 1, (short) 1), new NewTopic("forwarder-in", 1, (short) 1),
                     new NewTopic("forwarder-out", 1, (short) 1))).all().get(90, TimeUnit.SECONDS);
-        } catch (Exception e) {
-            throw new AssertionError("Kafka did not come up: " + Files.readString(kafka.output()), e);
         }
     }
 

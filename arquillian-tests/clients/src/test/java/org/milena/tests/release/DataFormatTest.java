@@ -124,6 +124,7 @@ class DataFormatTest {
             successor.initTransactions();
             successor.beginTransaction();
             successor.send(new ProducerRecord<>("accounts", 0, null, null, "of the successor"));
+            successor.flush();
             successor.commitTransaction();
         }
         assertThat(read("accounts", true)).extracting(ConsumerRecord::value).containsExactly("committed", "of the successor");

@@ -19,7 +19,7 @@ import org.milena.tests.server.Recovery;
 
 /**
  * An application that has received and sent leaves nothing when it is undeployed: no thread, no class loader, nothing at the recovery manager, which
- * looks every few seconds here. Nobody asks it by HTTP: WildFly's HTTP threads may keep a request (docs/architecture.md).
+ * looks every few seconds here. Nobody asks it by HTTP: WildFly's HTTP threads may keep a request (docs/internals/threads.md).
  */
 class UndeployIT {
 

@@ -78,6 +78,7 @@ class TransactionsAcrossBrokersTest {
         }
     }
 
+    @SuppressWarnings("removal") // offsets of a group without members
     @Test
     void eachTransactionIsThereWholeOrNotAtAllWhileBrokersStop() throws Exception {
         Set<String> committed = new TreeSet<>();

@@ -42,6 +42,8 @@ class RedeployIT {
 
     private static final int ROUNDS = Integer.getInteger("milena.test.redeploys", Seeds.isLongRun() ? 20 : 3);
     private static final String ONE_PER_CLASS_LOADER = "org.milena.broker.api.BrokerStatus";
+    /** Payara keeps the class loader of the first deployment in its {@code CachingReflectionUtil}. No later one may be kept. */
+    private static final int KEPT_BY_THE_SERVER = AppServer.isWildFly() ? 0 : 1;
     /** One for each JDBC driver that is registered with the JVM; Payara looks at the EAR with a class loader of its own, which none may hold. */
     private static final String DRIVER = "java.sql.DriverInfo";
     /** Less than a broker at work takes. */
@@ -141,7 +143,7 @@ class RedeployIT {
     }
 
     private static void awaitClassLoader(String when) throws IOException {
-        awaitOrDump("the class loader is released " + when, () -> server.instances(ONE_PER_CLASS_LOADER) == 0);
+        awaitOrDump("the class loader is released " + when, () -> server.instances(ONE_PER_CLASS_LOADER) <= KEPT_BY_THE_SERVER);
     }
 
     /** When something is kept, what keeps it can be seen only now: the heap goes to a file for whoever reads the failure. */

@@ -57,6 +57,9 @@ abstract class OrderService {
         topics.create("orders.DLT");
         server.await("the topics that the sample declares", () -> topics.exist("orders", "shipments"));
         topics.follow("shipments");
+        // Payara creates its transaction log in the first XA commit. Concurrent first commits can leave a log that its recovery cannot read.
+        send("alone", "book", 1);
+        server.await("the first shipment", () -> topics.shipped().containsAll(EXPECTED));
     }
 
     @AfterAll

@@ -43,7 +43,7 @@ import org.milena.tests.server.Servers;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ApacheKafkaIT {
 
-    private static final int PORT = Ports.reserveBlock(2);
+    private static final int PORT = Ports.reserve();
     private static final String BOOTSTRAP = "127.0.0.1:" + PORT;
     private static final TopicPartition TOPIC = new TopicPartition("notes", 0);
 

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.milena.testing.Ports;
 import org.milena.testing.server.AppServer;
@@ -16,6 +17,15 @@ import org.milena.testing.server.DeploymentException;
 
 /** A broker that cannot start fails its deployment, logs the reason and releases its resources. */
 class FailedDeploymentIT {
+
+    /** Payara keeps the health checks of a failed deployment, and its own /health fails, until an application of that name is undeployed. */
+    @AfterAll
+    static void deployAndUndeploy() throws IOException {
+        if (!AppServer.isWildFly()) {
+            Servers.SHARED.withMilena();
+            Servers.SHARED.empty();
+        }
+    }
 
     @Test
     void anInvalidConfigFailsTheDeploymentAndTheLogNamesIt() throws IOException {

@@ -124,7 +124,7 @@ record Arguments(Command command, List<HostPort> bootstrap, String xid, String r
             int colon = each.lastIndexOf(':');
             int port = colon < 1 ? -1 : number(each.substring(colon + 1));
             check(port > 0 && port < 65_536, "\"" + each + "\" is no address of a broker, which is written as host:port");
-            String host = each.substring(0, colon).strip();
+            String host = each.substring(0, colon).strip().replaceFirst("^\\w+://", ""); // Kafka's tools ignore a listener name too
             all.add(new HostPort(host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host, port));
         }
         return all;

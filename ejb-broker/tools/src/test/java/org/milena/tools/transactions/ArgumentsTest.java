@@ -44,7 +44,7 @@ class ArgumentsTest {
 
     @Test
     void allThatCanBeTyped() throws ToolException {
-        Arguments all = Arguments.parse("--bootstrap-server", "a:1,[::1]:2", "commit", "--xid=-7:0A0b:", "--resource-manager", "crm", "--transactional-id",
+        Arguments all = Arguments.parse("--bootstrap-server", "PLAINTEXT://a:1,[::1]:2", "commit", "--xid=-7:0A0b:", "--resource-manager", "crm", "--transactional-id",
                 "id", "--yes", "--timeout-ms", "5");
         assertThat(all.command()).isEqualTo(Command.COMMIT);
         assertThat(all.bootstrap()).containsExactly(new HostPort("a", 1), new HostPort("::1", 2));

@@ -47,6 +47,7 @@ class RequestTest {
         assertThat(problem("TOPIC_ALREADY_EXISTS", false)).returns(409, Problem::status).returns("Conflict", Problem::title)
                 .returns("It failed", Problem::detail);
         assertThat(problem("TOPIC_AUTHORIZATION_FAILED", false).status()).isEqualTo(403);
+        assertThat(problem("BROKER_ID_NOT_REGISTERED", false)).returns(404, Problem::status);
         assertThat(problem("UNKNOWN_TOPIC_OR_PARTITION", true)).returns(404, Problem::status)
                 .satisfies(problem -> assertThat(problem.retriable()).as("Kafka's clients may wait for a topic; here it will not come")
                         .hasValue(false));

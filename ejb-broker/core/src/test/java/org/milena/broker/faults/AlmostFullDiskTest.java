@@ -3,6 +3,8 @@ package org.milena.broker.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.File;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -69,6 +71,13 @@ class AlmostFullDiskTest {
         return EmbeddedBroker.start(dir.resolve("data"), new InMemoryMetadataStore(), settings);
     }
 
+    /** The broker writes 8 MiB while it creates its reserve, soon after the start. That must not overlap with measuring the free space. */
+    private void leave(int megabytes) throws IOException {
+        File reserve = disk.root().resolve("logs/milena-reserve").toFile();
+        Wait.until("the broker has created its reserve", () -> reserve.length() == 4 * SmallDisk.MEGABYTE);
+        disk.leave(megabytes);
+    }
+
     private static boolean refused(EmbeddedBroker broker) {
         return !broker.broker().diskSpace().refusals().isEmpty();
     }
@@ -79,7 +88,7 @@ class AlmostFullDiskTest {
             int port = broker.port();
             Scene.createTopic(port, "t", 1, Map.of());
             assertThat(Scene.get(Scene.send(producer, T, "0")).offset()).isZero();
-            disk.leave(MIN_MB - 4);
+            leave(MIN_MB - 4);
             Wait.until("produce is refused", () -> refused(broker));
             assertThat(broker.broker().diskSpace().refusals()).singleElement().asString().contains(disk.root().resolve("logs") + " is almost full: ")
                     .contains("bytes are free, milena.log.dir.min.free is " + MIN_MB * SmallDisk.MEGABYTE);
@@ -117,7 +126,7 @@ class AlmostFullDiskTest {
             for (Future<RecordMetadata> future : sent) {
                 Scene.get(future);
             }
-            disk.leave(MIN_MB - 4); // 25 MB of the topic's are more than the 4 MB below, and 4 MB for the way back
+            leave(MIN_MB - 4); // 25 MB of the topic's are more than the 4 MB below, and 4 MB for the way back
             Wait.until("produce is refused", () -> refused(broker));
             Future<RecordMetadata> waiting = Scene.send(producer, T, "waits");
             switch (how) {
@@ -151,7 +160,7 @@ class AlmostFullDiskTest {
                 Wait.until("the record is consumed", () -> one.has(T, 0) || two.has(T, 0));
                 Set<String> members = members(port);
                 int taken = one.taken() + two.taken();
-                disk.leave(MIN_MB / 4 - 2);
+                leave(MIN_MB / 4 - 2);
                 Wait.until("nobody may write", () -> !offsetsWritable(broker));
                 logged.messages().clear();
                 GroupMember owner = one.assigned().contains(T) ? one : two;
@@ -180,7 +189,7 @@ class AlmostFullDiskTest {
     void belowAQuarterAPreparedBranchIsCommitted() throws Exception {
         try (EmbeddedBroker broker = start()) {
             BranchRequest branch = PreparedBranches.prepare(broker, "t", 2, "id", new BranchId(1, new byte[] {1}, new byte[] {2}), "crm");
-            disk.leave(MIN_MB / 4 - 2);
+            leave(MIN_MB / 4 - 2);
             Wait.until("nobody may write", () -> !offsetsWritable(broker));
             assertThat(PreparedBranches.commit(broker, branch)).isEqualTo(XaAnswer.OK);
             assertThat(PreparedBranches.committed(broker, "t")).containsExactly("v0");

@@ -90,8 +90,9 @@ public final class Cluster {
     }
 
     public static KafkaProducer<byte[], byte[]> producer(Map<String, Object> extra) {
-        Map<String, Object> config = new HashMap<>(Map.of("bootstrap.servers", BrokerUnderTest.bootstrap(), "acks", "all"));
+        Map<String, Object> config = new HashMap<>(Map.of("acks", "all"));
         config.putAll(extra);
+        config.computeIfAbsent("bootstrap.servers", key -> BrokerUnderTest.bootstrap());
         return new KafkaProducer<>(config, new ByteArraySerializer(), new ByteArraySerializer());
     }
 
@@ -107,9 +108,9 @@ public final class Cluster {
     }
 
     public static KafkaConsumer<byte[], byte[]> consumer(Map<String, Object> extra) {
-        Map<String, Object> config = new HashMap<>(Map.of("bootstrap.servers", BrokerUnderTest.bootstrap(),
-            "auto.offset.reset", "earliest", "enable.auto.commit", false, "fetch.max.wait.ms", 50));
+        Map<String, Object> config = new HashMap<>(Map.of("auto.offset.reset", "earliest", "enable.auto.commit", false, "fetch.max.wait.ms", 50));
         config.putAll(extra);
+        config.computeIfAbsent("bootstrap.servers", key -> BrokerUnderTest.bootstrap());
         return new KafkaConsumer<>(config, new ByteArrayDeserializer(), new ByteArrayDeserializer());
     }
 

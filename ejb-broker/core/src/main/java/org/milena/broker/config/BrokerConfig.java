@@ -10,12 +10,14 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.types.Password;
 import org.milena.broker.metadata.MetadataImage;
@@ -58,8 +60,12 @@ public final class BrokerConfig {
         }
         statics.remove("broker.id", "-1"); // Kafka's way to say that it is not set
         KeysWithoutEffect.removeControllerListeners(statics, lookup);
+        for (String listener : statics.getOrDefault("listeners", BrokerKeys.KEYS.get("listeners").defaultValue()).split(",")) {
+            ListenerKeyName.all(listener.split("://", 2)[0].trim(), BrokerKeys.KEYS)
+                    .forEach(name -> lookup.apply(name).ifPresent(value -> statics.put(name, value.trim())));
+        }
         // What was set is named in the error, not what follows from it (broker.id from node.id).
-        statics.forEach((name, value) -> BrokerKeys.KEYS.get(name).parse(value));
+        statics.forEach((name, value) -> BrokerKeys.KEYS.get(name).named(name).parse(value));
         Map<String, String> derived = new HashMap<>();
         String dataDir = statics.getOrDefault("milena.data.dir", defaultDataDir.toString());
         derived.put("milena.data.dir", dataDir);
@@ -74,7 +80,26 @@ public final class BrokerConfig {
     /** For tests: a map that names {@code milena.data.dir} or {@code log.dirs}. */
     public static BrokerConfig of(Map<String, String> values) {
         refuseUnknown(values);
-        return of(name -> Optional.ofNullable(values.get(name)), Path.of("milena-data"));
+        BrokerConfig config = of(name -> Optional.ofNullable(values.get(name)), Path.of("milena-data"));
+        config.refuseKeysOfUnknownListeners(values);
+        return config;
+    }
+
+    /**
+     * For sources that can be listed. A mistyped listener name must not leave the real listener with weaker security than intended.
+     *
+     * @throws ConfigException at the first key for a listener that is neither this broker's nor in {@code controller.listener.names}
+     */
+    public void refuseKeysOfUnknownListeners(Map<String, String> values) {
+        List<String> own = listeners().stream().map(listener -> listener.name().toLowerCase(Locale.ROOT)).toList();
+        List<String> controllers = List.of(values.getOrDefault("controller.listener.names", "").toLowerCase(Locale.ROOT).trim().split("\\s*,\\s*"));
+        for (String name : new TreeSet<>(values.keySet())) {
+            ListenerKeyName.parse(name, BrokerKeys.KEYS).map(ListenerKeyName::listener)
+                    .filter(listener -> !own.contains(listener) && !controllers.contains(listener)).ifPresent(listener -> {
+                        throw new ConfigException(name + " would have no effect: there is no listener " + listener + ". The listeners are " + own
+                                + ", and their names are written in lower case here");
+                    });
+        }
     }
 
     /**
@@ -152,6 +177,17 @@ public final class BrokerConfig {
         }
     }
 
+    /** Whether the name has a static or dynamic value. */
+    public boolean isSet(String name) {
+        return perBroker.containsKey(name) || clusterWide.containsKey(name) || statics.containsKey(name);
+    }
+
+    /** The names of the keys that are set for single listeners, sorted. */
+    public List<String> listenerKeys() {
+        return Stream.of(perBroker, clusterWide, statics).flatMap(source -> source.keySet().stream())
+                .filter(name -> !BrokerKeys.KEYS.all().containsKey(name)).distinct().sorted().toList();
+    }
+
     /** The value of one key as text, without its synonyms; null when there is none. */
     public String effective(String name) {
         List<Setting> settings = settings(List.of(name));
@@ -184,7 +220,7 @@ public final class BrokerConfig {
 
     /** @throws IllegalArgumentException for a key that does not act: a programming error */
     private Object value(String name) {
-        if (!BrokerKeys.KEYS.contains(name)) {
+        if (!values.containsKey(name)) {
             throw new IllegalArgumentException("no such key: " + name);
         }
         return values.get(name);
@@ -251,6 +287,12 @@ public final class BrokerConfig {
 
     public List<Endpoint> listeners() {
         return endpoints("listeners");
+    }
+
+    /** In the order of {@link #listeners}. */
+    public List<ListenerConfig> listenerConfigs() {
+        ListenerProtocols protocols = new ListenerProtocols(list(ListenerProtocols.KEY));
+        return listeners().stream().map(listener -> new ListenerConfig(this, listener.name(), protocols.of(listener.name()), null)).toList();
     }
 
     private List<Endpoint> endpoints(String key) {

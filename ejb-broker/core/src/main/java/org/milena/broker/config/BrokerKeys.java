@@ -42,6 +42,12 @@ public final class BrokerKeys {
         transactions();
         classicGroups();
         consumerGroups();
+        TlsKeys.define(KEYS);
+        SaslKeys.define(KEYS);
+        AuthorizerKeys.define(KEYS);
+        QuotaKeys.define(KEYS);
+        InterBrokerKeys.define(KEYS);
+        OidcKeys.define(KEYS);
     }
 
     private BrokerKeys() {
@@ -127,7 +133,7 @@ public final class BrokerKeys {
                 .add("The addresses to listen on, as name://host:port separated by commas. An empty host or 0.0.0.0 means every address; "
                         + "port 0 takes a free one. Clients are told the address that is advertised for the listener they came through.");
         list("listener.security.protocol.map", "SSL:SSL,PLAINTEXT:PLAINTEXT,SASL_PLAINTEXT:SASL_PLAINTEXT,SASL_SSL:SASL_SSL")
-                .add("What each listener speaks, as NAME:PROTOCOL: so listeners can have names of their own. Only PLAINTEXT so far.");
+                .add("What each listener speaks, as NAME:PROTOCOL: so listeners can have names of their own.");
         list("advertised.listeners", null).high()
                 .add("The addresses that clients are told, as name://host:port, one for each listener. Default: listeners, with the "
                         + "canonical name of this host where a listener has no host.");

@@ -3,6 +3,7 @@ package org.milena.broker.config;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigSource;
 
 /** Settings as DescribeConfigs shows them: value, where it comes from, and what would stand in for it. */
@@ -72,18 +73,23 @@ public final class ConfigDescriber {
         for (ConfigKey key : BrokerKeys.KEYS.all().values()) {
             result.add(entry(key, broker.effective(key.name()), synonyms(broker, family(key))));
         }
+        for (String name : broker.listenerKeys()) {
+            ConfigKey overridden = BrokerKeys.KEYS.get(name);
+            List<Synonym> synonyms = new ArrayList<>(synonyms(broker, List.of(name)));
+            synonyms.removeIf(synonym -> synonym.source() == ConfigSource.DEFAULT_CONFIG);
+            synonyms.addAll(synonyms(broker, List.of(overridden.name())));
+            result.add(entry(overridden.named(name), broker.effective(name), synonyms));
+        }
         return result;
     }
 
     /** The dynamic values that all brokers share: only what is set. */
     public static List<Entry> clusterDefault(BrokerConfig broker) {
         List<Entry> result = new ArrayList<>();
-        for (ConfigKey key : BrokerKeys.KEYS.all().values()) {
-            String value = broker.clusterWide().get(key.name());
-            if (value != null) {
-                result.add(entry(key, value, List.of(new Synonym(key.name(), shown(key, value), ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG))));
-            }
-        }
+        new TreeMap<>(broker.clusterWide()).forEach((name, value) -> {
+            ConfigKey key = BrokerKeys.KEYS.get(name).named(name);
+            result.add(entry(key, value, List.of(new Synonym(name, shown(key, value), ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG))));
+        });
         return result;
     }
 

@@ -72,6 +72,11 @@ public record ConfigKey(String name, ConfigDef.Type type, String defaultValue, C
         return type == ConfigDef.Type.STRING ? UrlCredentials.mask(value) : value;
     }
 
+    /** This key under the name of a listener's override. */
+    public ConfigKey named(String other) {
+        return new ConfigKey(other, type, defaultValue, validator, importance, documentation, scope, unit, update, synonyms);
+    }
+
     public boolean actsWithoutRestart() {
         return update != Update.READ_ONLY;
     }

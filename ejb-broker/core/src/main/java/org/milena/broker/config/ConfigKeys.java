@@ -3,7 +3,9 @@ package org.milena.broker.config;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigDef.Type;
@@ -15,16 +17,40 @@ import org.milena.broker.config.ConfigKey.Update;
 public final class ConfigKeys {
 
     private final Map<String, ConfigKey> keys = new TreeMap<>();
+    private final Set<String> security = new TreeSet<>();
+    private final Set<String> perListener = new TreeSet<>();
+    private final Set<String> perMechanism = new TreeSet<>();
 
     ConfigKeys() {
     }
 
+    /** Also finds the key that a name with a listener's prefix overrides, as in {@code listener.name.external.ssl.client.auth}. */
     public ConfigKey get(String name) {
-        return keys.get(name);
+        ConfigKey key = keys.get(name);
+        return key != null ? key : ListenerKeyName.parse(name, this).map(parsed -> keys.get(parsed.key())).orElse(null);
     }
 
     public boolean contains(String name) {
-        return keys.containsKey(name);
+        return get(name) != null;
+    }
+
+    /**
+     * Whether this is a security key. It counts only in {@code milena.properties} or with the prefix {@code milena.}, because another application
+     * of the server may have a property or variable of the same name.
+     */
+    public boolean isSecurity(String name) {
+        ConfigKey key = get(name);
+        return key != null && security.contains(key.name());
+    }
+
+    /** The keys that {@code listener.name.<listener>.<key>} overrides. */
+    Set<String> perListener() {
+        return perListener;
+    }
+
+    /** The keys that {@code listener.name.<listener>.<mechanism>.<key>} overrides. */
+    Set<String> perMechanism() {
+        return perMechanism;
     }
 
     /** Sorted by name. */
@@ -34,6 +60,12 @@ public final class ConfigKeys {
 
     Definition key(String name, Type type, String defaultValue, Scope scope) {
         return new Definition(name, type, defaultValue, scope);
+    }
+
+    /** A broker key for which {@link #isSecurity} holds. */
+    Definition securityKey(String name, Type type, String defaultValue) {
+        security.add(name);
+        return key(name, type, defaultValue, Scope.BROKER);
     }
 
     /** A key under construction; {@link #add} ends it. */
@@ -98,6 +130,23 @@ public final class ConfigKeys {
             return this;
         }
 
+        Definition perBroker() {
+            update = Update.PER_BROKER;
+            return this;
+        }
+
+        /** Each listener may have its own value. */
+        Definition perListener() {
+            perListener.add(name);
+            return this;
+        }
+
+        /** Each listener, and each SASL mechanism of a listener, may have its own value. */
+        Definition perMechanism() {
+            perMechanism.add(name);
+            return perListener();
+        }
+
         Definition or(String... names) {
             synonyms = List.of(names);
             return this;
@@ -118,7 +167,7 @@ public final class ConfigKeys {
     Map<String, String> known(Map<String, String> values) {
         Map<String, String> result = new LinkedHashMap<>();
         values.forEach((name, value) -> {
-            if (keys.containsKey(name)) {
+            if (contains(name)) {
                 result.put(name, value);
             }
         });

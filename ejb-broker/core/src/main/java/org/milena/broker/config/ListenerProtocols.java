@@ -6,14 +6,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.security.auth.SecurityProtocol;
 
 /** Which security protocol each listener speaks, by its name, as {@code listener.security.protocol.map} says. */
 final class ListenerProtocols {
 
     static final String KEY = "listener.security.protocol.map";
 
-    private static final String PLAINTEXT = "PLAINTEXT";
-    private static final Set<String> PROTOCOLS = Set.of(PLAINTEXT, "SSL", "SASL_PLAINTEXT", "SASL_SSL");
+    private static final Set<String> PROTOCOLS = Set.copyOf(SecurityProtocol.names());
 
     private final Map<String, String> byName = new HashMap<>();
 
@@ -29,15 +29,16 @@ final class ListenerProtocols {
         }
     }
 
-    /** Refuses a listener that would have to speak what this version doesn't. */
+    /** Refuses a listener whose protocol is not known. */
     void check(String key, String listener, String name) {
-        String protocol = byName.get(name);
-        if (protocol == null) {
+        if (!byName.containsKey(name)) {
             throw new ConfigException(key, listener, "No security protocol is known for listener " + name + ": add " + name + ":PLAINTEXT to " + KEY);
         }
-        if (!protocol.equals(PLAINTEXT)) {
-            throw new ConfigException(key, listener, "Listener " + name + " is to speak " + protocol + "; this version speaks PLAINTEXT only");
-        }
+    }
+
+    /** @param name of a listener that has passed {@link #check} */
+    SecurityProtocol of(String name) {
+        return SecurityProtocol.forName(byName.get(name));
     }
 
     private static String upper(String text) {

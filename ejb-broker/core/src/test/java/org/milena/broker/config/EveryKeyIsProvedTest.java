@@ -3,9 +3,11 @@ package org.milena.broker.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -54,10 +56,11 @@ class EveryKeyIsProvedTest {
     private static List<Class<?>> tests() throws IOException, URISyntaxException {
         Path classes = Path.of(EveryKeyIsProvedTest.class.getProtectionDomain().getCodeSource().getLocation().toURI());
         List<Class<?>> tests = new ArrayList<>();
-        for (String tested : List.of("org.milena.broker.config", "org.milena.broker.cluster")) {
-            try (Stream<Path> files = Files.list(classes.resolve(tested.replace('.', '/')))) {
-                files.map(file -> file.getFileName().toString()).filter(name -> name.endsWith("Test.class"))
-                        .forEach(name -> tests.add(load(tested + "." + name.substring(0, name.length() - ".class".length()))));
+        try (Stream<Path> files = Files.walk(classes)) {
+            for (Path file : files.filter(file -> file.toString().endsWith("Test.class")).toList()) {
+                if (Files.readString(file, StandardCharsets.ISO_8859_1).contains(Proves.class.getName().replace('.', '/'))) {
+                    tests.add(load(classes.relativize(file).toString().replace(File.separatorChar, '.').replaceFirst("\\.class$", "")));
+                }
             }
         }
         return tests;

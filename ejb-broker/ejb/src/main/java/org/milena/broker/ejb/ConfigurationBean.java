@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.milena.broker.api.BrokerStatus;
 import org.milena.broker.api.Configuration;
 import org.milena.broker.config.BrokerConfig;
@@ -76,8 +77,8 @@ public class ConfigurationBean implements Configuration {
     @Override
     public Map<String, Setting> settings() {
         Map<String, Setting> found = new TreeMap<>();
-        BrokerKeys.KEYS.all().values().forEach(key -> settings.find(key.name()).ifPresent(setting ->
-            found.put(key.name(), new Setting(key.masked(setting.value()), setting.source()))));
+        Stream.concat(BrokerKeys.KEYS.all().keySet().stream(), config.listenerKeys().stream()).forEach(name -> settings.find(name)
+            .ifPresent(setting -> found.put(name, new Setting(BrokerKeys.KEYS.get(name).masked(setting.value()), setting.source()))));
         return found;
     }
 }

@@ -76,12 +76,15 @@ final class Settings {
     }
 
     Optional<Setting> find(String key) {
-        return given(isPrefixed(key) ? PREFIX + key : key);
+        if (isPrefixed(key)) {
+            return given(PREFIX + key);
+        }
+        return !key.startsWith(PREFIX) && BrokerKeys.KEYS.isSecurity(key) ? inFile(key) : given(key);
     }
 
     /** What the server says of a key by Kafka's name alone, where that counts. */
     Optional<Setting> bare(String key) {
-        return key.startsWith(PREFIX) || isPrefixed(key) ? Optional.empty() : server.apply(key);
+        return key.startsWith(PREFIX) || isPrefixed(key) || BrokerKeys.KEYS.isSecurity(key) ? Optional.empty() : server.apply(key);
     }
 
     /** Somebody has set the key, or another that sets the same, with {@code milena.} before it. */
@@ -90,13 +93,18 @@ final class Settings {
     }
 
     private Optional<Setting> given(String name) {
-        return server.apply(name).or(() ->
-            Optional.ofNullable(file.getProperty(name)).map(value -> new Setting(value.trim(), dataDirectory.resolve(FILE).toString())));
+        return server.apply(name).or(() -> inFile(name));
+    }
+
+    private Optional<Setting> inFile(String name) {
+        return Optional.ofNullable(file.getProperty(name)).map(value -> new Setting(value.trim(), dataDirectory.resolve(FILE).toString()));
     }
 
     /** @throws ConfigException names key, value and what is allowed */
     BrokerConfig brokerConfig() {
-        return BrokerConfig.of(key -> find(key).map(Setting::value), dataDirectory);
+        BrokerConfig config = BrokerConfig.of(key -> find(key).map(Setting::value), dataDirectory);
+        config.refuseKeysOfUnknownListeners(ofTheFile());
+        return config;
     }
 
     /** The configuration of a broker that was given this id. */

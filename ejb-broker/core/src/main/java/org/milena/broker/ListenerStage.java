@@ -12,7 +12,11 @@ import org.milena.broker.log.LogDirectory;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
 import org.milena.broker.metrics.BrokerMonitoring;
 import org.milena.broker.metrics.prometheus.BrokerMetrics;
+import org.milena.broker.network.Authentication;
+import org.milena.broker.network.ConnectionPolicies;
+import org.milena.broker.network.Encryption;
 import org.milena.broker.network.Server;
+import org.milena.broker.network.Throttler;
 import org.milena.broker.operation.LocalNumbers;
 import org.milena.broker.operation.Operations;
 import org.milena.broker.operation.TopicRates;
@@ -43,7 +47,14 @@ record ListenerStage(ApiRegistry apis, Operations operations, Server server, Bro
         topology.registerInterBrokerApis(apis, operations, transactions);
 
         List<DirectoryExecutor> directories = logs.manager().directories().stream().map(LogDirectory::executor).toList();
-        Server server = logs.network().newServer(config, directories, apis, metrics, logs.descriptors());
+        Encryption encryption = Encryption.NONE;
+
+        Authentication authentication = Authentication.NONE;
+
+        Throttler throttler = Throttler.NONE;
+
+        ConnectionPolicies policies = new ConnectionPolicies(encryption, authentication, throttler);
+        Server server = logs.network().newServer(config, directories, apis, policies, metrics, logs.descriptors());
         server.start();
         context.observe((before, after) -> server.limitConnections(context.config().get().intValue("max.connections"),
                 context.config().get().intValue("max.connections.per.ip")));

@@ -5,10 +5,12 @@ import java.lang.System.Logger.Level;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.milena.broker.api.access.AuditTrail;
+import org.milena.broker.api.access.User;
 import org.milena.broker.api.access.Users;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.NameLimits;
@@ -115,6 +117,11 @@ public final class AccessControl implements AutoCloseable {
 
     public Users users() {
         return users;
+    }
+
+    /** The stored user whose role applies to the principal. Answered from memory. */
+    public Optional<User> userOf(Principal principal) {
+        return principal.source() == Principal.Source.STORED_USER ? users.find(principal.name()) : Optional.empty();
     }
 
     public AuditTrail trail() {

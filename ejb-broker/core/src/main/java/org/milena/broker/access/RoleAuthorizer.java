@@ -60,7 +60,7 @@ public final class RoleAuthorizer implements Authorizer {
     /** Brokers read changed users from the database about once a second, so the receiver may not know this user or role yet. */
     @Override
     public Principal forForwarding(Principal principal) {
-        return allowsEverything(principal) ? principal : new Principal(principal.identity(), principal.host(), principal.origin(), user(principal));
+        return allowsEverything(principal) ? principal : principal.withUser(user(principal));
     }
 
     private User user(Principal principal) {

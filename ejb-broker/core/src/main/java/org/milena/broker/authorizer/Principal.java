@@ -12,9 +12,10 @@ import org.milena.broker.api.operation.Caller;
  *
  * @param identity the authenticated name, or {@link KafkaPrincipal#ANONYMOUS}
  * @param host     the sender's address; the wildcard address if it has none
+ * @param source   what has established the identity
  * @param user     the role and prefixes that the forwarding broker knows for this name; null unless the request is a user's and was forwarded
  */
-public record Principal(KafkaPrincipal identity, InetAddress host, Origin origin, User user) {
+public record Principal(KafkaPrincipal identity, InetAddress host, Origin origin, Source source, User user) {
 
     /** How a request entered the cluster. */
     public enum Origin {
@@ -28,8 +29,23 @@ public record Principal(KafkaPrincipal identity, InetAddress host, Origin origin
         APPLICATION
     }
 
-    public Principal(KafkaPrincipal identity, InetAddress host, Origin origin) {
-        this(identity, host, origin, null);
+    /** What has established an identity. ACLs apply to the name whatever its source, but a stored user's role does not. */
+    public enum Source {
+        /** Nothing: the sender is anonymous, or runs in the broker's server. */
+        NONE,
+        /** A credential of a stored user: a password, a SCRAM credential, a token or a console session. */
+        STORED_USER,
+        /** A certificate, a JWT, Kerberos or a JAAS entry. A stored user of the same name is somebody else, unless an administrator links them. */
+        EXTERNAL
+    }
+
+    public Principal(KafkaPrincipal identity, InetAddress host, Origin origin, Source source) {
+        this(identity, host, origin, source, null);
+    }
+
+    /** A Kafka client that has not authenticated. */
+    public static Principal anonymous(InetAddress host) {
+        return new Principal(KafkaPrincipal.ANONYMOUS, host, Origin.CLIENT, Source.NONE);
     }
 
     /** The principal of a caller inside the server. A host name counts as no address, so that no name server is queried. */
@@ -42,10 +58,20 @@ public record Principal(KafkaPrincipal identity, InetAddress host, Origin origin
         byte[] address = caller.address() == null ? null : NetUtil.createByteArrayFromIpAddressString(caller.address());
         try {
             return new Principal(new KafkaPrincipal(KafkaPrincipal.USER_TYPE, caller.name()),
-                    InetAddress.getByAddress(address == null ? new byte[4] : address), origin);
+                    InetAddress.getByAddress(address == null ? new byte[4] : address), origin,
+                    origin == Origin.APPLICATION ? Source.NONE : Source.STORED_USER);
         } catch (UnknownHostException e) {
             throw new IllegalStateException("An address has 4 or 16 bytes", e);
         }
+    }
+
+    public Principal withUser(User known) {
+        return new Principal(identity, host, origin, source, known);
+    }
+
+    /** Also true for a client that has authenticated under the name ANONYMOUS. */
+    public boolean isAnonymous() {
+        return origin == Origin.CLIENT && (source == Source.NONE || identity.equals(KafkaPrincipal.ANONYMOUS));
     }
 
     public String name() {

@@ -44,6 +44,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 import org.milena.broker.cluster.Member;
 import org.milena.broker.cluster.Peers;
+import org.milena.broker.cluster.SecurityLevel;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.ConfigChange.OpType;
 import org.milena.broker.controller.channel.ControllerForwarder;
@@ -178,6 +179,7 @@ public final class TopicAdministration {
      */
     public Controllership join(String clusterId, List<Member> joined, LastStop lastStop, ReplicaManager replicas, Peers peers, Timer timer,
                                Runnable requestHeartbeat) {
+        registered.join();
         LogDirsOfLastStart directories = new LogDirsOfLastStart(context);
         Snapshot snapshot = settings.load();
         directories.check(snapshot);
@@ -245,6 +247,10 @@ public final class TopicAdministration {
     /** The incarnation of this start, which is larger than all earlier ones. */
     public long incarnation() {
         return incarnation;
+    }
+
+    public SecurityLevel securityLevel() {
+        return registered;
     }
 
     /** Forwards requests to the active controller; final after {@link #start} or {@link #join}. */

@@ -43,6 +43,7 @@ public final class BrokerServer implements Server {
 
     private final NetworkConfig config;
     private final EventLoops loops;
+    private final ConnectionPolicies policies;
     private final RequestListener metrics;
     private final RequestDispatcher dispatcher;
     private final RequestMemory memory;
@@ -61,8 +62,9 @@ public final class BrokerServer implements Server {
      * @param descriptorsLeft see {@link ConnectionLimits}
      */
     public BrokerServer(NetworkConfig config, EventLoops loops, List<DirectoryExecutor> directories, ApiRegistry registry,
-                        RequestListener metrics, BooleanSupplier descriptorsLeft) {
+                        ConnectionPolicies policies, RequestListener metrics, BooleanSupplier descriptorsLeft) {
         this.config = config;
+        this.policies = policies;
         this.loops = loops;
         this.metrics = metrics;
         this.memory = new RequestMemory(Math.min(config.queuedRequestBytes(), PlatformDependent.maxDirectMemory() / 3));
@@ -121,6 +123,7 @@ public final class BrokerServer implements Server {
         return bootstrap.childHandler(new ChannelInitializer<SocketChannel>() {
             @Override
             protected void initChannel(SocketChannel channel) {
+                policies.encryption().install(channel, endpoint.name());
                 FrameDecoder decoder = new FrameDecoder(config.maxRequestBytes(), memory, System::nanoTime);
                 channel.pipeline().addLast(decoder, new Connection(BrokerServer.this, endpoint.name(), decoder));
             }
@@ -261,6 +264,10 @@ public final class BrokerServer implements Server {
 
     NetworkConfig config() {
         return config;
+    }
+
+    ConnectionPolicies policies() {
+        return policies;
     }
 
     RequestDispatcher dispatcher() {

@@ -17,10 +17,7 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.protocol.ApiMessage;
-import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.milena.broker.authorizer.Authorization;
-import org.milena.broker.authorizer.Authorizer;
 import org.milena.broker.authorizer.Principal;
 import org.milena.broker.time.Timer;
 
@@ -46,8 +43,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private ChannelHandlerContext ctx;
     private String id;
     private InetAddress address;
-    private volatile int member = -1;
-    private volatile Authorization authorization;
+    private volatile Session session;
     /** Changed by {@link #enter} only. */
     private ConnectionState state = ConnectionState.OPENED;
 
@@ -85,29 +81,22 @@ final class Connection extends ChannelInboundHandlerAdapter {
         return listenerName;
     }
 
-    /** Nobody logs in yet. */
-    KafkaPrincipal principal() {
-        return KafkaPrincipal.ANONYMOUS;
-    }
-
     /** The broker of this cluster that has proved to be at the other end; -1 for everybody else. */
     int member() {
-        return member;
+        return session.broker();
     }
 
     Authorization authorization() {
-        return authorization;
+        return session.authorization();
     }
 
-    /** Brokers are not subject to the authorizer. */
     void admitMember(int broker) {
-        member = broker;
-        authorization = new Authorization(Authorizer.ALLOW_ALL, authorization.principal());
+        session.admitBroker(broker);
     }
 
     ConnectedClient client() {
-        return new ConnectedClient(client.clientId(), address, principal().getName(), listenerName, client.software(), client.version(),
-                client.versions());
+        return new ConnectedClient(client.clientId(), address, authorization().principal().name(), listenerName, client.software(),
+                client.version(), client.versions());
     }
 
     Channel channel() {
@@ -235,7 +224,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         InetSocketAddress remote = (InetSocketAddress) channel.remoteAddress();
         InetSocketAddress local = (InetSocketAddress) channel.localAddress();
         address = remote.getAddress();
-        authorization = new Authorization(server.dispatcher().authorizer(), new Principal(principal(), address, Principal.Origin.CLIENT));
+        session = new Session(server.dispatcher().authorizer(), Principal.anonymous(address));
         id = local.getAddress().getHostAddress() + ":" + local.getPort() + "-" + remote.getAddress().getHostAddress() + ":"
                 + remote.getPort() + "-" + server.nextConnectionNumber();
         enter(server.admit(this, address) ? ConnectionState.ON_CONTROL_LOOP : ConnectionState.CLOSING);
@@ -320,6 +309,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (event instanceof Encryption.Established handshake) {
+            session.onEncrypted(handshake);
+        }
         adjustReading();
     }
 
@@ -383,7 +375,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         if (state.ended() || request.done()) {
             boolean twice = request.done() && !state.ended();
             request.complete(null);
-            discard(response);
+            Responses.discard(response);
             if (twice) {
                 LOG.log(Level.ERROR, "Request {0} of {1} was answered twice", request.name(), id);
             }
@@ -391,7 +383,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         }
         ResponseEncoder.Encoded encoded = null;
         if (response != null) {
-            encoded = encode(request, response, version);
+            encoded = Responses.encode(ctx.alloc(), request, response, version, server::levelForBadInput);
             if (encoded == null) {
                 request.complete(null);
                 enter(ConnectionState.CLOSING);
@@ -407,46 +399,6 @@ final class Connection extends ChannelInboundHandlerAdapter {
             work();
             adjustReading();
             flushNow();
-        }
-    }
-
-    /**
-     * Where a response can't be written, for instance as an error's text repeats what is too long for a text, the answer is UNKNOWN_SERVER_ERROR, as
-     * Kafka's. Null: nor can that.
-     */
-    private ResponseEncoder.Encoded encode(Request request, ApiMessage response, short version) {
-        try {
-            return encoded(request, response, version);
-        } catch (RuntimeException | Error e) {
-            discard(response);
-            String what = "The response to " + request.name() + " version " + version + " could not be encoded";
-            if (request.body() != null) { // a private request has no such answer
-                try {
-                    ApiMessage error = request.body().getErrorResponse(0, Errors.UNKNOWN_SERVER_ERROR.exception()).data();
-                    ResponseEncoder.Encoded instead = encoded(request, error, version);
-                    LOG.log(server.levelForBadInput(), "{0} for connection {1}, which is told so: {2}", what, id, e.toString());
-                    return instead;
-                } catch (RuntimeException | Error again) {
-                    e.addSuppressed(again);
-                }
-            }
-            LOG.log(Level.ERROR, "Closing connection " + id + ": " + what, e);
-            return null;
-        }
-    }
-
-    private ResponseEncoder.Encoded encoded(Request request, ApiMessage response, short version) {
-        return ResponseEncoder.encode(ctx.alloc(), request.correlationId(), request.responseHeaderVersion(version), response, version);
-    }
-
-    /** A response that will not be sent gives its segment files back. */
-    private static void discard(ApiMessage response) {
-        if (response instanceof org.apache.kafka.common.message.FetchResponseData fetch) {
-            fetch.responses().forEach(t -> t.partitions().forEach(p -> {
-                if (p.records() instanceof org.milena.broker.log.LogRead read) {
-                    read.release();
-                }
-            }));
         }
     }
 

@@ -9,6 +9,7 @@ import static org.milena.protocol.schema.EnvelopeSchemas.PRINCIPAL_TYPE;
 import static org.milena.protocol.schema.EnvelopeSchemas.REQUEST;
 import static org.milena.protocol.schema.EnvelopeSchemas.REQUEST_DATA;
 import static org.milena.protocol.schema.EnvelopeSchemas.ROLE;
+import static org.milena.protocol.schema.EnvelopeSchemas.SOURCE;
 import static org.milena.protocol.schema.EnvelopeSchemas.TOPIC_PREFIXES;
 
 import java.net.InetAddress;
@@ -48,7 +49,7 @@ public record Envelope(Principal principal, ByteBuffer request) {
         User user = role == null ? null : new User(name, Role.valueOf(role), strings(struct, TOPIC_PREFIXES), strings(struct, GROUP_PREFIXES),
                 (Boolean) struct.get(COMPANY_LOGIN.name));
         Principal principal = new Principal(new KafkaPrincipal(struct.getString(PRINCIPAL_TYPE.name), name), host(struct),
-                Principal.Origin.valueOf(struct.getString(ORIGIN.name)), user);
+                Principal.Origin.valueOf(struct.getString(ORIGIN.name)), Principal.Source.valueOf(struct.getString(SOURCE.name)), user);
         return new Envelope(principal, (ByteBuffer) struct.get(REQUEST_DATA.name));
     }
 
@@ -74,6 +75,7 @@ public record Envelope(Principal principal, ByteBuffer request) {
                 .set(PRINCIPAL_NAME.name, principal.name())
                 .set(HOST.name, ByteBuffer.wrap(principal.host().getAddress()))
                 .set(ORIGIN.name, principal.origin().name())
+                .set(SOURCE.name, principal.source().name())
                 .set(ROLE.name, user == null ? null : user.role().name())
                 .set(TOPIC_PREFIXES.name, user == null ? new Object[0] : user.topics().toArray())
                 .set(GROUP_PREFIXES.name, user == null ? new Object[0] : user.groups().toArray())

@@ -12,6 +12,7 @@ import org.milena.broker.log.DirectoryExecutor;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metrics.prometheus.BrokerMetrics;
 import org.milena.broker.network.BrokerServer;
+import org.milena.broker.network.ConnectionPolicies;
 import org.milena.broker.network.EventLoops;
 import org.milena.broker.network.NetworkConfig;
 import org.milena.broker.network.Server;
@@ -65,9 +66,9 @@ final class NettyNetwork implements Network {
     }
 
     @Override
-    public Server newServer(BrokerConfig config, List<DirectoryExecutor> directories, ApiRegistry apis, BrokerMetrics metrics,
-                            DescriptorBudget descriptors) {
-        return resources.add(new BrokerServer(networkConfig(config), loops, directories, apis, metrics, descriptors));
+    public Server newServer(BrokerConfig config, List<DirectoryExecutor> directories, ApiRegistry apis, ConnectionPolicies policies,
+                            BrokerMetrics metrics, DescriptorBudget descriptors) {
+        return resources.add(new BrokerServer(networkConfig(config), loops, directories, apis, policies, metrics, descriptors));
     }
 
     private static NetworkConfig networkConfig(BrokerConfig config) {

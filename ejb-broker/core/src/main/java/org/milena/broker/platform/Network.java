@@ -11,6 +11,7 @@ import org.milena.broker.housekeeping.Pulse;
 import org.milena.broker.log.DirectoryExecutor;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metrics.prometheus.BrokerMetrics;
+import org.milena.broker.network.ConnectionPolicies;
 import org.milena.broker.network.Server;
 import org.milena.broker.resource.DescriptorBudget;
 import org.milena.broker.time.Timer;
@@ -42,5 +43,6 @@ public interface Network {
     Peers newPeers(Supplier<MetadataImage> image, byte[] secret, PeerListener listener);
 
     /** Creates the listeners, without binding them, and adds them to the broker's resources. */
-    Server newServer(BrokerConfig config, List<DirectoryExecutor> directories, ApiRegistry apis, BrokerMetrics metrics, DescriptorBudget descriptors);
+    Server newServer(BrokerConfig config, List<DirectoryExecutor> directories, ApiRegistry apis, ConnectionPolicies policies,
+                     BrokerMetrics metrics, DescriptorBudget descriptors);
 }

@@ -18,6 +18,7 @@ import org.milena.broker.log.Disk;
 import org.milena.broker.log.LastStop;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metrics.prometheus.BrokerMetrics;
+import org.milena.broker.network.ConnectionPolicies;
 import org.milena.broker.network.Server;
 import org.milena.broker.platform.Caching;
 import org.milena.broker.platform.Network;
@@ -158,8 +159,8 @@ final class SimPlatform implements Platform, Threads, Network {
     }
 
     @Override
-    public Server newServer(BrokerConfig config, List<DirectoryExecutor> directories, ApiRegistry apis, BrokerMetrics metrics,
-                            DescriptorBudget descriptors) {
+    public Server newServer(BrokerConfig config, List<DirectoryExecutor> directories, ApiRegistry apis, ConnectionPolicies policies,
+                            BrokerMetrics metrics, DescriptorBudget descriptors) {
         return new SimServer(config.listeners().stream().map(each -> InetSocketAddress.createUnresolved(each.host(), each.port())).toList());
     }
 }

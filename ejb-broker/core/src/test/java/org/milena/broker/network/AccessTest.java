@@ -77,7 +77,8 @@ class AccessTest {
         loops = new EventLoops(Thread::new, 1);
         NetworkConfig config = new NetworkConfig(List.of(new NetworkConfig.Endpoint("PLAINTEXT", "127.0.0.1", port)), 1 << 20, 8 << 20,
                 Integer.MAX_VALUE, Integer.MAX_VALUE, 600_000, -1, -1, 50, 10);
-        server = new BrokerServer(config, loops, List.of(loops.newDirectoryLoops(1, 0)), registry, RequestListener.NONE, () -> true);
+        server = new BrokerServer(config, loops, List.of(loops.newDirectoryLoops(1, 0)), registry, ConnectionPolicies.OPEN,
+                RequestListener.NONE, () -> true);
         server.start();
         operations = new Operations(registry, broker.broker().metadata()::image, caller -> NameLimits.NONE, () -> BrokerConfig.of(Map.of()),
                 loops::controlExecutor, answers, loops.timer(), BrokerClock.SYSTEM, new LocalNumbers(null, null, null, null, null), new NoPeers());

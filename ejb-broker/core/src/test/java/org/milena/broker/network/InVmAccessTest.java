@@ -67,7 +67,8 @@ class InVmAccessTest {
         DirectoryExecutor directory = loops.newDirectoryLoops(2, 0);
         NetworkConfig config = new NetworkConfig(List.of(new NetworkConfig.Endpoint("PLAINTEXT", "127.0.0.1", 0)), 1 << 20, 8 << 20,
                 2, Integer.MAX_VALUE, 600_000, -1, -1, 50, PIPELINED);
-        server = new BrokerServer(config, loops, List.of(directory), registry, RequestListener.NONE, () -> true);
+        server = new BrokerServer(config, loops, List.of(directory), registry, ConnectionPolicies.OPEN,
+                RequestListener.NONE, () -> true);
         server.start();
         access = new InVmAccess(server, 1);
     }

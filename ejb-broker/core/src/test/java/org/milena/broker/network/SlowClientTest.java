@@ -42,7 +42,8 @@ class SlowClientTest {
         loops = new EventLoops(Thread::new, 1);
         NetworkConfig config = new NetworkConfig(List.of(new NetworkConfig.Endpoint("PLAINTEXT", "127.0.0.1", 0)), 1 << 20, 2 << 20,
                 Integer.MAX_VALUE, Integer.MAX_VALUE, TimeUnit.SECONDS.toMillis(MAX_IDLE_SECONDS), 8192, -1, 50, 20);
-        server = new BrokerServer(config, loops, List.of(loops.newDirectoryLoops(1, 0)), registry, RequestListener.NONE, () -> true);
+        server = new BrokerServer(config, loops, List.of(loops.newDirectoryLoops(1, 0)), registry, ConnectionPolicies.OPEN,
+                RequestListener.NONE, () -> true);
         server.start();
         client = new Socket();
         client.setReceiveBufferSize(4096);

@@ -13,6 +13,7 @@ import org.milena.broker.BrokerEnvironment;
 import org.milena.broker.access.InMemoryAccessStore;
 import org.milena.broker.cluster.MemberStore;
 import org.milena.broker.config.BrokerConfig;
+import org.milena.broker.config.Endpoint;
 import org.milena.broker.log.Disk;
 import org.milena.broker.log.NioDisk;
 import org.milena.broker.metadata.InMemoryMetadataStore;
@@ -102,6 +103,12 @@ public final class EmbeddedBroker implements AutoCloseable {
 
     public int port() {
         return broker.server().addresses().get(0).getPort();
+    }
+
+    /** The address of the listener with this name. */
+    public String bootstrap(String listener) {
+        int index = broker.config().get().listeners().stream().map(Endpoint::name).toList().indexOf(listener);
+        return "127.0.0.1:" + broker.server().addresses().get(index).getPort();
     }
 
     public String bootstrap() {

@@ -18,7 +18,8 @@ public final class TestAuthorizers {
     }
 
     public static Principal client(String name) {
-        return new Principal(new KafkaPrincipal(KafkaPrincipal.USER_TYPE, name), InetAddress.getLoopbackAddress(), Principal.Origin.CLIENT);
+        return new Principal(new KafkaPrincipal(KafkaPrincipal.USER_TYPE, name), InetAddress.getLoopbackAddress(), Principal.Origin.CLIENT,
+                Principal.Source.EXTERNAL);
     }
 
     /** Denies every operation on one resource to every principal, and allows all others. */

@@ -6,6 +6,7 @@ import java.util.Map;
 import org.milena.broker.cluster.ClusterView;
 import org.milena.broker.cluster.Member;
 import org.milena.broker.cluster.Membership;
+import org.milena.broker.cluster.SecurityLevel;
 import org.milena.broker.metadata.MetadataImage.Address;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
 
@@ -15,7 +16,7 @@ import org.milena.broker.metadata.MetadataImage.BrokerImage;
  *
  * <p>Updated on the serial executor, read by any thread.
  */
-public final class RegisteredBrokers {
+public final class RegisteredBrokers implements SecurityLevel {
 
     private static final System.Logger LOG = System.getLogger(RegisteredBrokers.class.getName());
 
@@ -24,6 +25,7 @@ public final class RegisteredBrokers {
     private final int self;
     /** Null before the first heartbeat. */
     private volatile ClusterView view;
+    private volatile boolean clustered;
     private volatile List<BrokerImage> all = List.of();
     private Map<Integer, Member> live = Map.of();
 
@@ -44,6 +46,22 @@ public final class RegisteredBrokers {
         }
         int own = now.members().stream().filter(member -> member.id() == self).mapToInt(Member::level).findAny().orElse(level);
         return now.members().stream().filter(member -> member.level() < Math.min(own, level)).map(Member::id).toList();
+    }
+
+    @Override
+    public List<Integer> olderBrokers() {
+        return olderThan(LEVEL);
+    }
+
+    @Override
+    public boolean isFinal() {
+        ClusterView now = view;
+        return now == null ? !clustered : now.level() >= LEVEL;
+    }
+
+    /** The broker joins a cluster, whose level is unknown until the first heartbeat. */
+    public void join() {
+        clustered = true;
     }
 
     public void update(ClusterView next, Map<Integer, Member> nowLive) {

@@ -37,6 +37,7 @@ import org.milena.broker.handler.member.Members;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
 import org.milena.broker.network.BrokerServer;
+import org.milena.broker.network.ConnectionPolicies;
 import org.milena.broker.network.EventLoops;
 import org.milena.broker.network.NetworkConfig;
 import org.milena.broker.network.RequestListener;
@@ -73,7 +74,8 @@ class EnvelopeTest {
         }
         NetworkConfig config = new NetworkConfig(List.of(new NetworkConfig.Endpoint("PLAINTEXT", "127.0.0.1", 0)), 1 << 20, 8 << 20,
                 Integer.MAX_VALUE, Integer.MAX_VALUE, 600_000, -1, -1, 50, 32);
-        server = new BrokerServer(config, loops, List.of(loops.newDirectoryLoops(1, 0)), registry, RequestListener.NONE, () -> true);
+        server = new BrokerServer(config, loops, List.of(loops.newDirectoryLoops(1, 0)), registry, ConnectionPolicies.OPEN,
+                RequestListener.NONE, () -> true);
         server.start();
         MetadataImage image = new MetadataImage(1, CLUSTER, RECEIVER, List.of(new BrokerImage(RECEIVER, "127.0.0.1", port(), null)),
                 Map.of(), Map.of(), Map.of(), Map.of());
@@ -110,7 +112,8 @@ class EnvelopeTest {
     @Test
     void theReceiverAuthorizesTheFirstSender() throws Exception {
         start(DENY_SECRET, true);
-        Principal anna = new Principal(new KafkaPrincipal("User", "anna"), InetAddress.getByName("2001:db8::1"), Principal.Origin.CLIENT);
+        Principal anna = new Principal(new KafkaPrincipal("User", "anna"), InetAddress.getByName("2001:db8::1"), Principal.Origin.CLIENT,
+                Principal.Source.EXTERNAL);
         assertThat(delete(peers.onBehalfOf(anna), "secret")).isEqualTo(Errors.TOPIC_AUTHORIZATION_FAILED);
         assertThat(delete(peers.onBehalfOf(anna), "open")).isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION);
         assertThat(received).hasSize(2).allSatisfy(context -> {

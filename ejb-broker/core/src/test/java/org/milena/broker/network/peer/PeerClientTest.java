@@ -53,6 +53,7 @@ import org.milena.broker.log.LogRead;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
 import org.milena.broker.network.BrokerServer;
+import org.milena.broker.network.ConnectionPolicies;
 import org.milena.broker.network.EventLoops;
 import org.milena.broker.network.NetworkConfig;
 import org.milena.broker.network.RequestListener;
@@ -100,7 +101,8 @@ class PeerClientTest {
                 .register(FetchApi.of((context, request) -> context.reply(records(request.maxBytes()))));
         NetworkConfig config = new NetworkConfig(List.of(new NetworkConfig.Endpoint("PLAINTEXT", "127.0.0.1", wanted)), MAX_REQUEST, 8 << 20,
                 Integer.MAX_VALUE, Integer.MAX_VALUE, 600_000, -1, -1, 50, 32);
-        server = new BrokerServer(config, loops, List.of(loops.newDirectoryLoops(1, 0)), registry, new RequestListener() { }, () -> true);
+        server = new BrokerServer(config, loops, List.of(loops.newDirectoryLoops(1, 0)), registry, ConnectionPolicies.OPEN,
+                new RequestListener() { }, () -> true);
         server.start();
         port = server.addresses().get(0).getPort();
     }

@@ -1,0 +1,22 @@
+package org.milena.broker.authentication;
+
+import java.util.function.BooleanSupplier;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.milena.broker.authorizer.Principal;
+
+/**
+ * A successful authentication.
+ *
+ * @param expiresAtMs when the credential expires, in milliseconds since 1970; {@link #NEVER} if it does not
+ * @param revoked     true once the user is deleted or the credential is revoked. It answers from memory, on any thread; the server polls it every
+ *                    second and then closes the connection
+ */
+public record Login(KafkaPrincipal principal, Principal.Source source, long expiresAtMs, BooleanSupplier revoked) {
+
+    public static final long NEVER = Long.MAX_VALUE;
+
+    /** The login of a principal that is not a stored user, and so cannot be revoked here. */
+    public static Login external(String name, long expiresAtMs) {
+        return new Login(new KafkaPrincipal(KafkaPrincipal.USER_TYPE, name), Principal.Source.EXTERNAL, expiresAtMs, () -> false);
+    }
+}

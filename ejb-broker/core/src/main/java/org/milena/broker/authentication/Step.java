@@ -1,0 +1,22 @@
+package org.milena.broker.authentication;
+
+/** A mechanism's response to one token. */
+public sealed interface Step {
+
+    /** The client must send another token. */
+    record Challenge(byte[] token) implements Step {
+    }
+
+    /** @param token the last token for the client; may be empty */
+    record Success(byte[] token, Login login) implements Step {
+    }
+
+    /**
+     * The authentication has failed. Neither text contains a secret.
+     *
+     * @param message for the client; it does not reveal whether a user exists
+     * @param reason  for the broker's log
+     */
+    record Refusal(String message, String reason) implements Step {
+    }
+}

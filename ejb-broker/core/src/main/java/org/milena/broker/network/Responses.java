@@ -1,0 +1,62 @@
+package org.milena.broker.network;
+
+import io.netty.buffer.ByteBufAllocator;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.function.Supplier;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
+import org.milena.broker.log.LogRead;
+
+/** Encodes the response to a request, and releases a response that will not be sent. */
+final class Responses {
+
+    private static final Logger LOG = System.getLogger(Connection.class.getName());
+
+    private Responses() {
+    }
+
+    /**
+     * A response that cannot be encoded, for example because an error message repeats an overlong name, is replaced by UNKNOWN_SERVER_ERROR, as in
+     * Kafka.
+     *
+     * @param level for the log line about such a replacement
+     * @return null if the replacement cannot be encoded either
+     */
+    static ResponseEncoder.Encoded encode(ByteBufAllocator allocator, Request request, ApiMessage response, short version, Supplier<Level> level) {
+        try {
+            return encode(allocator, request, response, version);
+        } catch (RuntimeException | Error e) {
+            discard(response);
+            String what = "The response to " + request.name() + " version " + version + " could not be encoded";
+            if (request.body() != null) { // A private API has no error response.
+                try {
+                    ApiMessage error = request.body().getErrorResponse(0, Errors.UNKNOWN_SERVER_ERROR.exception()).data();
+                    ResponseEncoder.Encoded instead = encode(allocator, request, error, version);
+                    LOG.log(level.get(), "{0} for connection {1}, which is told so: {2}", what, request.connectionId(), e.toString());
+                    return instead;
+                } catch (RuntimeException | Error again) {
+                    e.addSuppressed(again);
+                }
+            }
+            LOG.log(Level.ERROR, "Closing connection " + request.connectionId() + ": " + what, e);
+            return null;
+        }
+    }
+
+    private static ResponseEncoder.Encoded encode(ByteBufAllocator allocator, Request request, ApiMessage response, short version) {
+        return ResponseEncoder.encode(allocator, request.correlationId(), request.responseHeaderVersion(version), response, version);
+    }
+
+    /** Releases the segment files that a fetch response holds. */
+    static void discard(ApiMessage response) {
+        if (response instanceof FetchResponseData fetch) {
+            fetch.responses().forEach(topic -> topic.partitions().forEach(partition -> {
+                if (partition.records() instanceof LogRead read) {
+                    read.release();
+                }
+            }));
+        }
+    }
+}

@@ -34,7 +34,8 @@ public final class CertificateAuthority {
 
     /** @param customizer adds the alternative names, and may change the key algorithm or the validity */
     public X509Bundle issue(String subject, UnaryOperator<CertificateBuilder> customizer) {
-        return unchecked(() -> customizer.apply(builder(subject).addExtendedKeyUsageServerAuth().addExtendedKeyUsageClientAuth()).buildIssuedBy(root));
+        return unchecked(() -> customizer.apply(builder(subject).addExtendedKeyUsageServerAuth().addExtendedKeyUsageClientAuth())
+                .buildIssuedBy(root));
     }
 
     public Path writePemTruststore(Path file) {

@@ -14,7 +14,7 @@ import org.milena.broker.time.Timer;
 import org.milena.testing.Wait;
 
 /** A request without a connection, served by a broker's {@link RequestProcessor} on behalf of any principal. */
-public final class TestRequest implements RequestContext {
+public class TestRequest implements RequestContext {
 
     private final ApiKeys key;
     private final short version;

@@ -1,16 +1,13 @@
 package org.milena.broker.handler.admin;
 
-import java.net.InetAddress;
-import java.util.concurrent.Executor;
 import org.apache.kafka.common.message.ApiMessageType;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.requests.AbstractRequest;
-import org.apache.kafka.common.security.auth.KafkaPrincipal;
-import org.milena.broker.authorizer.Authorization;
-import org.milena.broker.handler.RequestContext;
+import org.milena.broker.handler.ApiSpec;
+import org.milena.broker.handler.TestRequest;
 import org.milena.broker.testing.TestAuthorizers;
 import org.milena.broker.time.Timer;
 
@@ -18,7 +15,7 @@ import org.milena.broker.time.Timer;
  * One request without a connection. What it captures has been through the wire format of the request's version, so that a field
  * which that version can't carry fails the test.
  */
-final class CapturingContext implements RequestContext {
+final class CapturingContext extends TestRequest {
 
     private final ApiKeys key;
     private final short version;
@@ -27,6 +24,7 @@ final class CapturingContext implements RequestContext {
     private Throwable failure;
 
     CapturingContext(ApiKeys key, int version, ApiMessage request) {
+        super(ApiSpec.of(key), version, TestAuthorizers.UNRESTRICTED, -1);
         this.key = key;
         this.version = (short) version;
         this.request = decode(request, ApiMessageType.fromApiKey(key.id).newRequest());
@@ -51,56 +49,6 @@ final class CapturingContext implements RequestContext {
         return failure;
     }
 
-    @Override
-    public ApiKeys apiKey() {
-        return key;
-    }
-
-    @Override
-    public short apiVersion() {
-        return version;
-    }
-
-    @Override
-    public int correlationId() {
-        return 1;
-    }
-
-    @Override
-    public String clientId() {
-        return "test";
-    }
-
-    @Override
-    public InetAddress clientAddress() {
-        return InetAddress.getLoopbackAddress();
-    }
-
-    @Override
-    public KafkaPrincipal principal() {
-        return KafkaPrincipal.ANONYMOUS;
-    }
-
-    @Override
-    public Authorization authorization() {
-        return TestAuthorizers.UNRESTRICTED;
-    }
-
-    @Override
-    public String listenerName() {
-        return "PLAINTEXT";
-    }
-
-    @Override
-    public String connectionId() {
-        return "c";
-    }
-
-    @Override
-    public Executor executor() {
-        return Runnable::run;
-    }
-
     /** The last action that was scheduled and not cancelled; a test runs it when its time has come. */
     Runnable scheduled;
 
@@ -119,27 +67,9 @@ final class CapturingContext implements RequestContext {
     }
 
     @Override
-    public void noReply() {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
     public void fail(Throwable error) {
         failure = error;
         ByteBufferAccessor bytes = MessageUtil.toByteBufferAccessor(request, version);
         reply(AbstractRequest.parseRequest(key, version, bytes).request.getErrorResponse(error).data());
-    }
-
-    @Override
-    public void closeConnection() {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public void onClose(Runnable action) {
-    }
-
-    @Override
-    public void onDisconnect(Runnable action) {
     }
 }

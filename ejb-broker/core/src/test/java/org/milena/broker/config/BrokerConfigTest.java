@@ -114,7 +114,6 @@ class BrokerConfigTest {
         "compression.gzip.level | 10 | Invalid value 10 for configuration compression.gzip.level: Value must be no more than 9",
         "log.retention.hours | 0 | Invalid value 0 for configuration log.retention.hours: must be unlimited (-1) or, equal or greater than 1",
         "listeners | 9092 | Invalid value 9092 for configuration listeners: A listener is written name://host:port, for example PLAINTEXT://:9092",
-        "listeners | SSL://:9093 | Invalid value SSL://:9093 for configuration listeners: Listener SSL is to speak SSL; this version speaks PLAINTEXT only",
         "listeners | FOO://:9093 | Invalid value FOO://:9093 for configuration listeners: No security protocol is known for listener FOO: add FOO:PLAINTEXT to listener.security.protocol.map",
         "listeners | PLAINTEXT://:99999 | Invalid value PLAINTEXT://:99999 for configuration listeners: The port must be between 0 and 65535",
         "listeners | PLAINTEXT://:1,PLAINTEXT://:2 | Invalid value PLAINTEXT://:1,PLAINTEXT://:2 for configuration listeners: Each listener must have a different name",

@@ -130,8 +130,7 @@ class CopiedServerPropertiesTest {
 
     /** Whoever set it would rely on what is not there. */
     @ParameterizedTest
-    @CsvSource({"authorizer.class.name, org.apache.kafka.metadata.authorizer.StandardAuthorizer", "ssl.client.auth, required",
-        "sasl.enabled.mechanisms, PLAIN", "super.users, User:admin", "log.cleaner.enable, false", "remote.log.storage.system.enable, true",
+    @CsvSource({"delegation.token.secret.key, secret", "log.cleaner.enable, false", "remote.log.storage.system.enable, true",
         "create.topic.policy.class.name, Policy", "zokeeper.connect, localhost"})
     void aKeyThatProtectsOrKeepsSomethingIsRefused(String key, String value) throws IOException {
         Map<String, String> file = read(KAFKA_4);

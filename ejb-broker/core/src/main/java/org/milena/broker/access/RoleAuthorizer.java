@@ -36,7 +36,11 @@ public final class RoleAuthorizer implements Authorizer {
 
     @Override
     public Decision authorize(Principal principal, Operation operation, Resource resource) {
-        if (allowsEverything(principal)) {
+        if (operation.changesSecurity() && principal.origin() == Origin.CLIENT) {
+            if (principal.isAnonymous() || principal.source() != Principal.Source.STORED_USER) {
+                return Decision.denied(Resource.CLUSTER, "Only an administrator may change security settings");
+            }
+        } else if (allowsEverything(principal)) {
             return Decision.ALLOWED;
         }
         User user = user(principal);
@@ -75,7 +79,7 @@ public final class RoleAuthorizer implements Authorizer {
             case READ -> administrative ? Role.ADMINISTRATOR : type == ResourceType.TOPIC ? Role.READER : Role.OPERATOR;
             case WRITE, CREATE, DELETE, ALTER, ALTER_CONFIGS -> administrative ? Role.ADMINISTRATOR : Role.OPERATOR;
             case IDEMPOTENT_WRITE, ALTER_OFFSETS, ELECT_LEADERS, REASSIGN_PARTITIONS, WRITE_TXN_MARKERS, DECIDE_XA_BRANCH -> Role.OPERATOR;
-            case CLUSTER_ACTION, ACT_AS_CLIENT -> Role.ADMINISTRATOR;
+            case CLUSTER_ACTION, ACT_AS_CLIENT, ALTER_SECURITY, ALTER_SECURITY_CONFIGS -> Role.ADMINISTRATOR;
         };
     }
 

@@ -31,7 +31,10 @@ public interface Authorizer {
         return authorize(principal, operation, resource).isAllowed();
     }
 
-    /** True only if no operation is denied to the principal. Called for every produce and fetch request, so it must not allocate. */
+    /**
+     * True only if no operation is denied to the principal, except those that {@linkplain Operation#changesSecurity change security}. Called for
+     * every produce and fetch request, so it must not allocate.
+     */
     default boolean allowsEverything(Principal principal) {
         return false;
     }

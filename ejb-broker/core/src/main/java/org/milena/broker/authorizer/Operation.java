@@ -8,7 +8,7 @@ import org.apache.kafka.common.acl.AclOperation;
  *
  * <p>Kafka's operations are too coarse for roles. ALTER on the cluster covers leader elections, which operators may start for their own topics, but
  * also ACLs and credentials, which only administrators may change. Each such special case is a constant here, and {@link #acl} maps it back to the
- * ACL that Kafka requires. On the cluster, a plain operation always stands for its most privileged use.
+ * ACL that Kafka requires. On the cluster, a plain operation needs the administrator role.
  */
 public enum Operation {
 
@@ -33,6 +33,11 @@ public enum Operation {
     /** Describe broker configs and list config resources, but not client quotas. */
     DESCRIBE_BROKER_CONFIGS(AclOperation.DESCRIBE_CONFIGS),
 
+    /** Change ACLs or credentials. See {@link #changesSecurity}. */
+    ALTER_SECURITY(AclOperation.ALTER),
+    /** Change client quotas or security configs. See {@link #changesSecurity}. */
+    ALTER_SECURITY_CONFIGS(AclOperation.ALTER_CONFIGS),
+
     /** Elect the leaders of a topic. Like the next three, it is authorized per topic, while Kafka requires ALTER on the cluster. */
     ELECT_LEADERS(AclOperation.ALTER),
     /** Reassign the partitions of a topic. */
@@ -51,6 +56,11 @@ public enum Operation {
 
     Operation(AclOperation aclOperation) {
         this.aclOperation = aclOperation;
+    }
+
+    /** Whether the operation could be used to gain rights. It is authorized as if ACLs were enforced in every mode, and denied to ANONYMOUS. */
+    public boolean changesSecurity() {
+        return this == ALTER_SECURITY || this == ALTER_SECURITY_CONFIGS;
     }
 
     /** An operation on a resource, as Kafka's ACLs grant it. */

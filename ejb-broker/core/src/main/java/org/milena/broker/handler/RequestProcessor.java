@@ -43,7 +43,7 @@ public final class RequestProcessor {
                 impostors.warn(context, "has sent a request that only brokers of this cluster may send");
                 throw new ClusterAuthorizationException("Only a broker of this cluster may ask this");
             }
-            if (!context.authorization().allowsEverything()) {
+            if (api.access().guardsSecurity() || !context.authorization().allowsEverything()) {
                 AuthorizedContext<Q, R> authorized = new AuthorizedContext<>(context, api, request);
                 if (!authorized.authorize()) {
                     return;

@@ -27,6 +27,7 @@
     <tag-name>line</tag-name><source>tags/line.xhtml</source>
   </tag>
   <tag><description>The pages about brokers: shown.</description><tag-name>broker-tabs</tag-name><source>tags/broker-tabs.xhtml</source></tag>
+  <tag><description>The pages about security: shown (the name of the page).</description><tag-name>security-tabs</tag-name><source>tags/security-tabs.xhtml</source></tag>
   <tag><description>Log directories with what lies there: disks.</description><tag-name>disks</tag-name><source>tags/disks.xhtml</source></tag>
   <tag>
     <description>How much of something is in use: used, of (a bar is shown when it is above 0), label, words.</description>

@@ -44,6 +44,8 @@ public class Menu {
             new Item("transactions", Role.VIEWER, Set.of("transaction", "dead-letters", "dead-letter-topic")),
             new Item("brokers", Role.VIEWER, Set.of("broker-settings", "balance")),
             new Item("status", Role.VIEWER, Set.of()),
+            new Item("security", Role.ADMINISTRATOR, Set.of("acls", "acl-presets", "denials", "access-check", "client-config", "quotas")),
+            new Item("client-config", Role.VIEWER, Set.of()),
             new Item("users", Role.ADMINISTRATOR, Set.of("user", "new-user")),
             new Item("audit", Role.ADMINISTRATOR, Set.of()),
             new Item("api", Role.VIEWER, Set.of()));
@@ -53,7 +55,9 @@ public class Menu {
 
     public List<Entry> getEntries() {
         String shown = Faces.getViewId().replaceFirst(".*/([^/]+)\\.xhtml$", "$1");
-        return ITEMS.stream().filter(item -> me.getUser().role().includes(item.role()))
+        List<Item> permitted = ITEMS.stream().filter(item -> me.getUser().role().includes(item.role())).toList();
+        // A page that the user reaches as a tab of a section needs no entry of its own.
+        return permitted.stream().filter(item -> permitted.stream().noneMatch(section -> section.below().contains(item.page())))
                 .map(item -> new Entry(item.page(), item.page().equals(shown) || item.below().contains(shown))).toList();
     }
 

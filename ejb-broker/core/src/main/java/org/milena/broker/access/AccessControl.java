@@ -17,6 +17,7 @@ import org.milena.broker.api.operation.NameLimits;
 import org.milena.broker.authorizer.Authorization;
 import org.milena.broker.authorizer.Authorizer;
 import org.milena.broker.authorizer.Principal;
+import org.milena.broker.cluster.SecurityLevel;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.handler.audit.AuditLog;
 import org.milena.broker.handler.audit.FormerState;
@@ -57,7 +58,8 @@ public final class AccessControl implements AutoCloseable {
      * @param consolePath where the console is on the server's web port
      * @throws org.apache.kafka.common.config.ConfigException names key, value and what is allowed
      */
-    public AccessControl(AccessStore store, BrokerConfig config, BrokerClock clock, ThreadFactory threads, FormerState former, String consolePath) {
+    public AccessControl(AccessStore store, BrokerConfig config, BrokerClock clock, ThreadFactory threads, FormerState former, String consolePath,
+                         SecurityLevel level) {
         this.store = store;
         this.config = config;
         this.clock = clock;
@@ -67,7 +69,7 @@ public final class AccessControl implements AutoCloseable {
         authorizer = new RoleAuthorizer(name -> users().find(name));
         trail = new StoredAudit(store, authorizer, thread);
         audit = new AuditLog(former, trail::add);
-        users = new UserDirectory(store, clock, audit, company, new Passwords(), administrator::changed);
+        users = new UserDirectory(store, clock, audit, company, new Passwords(), level, administrator::changed);
     }
 
     /** The first start ever makes an administrator. */
@@ -122,6 +124,15 @@ public final class AccessControl implements AutoCloseable {
     /** The stored user whose role applies to the principal. Answered from memory. */
     public Optional<User> userOf(Principal principal) {
         return principal.source() == Principal.Source.STORED_USER ? users.find(principal.name()) : Optional.empty();
+    }
+
+    /** Changes whenever {@link #userOf} may return something else, after the change is visible. Read it first when caching a decision. */
+    public long version() {
+        return users.version();
+    }
+
+    public ServiceTokens serviceTokens() {
+        return new ServiceTokens(users);
     }
 
     public AuditTrail trail() {

@@ -57,7 +57,8 @@ final class CompanyLogin {
         Map<String, Role> roles = new HashMap<>();
         for (String text : texts) {
             int colon = text.lastIndexOf(':');
-            Optional<Role> role = Stream.of(Role.values()).filter(each -> each.name().equalsIgnoreCase(text.substring(colon + 1).trim())).findFirst();
+            Optional<Role> role = Stream.of(Role.values()).filter(each -> each != Role.NONE)
+                    .filter(each -> each.name().equalsIgnoreCase(text.substring(colon + 1).trim())).findFirst();
             if (colon < 1 || role.isEmpty()) {
                 throw new ConfigException(ROLES, text, "It must be group:role, with a role of viewer, reader, operator or administrator");
             }

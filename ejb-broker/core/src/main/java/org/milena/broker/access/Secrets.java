@@ -28,6 +28,10 @@ final class Secrets {
         return TOKEN + Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
     }
 
+    static boolean isToken(String text) {
+        return text.startsWith(TOKEN);
+    }
+
     /** Quick, and without salt: nobody guesses a token. */
     static String hash(String token) {
         try {

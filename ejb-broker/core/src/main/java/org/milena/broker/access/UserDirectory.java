@@ -12,11 +12,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.milena.broker.access.AccessStore.StoredToken;
 import org.milena.broker.access.AccessStore.StoredUser;
 import org.milena.broker.api.access.LoginRefusedException;
@@ -25,6 +27,8 @@ import org.milena.broker.api.access.User;
 import org.milena.broker.api.access.Users;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.OperationException;
+import org.milena.broker.authorizer.Principal;
+import org.milena.broker.cluster.SecurityLevel;
 import org.milena.broker.handler.audit.AuditLog;
 import org.milena.broker.text.Utf8;
 import org.milena.broker.time.BrokerClock;
@@ -49,6 +53,8 @@ final class UserDirectory implements Users {
     private final AuditLog audit;
     private final CompanyLogin company;
     private final Passwords passwords;
+    private final SecurityLevel level;
+    private final AtomicLong version = new AtomicLong();
     private final LoginThrottle throttle;
     private final Consumer<String> passwordSet;
     private final Map<String, StoredUser> users = new ConcurrentHashMap<>();
@@ -57,7 +63,9 @@ final class UserDirectory implements Users {
     private final Object[] turns = {new Object(), new Object(), new Object(), new Object()};
 
     /** @param passwordSet is told whose password was changed */
-    UserDirectory(AccessStore store, BrokerClock clock, AuditLog audit, CompanyLogin company, Passwords passwords, Consumer<String> passwordSet) {
+    UserDirectory(AccessStore store, BrokerClock clock, AuditLog audit, CompanyLogin company, Passwords passwords, SecurityLevel level,
+                  Consumer<String> passwordSet) {
+        this.level = level;
         this.store = store;
         this.clock = clock;
         this.audit = audit;
@@ -83,6 +91,7 @@ final class UserDirectory implements Users {
         }
         users.keySet().retainAll(storedUsers.keySet());
         users.putAll(storedUsers);
+        version.incrementAndGet();
         tokens.keySet().retainAll(storedTokens.keySet());
         storedTokens.forEach((hash, stored) -> tokens.merge(hash, stored, UserDirectory::usedLater));
     }
@@ -113,7 +122,7 @@ final class UserDirectory implements Users {
             if (user.isPresent()) {
                 names.stream().filter(each -> each.equals(user.get().name()) || !users.containsKey(each))
                         .forEach(each -> throttle.succeeded(each, address));
-                return user.get();
+                return withRole(user.get());
             }
             throttle.failed(names, address);
             LOG.log(Level.WARNING, "A login as {0} from {1} was refused: wrong password",
@@ -158,7 +167,33 @@ final class UserDirectory implements Users {
             tokens.computeIfPresent(known.hash(), (hash, still) -> new StoredToken(still.user(), hash,
                     new Token(still.token().name(), still.token().createdAt(), still.token().expiresAt(), now)));
         }
-        return new Login(owner.user(), known.token().expiresAt());
+        return new Login(withRole(owner.user()), known.token().expiresAt());
+    }
+
+    private static User withRole(User user) throws LoginRefusedException {
+        if (user.role() == Role.NONE) {
+            throw new LoginRefusedException(user.name() + " has no role, and can only log in on the Kafka port", Duration.ZERO);
+        }
+        return user;
+    }
+
+    Optional<org.milena.broker.authentication.Login> kafkaLogin(String token) {
+        return Optional.ofNullable(tokens.get(Secrets.hash(token)))
+                .filter(known -> known.token().expiresAt() == null || known.token().expiresAt().isAfter(now()))
+                .map(known -> new org.milena.broker.authentication.Login(new KafkaPrincipal(KafkaPrincipal.USER_TYPE, known.user()),
+                        Principal.Source.STORED_USER, known.token().expiresAt() == null ? Long.MAX_VALUE : known.token().expiresAt().toEpochMilli(),
+                        () -> !tokens.containsKey(known.hash())));
+    }
+
+    long version() {
+        return version.get();
+    }
+
+    @Override
+    public User loginByOidc(String name, Set<String> groups, String address) throws LoginRefusedException {
+        Role role = company.role(name, groups);
+        Optional<User> known = find(name).filter(user -> user.company() && user.role() == role);
+        return known.isPresent() ? known.get() : enter(name, role, address);
     }
 
     @Override
@@ -216,6 +251,9 @@ final class UserDirectory implements Users {
             checkAdministrator(caller);
             checkName(user.name());
             checkLimits(user);
+            if (user.role() == Role.NONE && !level.olderBrokers().isEmpty()) {
+                throw Refusals.invalid("A user without a role is not possible yet. Finish the rolling upgrade first");
+            }
             if (known != null && user.role() != Role.ADMINISTRATOR) {
                 checkNotTheLast(known);
             }
@@ -286,7 +324,7 @@ final class UserDirectory implements Users {
     @Override
     public Instant passwordChangedAt(String user) {
         StoredUser known = users.get(user);
-        return known == null ? Instant.MAX : known.passwordChangedAt();
+        return known == null || known.user().role() == Role.NONE ? Instant.MAX : known.passwordChangedAt();
     }
 
     @Override
@@ -405,6 +443,7 @@ final class UserDirectory implements Users {
             result = Errors.UNKNOWN_SERVER_ERROR.name();
             throw databaseFailure(operation + " of " + subject, e);
         } finally {
+            version.incrementAndGet();
             audit.record(caller, operation, subject, before, after, result);
         }
     }

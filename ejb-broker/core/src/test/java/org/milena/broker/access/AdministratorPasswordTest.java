@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.config.BrokerConfig;
+import org.milena.broker.controller.context.RegisteredBrokers;
 import org.milena.broker.handler.audit.AuditLog;
 import org.milena.broker.testing.Logged;
 
@@ -33,6 +34,7 @@ class AdministratorPasswordTest {
 
     private UserDirectory users(AdministratorPassword administrator) {
         return new UserDirectory(store, new Ticking(), new AuditLog(), CompanyLogin.of(BrokerConfig.of(Map.of())), new Passwords(2),
+                new RegisteredBrokers(0),
                 administrator::changed);
     }
 

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.config.BrokerConfig;
+import org.milena.broker.controller.context.RegisteredBrokers;
 import org.milena.broker.handler.audit.FormerState;
 import org.milena.broker.time.BrokerClock;
 
@@ -23,7 +24,7 @@ class ChangesOfOthersTest {
 
     private AccessControl open() {
         return new AccessControl(store, BrokerConfig.of(Map.of("milena.data.dir", dir.toString())), BrokerClock.SYSTEM, Thread::new,
-                FormerState.UNKNOWN, "/milena/");
+                FormerState.UNKNOWN, "/milena/", new RegisteredBrokers(0));
     }
 
     @Test

@@ -16,6 +16,7 @@ import org.milena.broker.api.access.Users.Update;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.OperationException;
 import org.milena.broker.config.BrokerConfig;
+import org.milena.broker.controller.context.RegisteredBrokers;
 import org.milena.broker.handler.audit.AuditLog;
 import org.milena.broker.handler.audit.AuditedChange;
 import org.milena.broker.handler.audit.FormerState;
@@ -42,7 +43,8 @@ class CredentialsTest {
     }
 
     private UserDirectory open() {
-        return new UserDirectory(store, clock, new AuditLog(FormerState.UNKNOWN, audit::addAll), COMPANY, new Passwords(2), name -> { });
+        return new UserDirectory(store, clock, new AuditLog(FormerState.UNKNOWN, audit::addAll), COMPANY, new Passwords(2),
+                new RegisteredBrokers(0), name -> { });
     }
 
     private void create(String name, String password) {

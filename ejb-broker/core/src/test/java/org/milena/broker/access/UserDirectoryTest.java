@@ -18,6 +18,7 @@ import org.milena.broker.api.access.User;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.OperationException;
 import org.milena.broker.config.BrokerConfig;
+import org.milena.broker.controller.context.RegisteredBrokers;
 import org.milena.broker.handler.audit.AuditLog;
 import org.milena.broker.handler.audit.AuditedChange;
 
@@ -44,7 +45,8 @@ class UserDirectoryTest {
 
     private UserDirectory open() {
         return new UserDirectory(store, clock, new AuditLog(org.milena.broker.handler.audit.FormerState.UNKNOWN, audit::addAll), COMPANY,
-                new Passwords(2), name -> { });
+                new Passwords(2),
+                new RegisteredBrokers(0), name -> { });
     }
 
     private static User user(String name, Role role, String... topics) {

@@ -15,6 +15,7 @@ import org.milena.broker.access.InMemoryAccessStore;
 import org.milena.broker.api.access.AuditTrail.Entry;
 import org.milena.broker.api.access.AuditTrail.Query;
 import org.milena.broker.api.access.Role;
+import org.milena.broker.controller.context.RegisteredBrokers;
 import org.milena.broker.handler.audit.AuditedChange;
 import org.milena.broker.handler.audit.FormerState;
 import org.milena.broker.time.BrokerClock;
@@ -30,7 +31,8 @@ class AccessKeysTest {
     private AccessControl open(InMemoryAccessStore store, Map<String, String> settings) {
         Map<String, String> all = new java.util.HashMap<>(settings);
         all.put("milena.data.dir", dir.toString());
-        AccessControl access = new AccessControl(store, BrokerConfig.of(all), BrokerClock.SYSTEM, Thread::new, FormerState.UNKNOWN, "/milena/");
+        AccessControl access = new AccessControl(store, BrokerConfig.of(all), BrokerClock.SYSTEM, Thread::new, FormerState.UNKNOWN, "/milena/",
+                new RegisteredBrokers(0));
         access.start();
         return access;
     }

@@ -62,6 +62,11 @@ public class UsersBean implements Users {
     }
 
     @Override
+    public User loginByOidc(String name, Set<String> groups, String address) throws LoginRefusedException {
+        return users.loginByOidc(name, groups, address);
+    }
+
+    @Override
     public Optional<User> loginByHeaders(Function<String, List<String>> headers, String address) throws LoginRefusedException {
         return users.loginByHeaders(headers, address);
     }

@@ -18,6 +18,7 @@ import org.milena.broker.access.AccessControl;
 import org.milena.broker.api.access.Role;
 import org.milena.broker.cluster.Member;
 import org.milena.broker.config.BrokerConfig;
+import org.milena.broker.controller.context.RegisteredBrokers;
 import org.milena.broker.handler.audit.FormerState;
 import org.milena.broker.metadata.MetadataStore.TopicRow;
 import org.milena.broker.metadata.SharedStoreContract;
@@ -102,7 +103,7 @@ class PostgreSqlSharedStoreTest extends SharedStoreContract {
     private static AccessControl accessControl(Path directory, int database) throws IOException {
         return new AccessControl(new DatabaseAccessStore(DATABASES.get(database)),
                 BrokerConfig.of(Map.of("milena.data.dir", Files.createDirectories(directory).toString())), BrokerClock.SYSTEM, Thread::new,
-                FormerState.UNKNOWN, "/milena/");
+                FormerState.UNKNOWN, "/milena/", new RegisteredBrokers(0));
     }
 
     @Test

@@ -32,6 +32,16 @@ public interface Users {
     User loginByProxy(String name, Set<String> groups, String address) throws LoginRefusedException;
 
     /**
+     * Logs in a user whom an OIDC provider has authenticated. It is stored as a {@link User#company} user, with the role that
+     * {@code milena.login.roles} gives to its groups.
+     *
+     * @throws LoginRefusedException if no group has a role, the name is not valid, or a local user has that name
+     */
+    default User loginByOidc(String name, Set<String> groups, String address) throws LoginRefusedException {
+        throw new UnsupportedOperationException("loginByOidc");
+    }
+
+    /**
      * The user whom a trusted proxy names in a request's headers, by {@link #loginByProxy}. Headers count only from the addresses that the
      * configuration names. To be asked for each request of a company user, also within a session: it is answered from memory while nothing has
      * changed.
@@ -75,7 +85,7 @@ public interface Users {
         throw new UnsupportedOperationException("setPassword");
     }
 
-    /** When the password of a user was set; sessions that began before are over. */
+    /** When the password of a user was set; sessions that began before are over. {@link Instant#MAX} if the user cannot have a session. */
     Instant passwordChangedAt(String user);
 
     /** Refused for the last administrator. */

@@ -17,7 +17,7 @@ record AccessStage(AccessControl control) {
         FormerState former = new FormerState(context.metadata()::image, group -> groups.coordinator().fetchOffsets(internal, group, false),
                 partition -> logStartOffset(partitions.replicas(), partition));
         AccessControl control = context.resources().add(new AccessControl(store, context.config().get(), context.clock(),
-                context.threads().factory("access"), former, consolePath));
+                context.threads().factory("access"), former, consolePath, partitions.topics().securityLevel()));
         control.start();
         partitions.topology().followUsers(control);
         return new AccessStage(control);

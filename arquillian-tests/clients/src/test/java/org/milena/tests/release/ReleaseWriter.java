@@ -125,6 +125,7 @@ public final class ReleaseWriter {
         }
     }
 
+    @SuppressWarnings("removal") // There is no consumer that could supply the group's metadata.
     private void transactions() throws Exception {
         try (KafkaProducer<String, String> producer = Released.producer(bootstrap, Map.of("transactional.id", "teller"))) {
             producer.initTransactions();

@@ -83,8 +83,10 @@ final class GroupStore implements ChunkStore {
     @Override
     public void remove(ChunkKey key) {
         WrappedBytes name = wrap(key);
+        @SuppressWarnings("unchecked") // Infinispan's entry classes are raw.
+        InternalCacheEntry<WrappedBytes, WrappedBytes> removed = new ImmortalCacheEntry(name, REMOVED);
         whileOpen(null, () -> {
-            container.forEachSegment((theOnlyOne, index) -> theOnlyOne.putNoReturn(name, new ImmortalCacheEntry(name, REMOVED)));
+            container.forEachSegment((theOnlyOne, index) -> theOnlyOne.putNoReturn(name, removed));
             return container.remove(name);
         });
     }

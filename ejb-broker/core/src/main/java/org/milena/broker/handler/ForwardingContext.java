@@ -98,6 +98,16 @@ public abstract class ForwardingContext implements RequestContext {
     }
 
     @Override
+    public void admitApplication() {
+        context.admitApplication();
+    }
+
+    @Override
+    public boolean isEncrypted() {
+        return context.isEncrypted();
+    }
+
+    @Override
     public String connectionId() {
         return context.connectionId();
     }

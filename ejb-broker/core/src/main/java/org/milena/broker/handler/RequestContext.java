@@ -58,6 +58,16 @@ public interface RequestContext {
         throw new UnsupportedOperationException("No other broker is at the end of " + connectionId());
     }
 
+    /** The other end has proved to be a broker that relays an application's connection: later requests are the application's, not a broker's. */
+    default void admitApplication() {
+        throw new UnsupportedOperationException("No other broker is at the end of " + connectionId());
+    }
+
+    /** Whether the connection uses TLS. */
+    default boolean isEncrypted() {
+        return false;
+    }
+
     /** Identifies the connection: a unique string as in Kafka's {@code connectionId}. */
     String connectionId();
 

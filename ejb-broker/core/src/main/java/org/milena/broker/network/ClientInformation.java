@@ -22,7 +22,7 @@ final class ClientInformation {
 
     /** To be told of every request. */
     void saw(Request request) {
-        if (named) {
+        if (named || request.apiKey() == null) { // a relayed connection begins with the private requests of the relaying broker
             return;
         }
         if (clientId == null) {

@@ -2,11 +2,14 @@ package org.milena.broker.network;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.milena.broker.authorizer.Principal;
 
 /**
  * The broker's door for other deployments of the same server (decision 6). Of JDK types only, so that none of the two needs a class
@@ -19,12 +22,22 @@ import java.util.function.Function;
  */
 public final class InVmAccess implements BiFunction<Integer, Runnable, Function<ByteBuffer, CompletionStage<ByteBuffer>>> {
 
+    /** The listener name of an application's connection, local or relayed. It is no real listener's, because those are in upper case. */
+    static final String LISTENER = "application";
+
+    private static final KafkaPrincipal APPLICATION = new KafkaPrincipal(KafkaPrincipal.USER_TYPE, "(application)");
+
     private final BrokerServer server;
     private final int nodeId;
 
     public InVmAccess(BrokerServer server, int nodeId) {
         this.server = server;
         this.nodeId = nodeId;
+    }
+
+    /** The principal of an application's connection. It is trusted for its origin; a client that authenticates under the same name is not. */
+    static Principal principal(InetAddress host) {
+        return new Principal(APPLICATION, host, Principal.Origin.APPLICATION, Principal.Source.NONE);
     }
 
     /** @throws UncheckedIOException the broker has stopped */

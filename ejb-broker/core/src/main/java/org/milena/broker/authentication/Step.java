@@ -7,7 +7,7 @@ public sealed interface Step {
     record Challenge(byte[] token) implements Step {
     }
 
-    /** @param token the last token for the client; may be empty */
+    /** @param token the last token for the client; may be empty. Null if the mechanism has none: after SaslHandshake v0, no frame is sent then */
     record Success(byte[] token, Login login) implements Step {
     }
 

@@ -1,5 +1,6 @@
 package org.milena.broker.network;
 
+import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -23,7 +24,7 @@ import org.milena.broker.time.Timer;
 
 /**
  * One client connection: takes frames, hands requests to the {@link RequestDispatcher} in their order and sends the answers in
- * that order, whatever the order in which they became ready.
+ * that order, whatever the order in which they became ready. Its {@link LoginGate} decides which frames may be processed.
  *
  * <p>Threading: all state belongs to the channel's event loop. The event loop changes once, when the first request that
  * touches a log moves the connection from a control loop to a data loop; while it moves, nothing is read or written.
@@ -44,6 +45,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private String id;
     private InetAddress address;
     private volatile Session session;
+    private volatile LoginGate login;
     /** Changed by {@link #enter} only. */
     private ConnectionState state = ConnectionState.OPENED;
 
@@ -78,7 +80,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     String listenerName() {
-        return listenerName;
+        return session.isApplication() ? InVmAccess.LISTENER : listenerName;
     }
 
     /** The broker of this cluster that has proved to be at the other end; -1 for everybody else. */
@@ -91,11 +93,19 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     void admitMember(int broker) {
-        session.admitBroker(broker);
+        login.onBrokerProved(broker);
+    }
+
+    void admitApplication() {
+        login.onApplicationAdmitted();
+    }
+
+    boolean isEncrypted() {
+        return session.isEncrypted();
     }
 
     ConnectedClient client() {
-        return new ConnectedClient(client.clientId(), address, authorization().principal().name(), listenerName, client.software(),
+        return new ConnectedClient(client.clientId(), address, authorization().principal().name(), listenerName(), client.software(),
                 client.version(), client.versions());
     }
 
@@ -140,6 +150,33 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     void close() {
         ctx.close();
+    }
+
+    /** See {@link LoginGate#enforceLimits}. */
+    void enforceLoginLimits() {
+        login.enforceLimits();
+    }
+
+    /** Closes an unauthenticated connection to make room for another. */
+    void evict() {
+        abort("unauthenticated-connections");
+    }
+
+    /**
+     * Closes the connection without processing another request.
+     *
+     * @param rejection the reason under which it is counted as rejected; null if it is not
+     */
+    void abort(String rejection) {
+        EventLoop loop = ctx.channel().eventLoop();
+        if (!loop.inEventLoop()) {
+            loop.execute(() -> abort(rejection));
+        } else if (!state.ended()) {
+            if (rejection != null) {
+                server.metrics().connectionRejected(rejection);
+            }
+            enter(ConnectionState.CLOSING);
+        }
     }
 
     /**
@@ -227,7 +264,14 @@ final class Connection extends ChannelInboundHandlerAdapter {
         session = new Session(server.dispatcher().authorizer(), Principal.anonymous(address));
         id = local.getAddress().getHostAddress() + ":" + local.getPort() + "-" + remote.getAddress().getHostAddress() + ":"
                 + remote.getPort() + "-" + server.nextConnectionNumber();
-        enter(server.admit(this, address) ? ConnectionState.ON_CONTROL_LOOP : ConnectionState.CLOSING);
+        Authentication authentication = server.policies().authentication();
+        login = new LoginGate(this, session, authentication, authentication.policy(listenerName));
+        decoder.checkSizesWith(login::checkFrameSize);
+        if (login.open()) {
+            enter(server.admit(this, address) ? ConnectionState.ON_CONTROL_LOOP : ConnectionState.CLOSING);
+        } else {
+            evict();
+        }
     }
 
     @Override
@@ -272,6 +316,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
             action.run();
         }
         if (address != null) {
+            login.onClosed();
             server.closed(this, address);
         }
     }
@@ -309,8 +354,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
-        if (event instanceof Encryption.Established handshake) {
-            session.onEncrypted(handshake);
+        if (event instanceof Encryption.Established handshake && !login.onEncrypted(handshake)) {
+            evict();
         }
         adjustReading();
     }
@@ -341,8 +386,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
         processing = true;
         try {
             while (state.serves() && !received.isEmpty() && inOrder.size() < server.config().maxPipelinedRequests()
-                    && ctx.channel().isWritable()) {
-                if (state == ConnectionState.ON_CONTROL_LOOP && moveFor(received.peek())) {
+                    && ctx.channel().isWritable() && login.isReadyForFrame(inOrder.isEmpty())) {
+                if (state == ConnectionState.ON_CONTROL_LOOP && login.isAdmitted() && moveFor(received.peek())) {
                     break;
                 }
                 process(received.poll());
@@ -353,6 +398,17 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     private void process(Frame frame) {
+        if (login.awaitsBareToken()) {
+            byte[] token = ByteBufUtil.getBytes(frame.bytes());
+            release(frame);
+            login.onToken(null, token);
+            return;
+        }
+        if (!login.admits(frame.bytes())) {
+            release(frame);
+            closeIfLoginFailed();
+            return;
+        }
         Request request;
         try {
             request = server.dispatcher().parse(this, frame);
@@ -364,7 +420,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
         }
         client.saw(request);
         inOrder.add(request);
-        server.dispatcher().dispatch(request);
+        if (!login.intercept(request)) {
+            server.dispatcher().dispatch(request);
+        }
         if (!request.done() && !request.keepsBuffer()) {
             request.releaseFrame();
         }
@@ -395,10 +453,31 @@ final class Connection extends ChannelInboundHandlerAdapter {
             request.waitsForItsTurn();
         }
         sendReady();
+        resume();
+    }
+
+    /** Sends a SASL token as a frame without a header, and continues with the next frame. Null sends nothing. */
+    void sendBare(byte[] token) {
+        if (token != null && state.serves()) {
+            ctx.write(ctx.alloc().directBuffer(4 + token.length).writeInt(token.length).writeBytes(token), ctx.voidPromise());
+            unflushed = true;
+        }
+        resume();
+    }
+
+    /** Continues with the frames that have waited. */
+    private void resume() {
+        closeIfLoginFailed();
         if (!processing) {
             work();
             adjustReading();
             flushNow();
+        }
+    }
+
+    private void closeIfLoginFailed() {
+        if (login.hasFailed() && inOrder.isEmpty()) {
+            enter(ConnectionState.CLOSING);
         }
     }
 

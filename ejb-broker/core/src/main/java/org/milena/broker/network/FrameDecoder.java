@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -46,6 +47,7 @@ final class FrameDecoder extends ChannelInboundHandlerAdapter {
     private final RequestMemory memory;
     private final LongSupplier nanos;
     private final Pace pace = new Pace();
+    private IntConsumer sizeCheck = announced -> { };
     private ChannelHandlerContext context;
     private RequestMemory.Account account;
     private ByteBuf partial;
@@ -60,6 +62,11 @@ final class FrameDecoder extends ChannelInboundHandlerAdapter {
         this.maxFrameBytes = maxFrameBytes;
         this.memory = memory;
         this.nanos = nanos;
+    }
+
+    /** @param check gets each announced size before memory is taken for the frame, and may throw {@link InvalidFrameException} */
+    void checkSizesWith(IntConsumer check) {
+        sizeCheck = check;
     }
 
     @Override
@@ -105,6 +112,7 @@ final class FrameDecoder extends ChannelInboundHandlerAdapter {
             throw new InvalidFrameException("Invalid receive (size = " + size + (size < 0 ? ")"
                     : " larger than socket.request.max.bytes = " + maxFrameBytes + ")"));
         }
+        sizeCheck.accept(size);
         return true;
     }
 

@@ -60,6 +60,11 @@ final class Request implements RequestContext {
         return member() >= 0 && body instanceof FetchRequest fetch && fetch.replicaId() == member();
     }
 
+    /** Whether another broker has sent it in an envelope. */
+    boolean isForwarded() {
+        return forwarded != null;
+    }
+
     /** For messages. */
     String name() {
         return api.toString();
@@ -180,6 +185,16 @@ final class Request implements RequestContext {
     @Override
     public void admitMember(int broker) {
         connection.admitMember(broker);
+    }
+
+    @Override
+    public void admitApplication() {
+        connection.admitApplication();
+    }
+
+    @Override
+    public boolean isEncrypted() {
+        return connection.isEncrypted();
     }
 
     @Override

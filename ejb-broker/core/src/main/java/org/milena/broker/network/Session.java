@@ -1,5 +1,6 @@
 package org.milena.broker.network;
 
+import org.milena.broker.authentication.Login;
 import org.milena.broker.authorizer.Authorization;
 import org.milena.broker.authorizer.Authorizer;
 import org.milena.broker.authorizer.Principal;
@@ -36,6 +37,26 @@ final class Session {
             authorization = new Authorization(authorizer,
                     new Principal(handshake.certificate(), authorization.principal().host(), Principal.Origin.CLIENT, Principal.Source.EXTERNAL));
         }
+    }
+
+    void onLogin(Login login) {
+        authorization = new Authorization(authorizer,
+                new Principal(login.principal(), authorization.principal().host(), Principal.Origin.CLIENT, login.source()));
+    }
+
+    /** Whether the login has this session's identity. A stored user and an external principal of the same name are different. */
+    boolean isOf(Login login) {
+        Principal principal = authorization.principal();
+        return principal.identity().equals(login.principal()) && principal.source() == login.source();
+    }
+
+    boolean isApplication() {
+        return authorization.principal().origin() == Principal.Origin.APPLICATION;
+    }
+
+    void admitApplication() {
+        broker = -1;
+        authorization = new Authorization(authorizer, InVmAccess.principal(authorization.principal().host()));
     }
 
     /** Brokers are not subject to the authorizer. */

@@ -8,6 +8,7 @@ import org.milena.broker.group.GroupCoordinator;
 import org.milena.broker.group.OffsetsTopic;
 import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.handler.admin.AdminHandlers;
+import org.milena.broker.handler.admin.SaslApis;
 import org.milena.broker.handler.admin.UnregisterBrokerHandler;
 import org.milena.broker.handler.fetch.FetchApi;
 import org.milena.broker.handler.fetch.FetchHandler;
@@ -45,6 +46,7 @@ final class Apis {
         Topology topology = partitions.topology();
         ApiRegistry registry = new ApiRegistry(access.authorizer(), access.audit());
         records(registry);
+        SaslApis.register(registry);
         AdminHandlers.register(registry, context.metadata(), context.config(), partitions.topics());
         registry.register(new UnregisterBrokerHandler(topology::members, topology::unregister, partitions.metadataThread()).api());
         registry.register(new FindCoordinatorHandler(Map.of(

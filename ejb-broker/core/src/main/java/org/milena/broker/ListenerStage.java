@@ -49,7 +49,7 @@ record ListenerStage(ApiRegistry apis, Operations operations, Server server, Bro
         List<DirectoryExecutor> directories = logs.manager().directories().stream().map(LogDirectory::executor).toList();
         Encryption encryption = Encryption.NONE;
 
-        Authentication authentication = Authentication.NONE;
+        Authentication authentication = new SaslMechanisms(context, access.control()).authentication();
 
         Throttler throttler = Throttler.NONE;
 

@@ -231,6 +231,7 @@ public final class BrokerServer implements Server {
         long maxIdle = TimeUnit.MILLISECONDS.toNanos(config.maxIdleMs());
         boolean shortage = memory.shortage() != 0;
         for (Connection connection : connections) {
+            connection.enforceLoginLimits();
             long active = connection.lastActivityNanos();
             if (now - active > maxIdle && connection.member() < 0) { // members close theirs themselves, and take an end for a failure
                 connection.closeUnlessActive(active, null);

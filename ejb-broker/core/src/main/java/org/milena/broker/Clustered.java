@@ -1,7 +1,9 @@
 package org.milena.broker;
 
+import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
@@ -13,7 +15,9 @@ import org.milena.broker.cluster.MemberStore;
 import org.milena.broker.cluster.Membership;
 import org.milena.broker.cluster.Membership.Seen;
 import org.milena.broker.cluster.Peers;
+import org.milena.broker.cluster.SecurityLevel;
 import org.milena.broker.config.BrokerConfig;
+import org.milena.broker.config.InterBrokerConfig;
 import org.milena.broker.controller.TopicAdministration;
 import org.milena.broker.controller.role.Controllership;
 import org.milena.broker.handler.ApiRegistry;
@@ -29,10 +33,12 @@ import org.milena.broker.health.ClusterHealth;
 import org.milena.broker.health.HeartbeatStatus;
 import org.milena.broker.health.MemberHealth;
 import org.milena.broker.housekeeping.Housekeeping;
+import org.milena.broker.metadata.BrokerSecurity;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.Address;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
 import org.milena.broker.metrics.LeaderOffsets;
+import org.milena.broker.network.peer.PeerLinks;
 import org.milena.broker.operation.Operations;
 import org.milena.broker.platform.Caching;
 import org.milena.broker.replication.Follower;
@@ -56,6 +62,7 @@ import org.milena.broker.transaction.TransactionTopic;
  */
 final class Clustered implements Topology {
 
+    private static final System.Logger LOG = System.getLogger(Clustered.class.getName());
     /** How long appended records wait for the ISR: the default {@code request.timeout.ms} of Kafka's clients. */
     private static final long COMMIT_TIMEOUT_MS = 30_000;
 
@@ -65,6 +72,7 @@ final class Clustered implements Topology {
     private final MemberStore store;
     private final byte[] secret;
     private final Peers peers;
+    private final BrokerSecurity security;
     private final CacheLink cacheLink;
     private final Caching.Replication cacheReplication;
     private final ReplicationQuota followerQuota;
@@ -87,6 +95,12 @@ final class Clustered implements Topology {
         Timer timer = logs.network().timer();
         Executor cachePackets = context.pool("cache-packets", 1);
         peers = logs.network().newPeers(image, secret, broker -> heartbeats.ifStarted().ifPresent(loop -> loop.connectionRefused(broker)));
+        InterBrokerConfig interBroker = InterBrokerConfig.of(context.config().get());
+        interBroker.warnings().forEach(warning -> LOG.log(Level.WARNING, warning));
+        Optional<PeerLinks> links = logs.network().peerLinks();
+        security = links.map(own -> new BrokerSecurity(own.fingerprint(), interBroker.listener(), interBroker.requiresTls(),
+                interBroker.plaintextOnly())).orElse(BrokerSecurity.NONE);
+        links.ifPresent(own -> context.metrics().observeLinks(own::encryption));
         cacheLink = new CacheLink(nodeId, peers, image, cachePackets);
 
         LeaderLease lease = new LeaderLease(context.clock());
@@ -117,7 +131,13 @@ final class Clustered implements Topology {
 
     private void register(Member.State state, List<Address> addresses) {
         membership.register(new Member(nodeId, topics.incarnation(), 0, state, addresses, context.config().get().text("broker.rack"),
-                Membership.LEVEL));
+                Membership.LEVEL, addresses.isEmpty() ? BrokerSecurity.NONE : security));
+    }
+
+    /** A broker that requires TLS accepts plaintext only from a broker that may run an earlier release; a new one may not have been seen yet. */
+    private boolean acceptsPlaintextFrom(int broker) {
+        return !security.requiresTls() || !topics.securityLevel().isFinal()
+                && members().stream().map(Seen::member).noneMatch(member -> member.id() == broker && member.level() >= SecurityLevel.LEVEL);
     }
 
     private void wakeHeartbeats() {
@@ -212,7 +232,8 @@ final class Clustered implements Topology {
 
     @Override
     public void registerInterBrokerApis(ApiRegistry apis, Operations operations, TransactionStage transactions) {
-        Members members = new Members(nodeId, () -> image.get().clusterId(), secret, context.clock());
+        Members members = new Members(nodeId, () -> image.get().clusterId(), secret, security.fingerprint(), this::acceptsPlaintextFrom,
+                context.clock());
         operations.register(apis);
         apis.register(members.api());
         apis.register(EnvelopeApi.api());

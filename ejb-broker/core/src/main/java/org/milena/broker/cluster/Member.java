@@ -1,6 +1,7 @@
 package org.milena.broker.cluster;
 
 import java.util.List;
+import org.milena.broker.metadata.BrokerSecurity;
 import org.milena.broker.metadata.MetadataImage.Address;
 
 /**
@@ -12,8 +13,14 @@ import org.milena.broker.metadata.MetadataImage.Address;
  * @param addresses   that clients are told; empty before the listeners are open
  * @param rack        or null
  * @param level       of the formats and messages that this build speaks
+ * @param security    is registered only together with addresses
  */
-public record Member(int id, long incarnation, long beats, State state, List<Address> addresses, String rack, int level) {
+public record Member(int id, long incarnation, long beats, State state, List<Address> addresses, String rack, int level,
+                     BrokerSecurity security) {
+
+    public Member(int id, long incarnation, long beats, State state, List<Address> addresses, String rack, int level) {
+        this(id, incarnation, beats, state, addresses, rack, level, BrokerSecurity.NONE);
+    }
 
     /** How far a broker is. */
     public enum State {

@@ -200,7 +200,7 @@ public final class Membership {
                 || view.members().stream().anyMatch(member -> member.id() == self && (member.state() == state || member.addresses().isEmpty()))) {
             return;
         }
-        store.register(new Member(self, incarnation, 0, state, own.addresses(), own.rack(), own.level()));
+        store.register(new Member(self, incarnation, 0, state, own.addresses(), own.rack(), own.level(), own.security()));
         if (isCutOff) {
             LOG.log(Level.WARNING, "This broker reaches the metadata database, but none of the brokers {0}. They take over its partitions until "
                     + "one of them answers. Check the network between the servers, and their advertised.listeners", others);

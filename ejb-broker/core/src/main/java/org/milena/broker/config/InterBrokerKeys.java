@@ -1,11 +1,22 @@
 package org.milena.broker.config;
 
-/** The broker keys for the connections between brokers. */
+import org.apache.kafka.common.config.ConfigDef.Type;
+
+/** The broker keys for the connections between brokers. {@link InterBrokerConfig} checks their values. */
 final class InterBrokerKeys {
+
+    static final String LISTENER = "inter.broker.listener.name";
+    static final String PROTOCOL = "security.inter.broker.protocol";
 
     private InterBrokerKeys() {
     }
 
     static void define(ConfigKeys keys) {
+        keys.securityKey(LISTENER, Type.STRING, null)
+                .add("The listener at whose advertised address this broker connects to other brokers. By default it follows from "
+                        + PROTOCOL + ", or is the first listener. Brokers need no login or certificate for it.");
+        keys.securityKey(PROTOCOL, Type.STRING, null)
+                .add("Selects the inter-broker listener by its protocol. SSL and SASL_SSL also encrypt the traffic between brokers if no "
+                        + "listener uses TLS; the other values do not turn encryption off.");
     }
 }

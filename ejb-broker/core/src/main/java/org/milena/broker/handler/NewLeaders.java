@@ -28,10 +28,12 @@ public final class NewLeaders {
     }
 
     private final MetadataImage image;
+    private final AdvertisedBrokers advertised;
     private final Map<Integer, BrokerImage> told = new TreeMap<>();
 
-    public NewLeaders(MetadataImage image) {
+    public NewLeaders(RequestContext context, MetadataImage image) {
         this.image = image;
+        this.advertised = new AdvertisedBrokers(context, image);
     }
 
     /**
@@ -45,7 +47,7 @@ public final class NewLeaders {
             return;
         }
         PartitionImage now = topic.partitions().get(partition);
-        image.brokers().stream().filter(broker -> broker.id() == now.leader() && !broker.addresses().isEmpty()).findAny().ifPresent(broker -> {
+        advertised.live().stream().filter(broker -> broker.id() == now.leader()).findAny().ifPresent(broker -> {
             told.put(broker.id(), broker);
             leader.tell(broker.id(), now.leaderEpoch());
         });
@@ -55,10 +57,10 @@ public final class NewLeaders {
         return told.isEmpty();
     }
 
-    /** Call it last. @param listener that the client came through */
-    public void endpoints(String listener, Endpoint endpoint) {
+    /** Call it last. */
+    public void endpoints(Endpoint endpoint) {
         told.values().forEach(broker -> {
-            Address address = broker.at(listener);
+            Address address = advertised.addressOf(broker);
             endpoint.tell(broker.id(), address.host(), address.port(), broker.rack());
         });
     }

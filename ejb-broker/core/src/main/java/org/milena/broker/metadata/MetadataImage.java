@@ -41,14 +41,18 @@ public record MetadataImage(long version, String clusterId, int controllerId, Li
      *
      * @param incarnation of this start; larger than that of any start before
      */
-    public record BrokerImage(int id, List<Address> addresses, String rack, long incarnation) {
+    public record BrokerImage(int id, List<Address> addresses, String rack, long incarnation, BrokerSecurity security) {
+
+        public BrokerImage(int id, List<Address> addresses, String rack, long incarnation) {
+            this(id, addresses, rack, incarnation, BrokerSecurity.NONE);
+        }
 
         /** One that has not registered yet, with the same address for everybody. */
         public BrokerImage(int id, String host, int port, String rack) {
             this(id, List.of(new Address("", host, port)), rack, 0);
         }
 
-        /** Where clients reach it that came through a listener of this name; the usual address if it has none of the kind. */
+        /** The address of the listener with this name, or else the first. Not for clients: the first listener may have another protocol. */
         public Address at(String listener) {
             for (Address address : addresses) {
                 if (address.listener().equals(listener)) {

@@ -13,8 +13,9 @@ import org.milena.broker.authorizer.Principal;
 
 /**
  * The broker's door for other deployments of the same server (decision 6). Of JDK types only, so that none of the two needs a class
- * of the other: {@code apply(node, closed)} gives a connection to the broker with this {@code node.id} (any, if it is null), or null if
- * that one does not run here. The connection takes requests and gives answers as Kafka frames without their size, is thread-safe, and is
+ * of the other: {@code apply(node, closed)} gives a connection to the broker with this {@code node.id} (any, if it is null). One to another
+ * broker is {@linkplain Relays relayed}; where that is not possible, the result is null and the caller opens a socket.
+ * The connection takes requests and gives answers as Kafka frames without their size, is thread-safe, and is
  * closed as an {@link AutoCloseable}. {@code closed} is run once, on a thread of the broker, when it is closed by whichever side: it must not block, and is there
  * to drop the reference, which keeps the broker's class loader alive.
  *
@@ -29,10 +30,21 @@ public final class InVmAccess implements BiFunction<Integer, Runnable, Function<
 
     private final BrokerServer server;
     private final int nodeId;
+    private final Relays relays;
 
     public InVmAccess(BrokerServer server, int nodeId) {
+        this(server, nodeId, Relays.NONE);
+    }
+
+    private InVmAccess(BrokerServer server, int nodeId, Relays relays) {
         this.server = server;
         this.nodeId = nodeId;
+        this.relays = relays;
+    }
+
+    /** The same access, which also connects to the other brokers of the cluster. */
+    public InVmAccess with(Relays toOthers) {
+        return new InVmAccess(server, nodeId, toOthers);
     }
 
     /** The principal of an application's connection. It is trusted for its origin; a client that authenticates under the same name is not. */
@@ -40,16 +52,14 @@ public final class InVmAccess implements BiFunction<Integer, Runnable, Function<
         return new Principal(APPLICATION, host, Principal.Origin.APPLICATION, Principal.Source.NONE);
     }
 
-    /** @throws UncheckedIOException the broker has stopped */
+    /** @throws UncheckedIOException if this broker has stopped, or the requested one is offline */
     @Override
     public Function<ByteBuffer, CompletionStage<ByteBuffer>> apply(Integer node, Runnable closed) {
-        if (node != null && node != nodeId) {
-            return null;
-        }
         try {
-            return new InVmConnection(server.connectInVm(closed));
+            return node == null || node == nodeId ? new InVmConnection(server.connectInVm(closed)) : relays.relay(node, closed);
         } catch (IOException e) {
-            throw new UncheckedIOException("No connection to Milena in this server: " + e.getMessage(), e);
+            throw new UncheckedIOException("No connection " + (node == null || node == nodeId ? "to" : "through") + " Milena in this server: "
+                    + e.getMessage(), e);
         }
     }
 

@@ -1,11 +1,13 @@
 package org.milena.broker.platform;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.milena.broker.cluster.PeerListener;
 import org.milena.broker.cluster.Peers;
 import org.milena.broker.config.BrokerConfig;
+import org.milena.broker.config.InterBrokerConfig;
 import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.housekeeping.Pulse;
 import org.milena.broker.log.DirectoryExecutor;
@@ -16,7 +18,10 @@ import org.milena.broker.network.ConnectionPolicies;
 import org.milena.broker.network.EventLoops;
 import org.milena.broker.network.NetworkConfig;
 import org.milena.broker.network.Server;
+import org.milena.broker.network.peer.InterBrokerTls;
 import org.milena.broker.network.peer.PeerClient;
+import org.milena.broker.network.peer.PeerLinks;
+import org.milena.broker.network.tls.TlsProvider;
 import org.milena.broker.resource.DescriptorBudget;
 import org.milena.broker.time.BrokerClock;
 import org.milena.broker.time.Timer;
@@ -24,14 +29,15 @@ import org.milena.broker.time.Timer;
 /** Netty's event loops and sockets. */
 final class NettyNetwork implements Network {
 
-    private final PeerClient.Settings peerSettings;
+    private final BrokerConfig config;
     private final EventLoops loops;
     private final Threads threads;
     private final BrokerClock clock;
     private final Resources resources;
+    private volatile PeerClient peers;
 
     NettyNetwork(BrokerConfig config, EventLoops loops, Threads threads, BrokerClock clock, Resources resources) {
-        this.peerSettings = new PeerClient.Settings(config.nodeId(), config.listeners().get(0).name(), config.intValue("socket.request.max.bytes"));
+        this.config = config;
         this.loops = loops;
         this.threads = threads;
         this.clock = clock;
@@ -62,7 +68,18 @@ final class NettyNetwork implements Network {
     @Override
     public Peers newPeers(Supplier<MetadataImage> image, byte[] secret, PeerListener listener) {
         Executor lookups = resources.add("lookups", threads.pool("lookups", 1));
-        return resources.add(new PeerClient(peerSettings, loops, lookups, image, secret, listener));
+        InterBrokerConfig own = InterBrokerConfig.of(config);
+        PeerClient.Settings settings = new PeerClient.Settings(config.nodeId(), own.listener(), own.requiresTls(),
+                config.intValue("socket.request.max.bytes"));
+        // A broker that encrypts only because another requires it does not load the native library.
+        InterBrokerTls tls = new InterBrokerTls(own.requiresTls() ? TlsProvider.of(config) : TlsProvider.JDK);
+        peers = resources.add(new PeerClient(settings, loops, lookups, image, secret, tls, listener));
+        return peers;
+    }
+
+    @Override
+    public Optional<PeerLinks> peerLinks() {
+        return Optional.ofNullable(peers);
     }
 
     @Override

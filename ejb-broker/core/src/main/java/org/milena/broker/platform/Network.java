@@ -1,6 +1,7 @@
 package org.milena.broker.platform;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.milena.broker.cluster.PeerListener;
@@ -13,6 +14,7 @@ import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metrics.prometheus.BrokerMetrics;
 import org.milena.broker.network.ConnectionPolicies;
 import org.milena.broker.network.Server;
+import org.milena.broker.network.peer.PeerLinks;
 import org.milena.broker.resource.DescriptorBudget;
 import org.milena.broker.time.Timer;
 
@@ -41,6 +43,11 @@ public interface Network {
      * @param secret proves membership of the cluster
      */
     Peers newPeers(Supplier<MetadataImage> image, byte[] secret, PeerListener listener);
+
+    /** Present once {@link #newPeers} has been called, if the peers are reached by sockets. */
+    default Optional<PeerLinks> peerLinks() {
+        return Optional.empty();
+    }
 
     /** Creates the listeners, without binding them, and adds them to the broker's resources. */
     Server newServer(BrokerConfig config, List<DirectoryExecutor> directories, ApiRegistry apis, ConnectionPolicies policies,

@@ -476,7 +476,8 @@ public final class InMemoryMetadataStore implements MetadataStore, MemberStore {
     }
 
     private static Member beaten(Member member, long beats) {
-        return new Member(member.id(), member.incarnation(), beats, member.state(), member.addresses(), member.rack(), member.level());
+        return new Member(member.id(), member.incarnation(), beats, member.state(), member.addresses(), member.rack(), member.level(),
+                member.security());
     }
 
     @Override

@@ -316,10 +316,11 @@ public abstract class SharedStoreContract {
         Member one = start(a, 1);
         Member two = start(b, 2);
         List<Address> addresses = List.of(new Address("PLAINTEXT", "one.example", 9092), new Address("SASL_SSL", "::1", 9093));
-        a.members.register(new Member(1, one.incarnation(), 0, Member.State.ACTIVE, addresses, "rack, \"1\"", LEVEL));
+        BrokerSecurity security = new BrokerSecurity("0123abcd", "SASL_SSL", true, false);
+        a.members.register(new Member(1, one.incarnation(), 0, Member.State.ACTIVE, addresses, "rack, \"1\"", LEVEL, security));
         Member seen = registered(b.members.beat(2, two.incarnation()), 1);
         assertThat(seen).usingRecursiveComparison().ignoringFields("beats")
-            .isEqualTo(new Member(1, one.incarnation(), 0, Member.State.ACTIVE, addresses, "rack, \"1\"", LEVEL));
+            .isEqualTo(new Member(1, one.incarnation(), 0, Member.State.ACTIVE, addresses, "rack, \"1\"", LEVEL, security));
         assertThat(a.members.view()).as("without a beat").isEqualTo(a.members.view());
         assertThat(registered(a.members.view(), 1)).isEqualTo(seen);
         a.members.beat(1, one.incarnation());

@@ -2,6 +2,7 @@ package org.milena.broker.ejb;
 
 import jakarta.persistence.EntityManager;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,7 @@ import org.apache.kafka.common.errors.StaleBrokerEpochException;
 import org.milena.broker.cluster.ClusterView;
 import org.milena.broker.cluster.Member;
 import org.milena.broker.cluster.MemberStore;
+import org.milena.broker.metadata.BrokerSecurity;
 import org.milena.broker.metadata.MetadataImage.Address;
 import org.milena.persistence.ClusterRepository;
 import org.milena.persistence.ClusterState;
@@ -26,6 +28,11 @@ import org.milena.persistence.RegisteredMember;
 public final class DatabaseMemberStore implements MemberStore {
 
     private static final int SECRET_BYTES = 32;
+    /**
+     * A broker's {@link BrokerSecurity} is stored as the host of one more address, after the real ones and under a name that no listener can have.
+     * Release 700cb6f2 reads it as an address and never uses it (decision 30).
+     */
+    private static final String SECURITY = "#security";
 
     private final Database database;
     private final Map<Integer, Long> beatsHere = new ConcurrentHashMap<>();
@@ -74,9 +81,12 @@ public final class DatabaseMemberStore implements MemberStore {
 
     private Member member(RegisteredMember row) {
         RegisteredMember.About about = row.getAbout();
+        List<Address> stored = about.addresses().stream().map(DatabaseMemberStore::address).toList();
+        BrokerSecurity security = stored.stream().filter(address -> address.listener().equals(SECURITY)).findAny()
+                .map(address -> BrokerSecurity.decode(address.host())).orElse(BrokerSecurity.NONE);
         return new Member(row.getId(), row.getIncarnation(), row.getBeats() + beatsHere.getOrDefault(row.getId(), 0L),
                 Member.State.valueOf(about.state()),
-            about.addresses().stream().map(DatabaseMemberStore::address).toList(), about.rack(), about.level());
+                stored.stream().filter(address -> !address.listener().equals(SECURITY)).toList(), about.rack(), about.level(), security);
     }
 
     private static Address address(String text) {
@@ -87,7 +97,11 @@ public final class DatabaseMemberStore implements MemberStore {
 
     @Override
     public void register(Member member) {
-        List<String> addresses = member.addresses().stream().map(a -> a.listener() + "://" + a.host() + ":" + a.port()).toList();
+        List<Address> stored = new ArrayList<>(member.addresses());
+        if (!stored.isEmpty() && member.security().hasKey()) {
+            stored.add(new Address(SECURITY, member.security().encode(), 0));
+        }
+        List<String> addresses = stored.stream().map(a -> a.listener() + "://" + a.host() + ":" + a.port()).toList();
         database.callDurably(entities -> {
             Controller controller = new ClusterRepository(entities).takeTurn(true);
             view(state(entities)).admit(member.level());

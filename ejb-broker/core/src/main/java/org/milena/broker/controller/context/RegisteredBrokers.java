@@ -70,14 +70,18 @@ public final class RegisteredBrokers implements SecurityLevel {
                     .forEach(was -> logLoss(was, find(next, was.id())));
             nowLive.values().stream().filter(now -> now.id() != self && !isSameStart(now, live.get(now.id()))).forEach(this::logReturn);
         }
-        all = next.members().stream().map(member -> new BrokerImage(member.id(), addresses(member), member.rack(), member.incarnation())).toList();
+        all = next.members().stream().map(this::image).toList();
         view = next;
         live = nowLive;
     }
 
-    private List<Address> addresses(Member member) {
-        return !member.addresses().isEmpty() ? member.addresses()
-                : all.stream().filter(known -> known.id() == member.id()).map(BrokerImage::addresses).findAny().orElse(UNKNOWN_ADDRESS);
+    private BrokerImage image(Member member) {
+        if (!member.addresses().isEmpty()) {
+            return new BrokerImage(member.id(), member.addresses(), member.rack(), member.incarnation(), member.security());
+        }
+        return all.stream().filter(known -> known.id() == member.id()).findAny()
+                .map(known -> new BrokerImage(member.id(), known.addresses(), member.rack(), member.incarnation(), known.security()))
+                .orElseGet(() -> new BrokerImage(member.id(), UNKNOWN_ADDRESS, member.rack(), member.incarnation()));
     }
 
     private static boolean isSameStart(Member member, Member other) {

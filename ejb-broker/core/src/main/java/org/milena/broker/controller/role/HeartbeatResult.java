@@ -22,7 +22,7 @@ record HeartbeatResult(ClusterView view, Map<Integer, Member> live, long ownEpoc
     /** The live brokers as the metadata image lists them: only those that advertise an address. */
     List<BrokerImage> brokers() {
         return live.values().stream().filter(member -> !member.addresses().isEmpty())
-                .map(member -> new BrokerImage(member.id(), member.addresses(), member.rack(), member.incarnation())).toList();
+                .map(member -> new BrokerImage(member.id(), member.addresses(), member.rack(), member.incarnation(), member.security())).toList();
     }
 
     /** The incarnation of each live broker, by id. */

@@ -9,6 +9,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.authorizer.Operation;
 import org.milena.broker.handler.AccessRule;
+import org.milena.broker.handler.AdvertisedBrokers;
 import org.milena.broker.handler.Api;
 import org.milena.broker.handler.ApiSpec;
 import org.milena.broker.handler.Redactor;
@@ -53,7 +54,7 @@ final class DescribeClusterHandler implements RequestHandler<DescribeClusterRequ
     public void handle(RequestContext context, DescribeClusterRequestData request) {
         DescribeClusterResponseData response = new DescribeClusterResponseData().setEndpointType(BROKER);
         if (request.endpointType() == BROKER) {
-            describe(context.listenerName(), request, response);
+            describe(context, request, response);
         } else if (request.endpointType() == CONTROLLER) {
             response.setErrorCode(Errors.MISMATCHED_ENDPOINT_TYPE.code()).setErrorMessage(
                     "The request was sent to an endpoint of type BROKER, but we wanted an endpoint of type CONTROLLER");
@@ -64,21 +65,22 @@ final class DescribeClusterHandler implements RequestHandler<DescribeClusterRequ
         context.reply(response);
     }
 
-    private void describe(String listener, DescribeClusterRequestData request, DescribeClusterResponseData response) {
+    private void describe(RequestContext context, DescribeClusterRequestData request, DescribeClusterResponseData response) {
         MetadataImage image = cache.image();
-        response.setClusterId(image.clusterId()).setControllerId(image.controllerId()).setErrorMessage(null);
-        image.brokers().forEach(broker -> response.brokers().add(describe(broker, listener)));
+        AdvertisedBrokers advertised = new AdvertisedBrokers(context, image);
+        response.setClusterId(image.clusterId()).setControllerId(advertised.controllerId()).setErrorMessage(null);
+        advertised.live().forEach(broker -> response.brokers().add(describe(broker, advertised)));
         if (request.includeFencedBrokers()) {
-            registered.get().stream().filter(broker -> response.brokers().find(broker.id()) == null)
-                    .forEach(broker -> response.brokers().add(describe(broker, listener).setIsFenced(true)));
+            registered.get().stream().filter(broker -> response.brokers().find(broker.id()) == null && advertised.addressOf(broker) != null)
+                    .forEach(broker -> response.brokers().add(describe(broker, advertised).setIsFenced(true)));
         }
         if (request.includeClusterAuthorizedOperations()) {
             response.setClusterAuthorizedOperations(AuthorizedOperations.CLUSTER);
         }
     }
 
-    private static DescribeClusterBroker describe(BrokerImage broker, String listener) {
-        MetadataImage.Address address = broker.at(listener);
+    private static DescribeClusterBroker describe(BrokerImage broker, AdvertisedBrokers advertised) {
+        MetadataImage.Address address = advertised.addressOf(broker);
         return new DescribeClusterBroker().setBrokerId(broker.id()).setHost(address.host()).setPort(address.port()).setRack(broker.rack());
     }
 }

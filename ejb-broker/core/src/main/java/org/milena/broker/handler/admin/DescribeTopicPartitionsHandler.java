@@ -19,6 +19,7 @@ import org.milena.broker.authorizer.Resource;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.handler.AccessCheck;
 import org.milena.broker.handler.AccessRule;
+import org.milena.broker.handler.AdvertisedBrokers;
 import org.milena.broker.handler.Api;
 import org.milena.broker.handler.ApiSpec;
 import org.milena.broker.handler.Redactor;
@@ -78,7 +79,7 @@ final class DescribeTopicPartitionsHandler implements RequestHandler<DescribeTop
         check(cursor, names, all);
         int left = Math.max(Math.min(config.get().intValue("max.request.partition.size.limit"), request.responsePartitionLimit()), 1);
         Predicate<String> denied = AccessCheck.deniedTopics(context, Operation.DESCRIBE);
-        LivingBrokers living = LivingBrokers.of(image);
+        LivingBrokers living = LivingBrokers.of(new AdvertisedBrokers(context, image));
         DescribeTopicPartitionsResponseData response = new DescribeTopicPartitionsResponseData();
         for (String name : cursor == null ? names : names.tailSet(cursor.topicName())) {
             int from = cursor != null && name.equals(cursor.topicName()) ? cursor.partitionIndex() : 0;

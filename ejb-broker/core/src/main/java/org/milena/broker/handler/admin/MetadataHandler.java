@@ -28,6 +28,7 @@ import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.controller.TopicAdministration;
 import org.milena.broker.handler.AccessCheck;
 import org.milena.broker.handler.AccessRule;
+import org.milena.broker.handler.AdvertisedBrokers;
 import org.milena.broker.handler.Api;
 import org.milena.broker.handler.ApiSpec;
 import org.milena.broker.handler.Redactor;
@@ -91,13 +92,14 @@ final class MetadataHandler implements RequestHandler<MetadataRequestData> {
         short version = context.apiVersion();
         check(request, version);
         MetadataImage image = cache.image();
-        MetadataResponseData response = new MetadataResponseData().setClusterId(image.clusterId()).setControllerId(image.controllerId());
-        for (MetadataImage.BrokerImage broker : image.brokers()) {
-            MetadataImage.Address address = broker.at(context.listenerName());
+        AdvertisedBrokers advertised = new AdvertisedBrokers(context, image);
+        MetadataResponseData response = new MetadataResponseData().setClusterId(image.clusterId()).setControllerId(advertised.controllerId());
+        for (MetadataImage.BrokerImage broker : advertised.live()) {
+            MetadataImage.Address address = advertised.addressOf(broker);
             response.brokers().add(new MetadataResponseBroker().setNodeId(broker.id()).setHost(address.host()).setPort(address.port())
                     .setRack(broker.rack()));
         }
-        LivingBrokers living = LivingBrokers.of(image);
+        LivingBrokers living = LivingBrokers.of(advertised);
         boolean operations = version >= 8 && request.includeTopicAuthorizedOperations();
         if (allTopics(request, version)) {
             image.topicsByName().values().forEach(topic -> response.topics().add(topic(topic, living, operations)));
@@ -206,7 +208,7 @@ final class MetadataHandler implements RequestHandler<MetadataRequestData> {
         for (PartitionImage partition : topic.partitions()) {
             int leader = living.leader(partition);
             result.partitions().add(new MetadataResponsePartition().setPartitionIndex(partition.index())
-                    .setErrorCode((leader >= 0 ? Errors.NONE : Errors.LEADER_NOT_AVAILABLE).code())
+                    .setErrorCode(living.error(partition).code())
                     .setLeaderId(leader).setLeaderEpoch(partition.leaderEpoch())
                     .setReplicaNodes(partition.replicas()).setIsrNodes(partition.isr())
                     .setOfflineReplicas(living.offline(partition)));

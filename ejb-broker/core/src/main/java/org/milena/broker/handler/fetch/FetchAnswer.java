@@ -43,7 +43,7 @@ record FetchAnswer(FetchSession session, boolean full, RequestContext context, T
             FetchResponseData.PartitionData data = result.toResponse(key.index(), context.apiVersion());
             topic.partitions().add(data);
             if (isLedElsewhere(result.error())) {
-                leaders = leaders == null ? new NewLeaders(metadata.get()) : leaders;
+                leaders = leaders == null ? new NewLeaders(context, metadata.get()) : leaders;
                 leaders.find(key.topic(), key.topicId(), key.index(),
                         (broker, epoch) -> data.currentLeader().setLeaderId(broker).setLeaderEpoch(epoch));
             }
@@ -53,7 +53,7 @@ record FetchAnswer(FetchSession session, boolean full, RequestContext context, T
             }
         }
         if (leaders != null) {
-            leaders.endpoints(context.listenerName(), (broker, host, port, rack) -> response.nodeEndpoints()
+            leaders.endpoints((broker, host, port, rack) -> response.nodeEndpoints()
                     .add(new FetchResponseData.NodeEndpoint().setNodeId(broker).setHost(host).setPort(port).setRack(rack)));
         }
         return response;

@@ -95,7 +95,7 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
     private void start(RequestContext context, FetchRequestData request, FetchSession session, boolean full, List<FetchPartition> partitions) {
         int limit = Math.min(request.maxBytes(), maxBytes);
         PartitionReader reader = reader(context, request);
-        PartitionLookup lookup = new PartitionLookup(replicas, context.apiVersion(), reader.follows() ? "" : request.rackId(), redirects,
+        PartitionLookup lookup = new PartitionLookup(replicas, context, reader.follows() ? "" : request.rackId(), redirects,
                 TopicAuthorization.of(context.authorization(), Operation.READ));
         new FetchOperation(context, request, lookup, metrics, clock, session, full, partitions, limit, budget, reader).start();
     }

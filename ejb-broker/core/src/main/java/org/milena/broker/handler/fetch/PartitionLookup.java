@@ -7,6 +7,8 @@ import org.apache.kafka.common.errors.UnknownTopicIdException;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.CompressionType;
 import org.milena.broker.authorizer.TopicAuthorization;
+import org.milena.broker.handler.AdvertisedBrokers;
+import org.milena.broker.handler.RequestContext;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.replication.Partition;
@@ -16,17 +18,17 @@ import org.milena.broker.replication.ReplicaManager;
 /**
  * Authorizes and finds the partitions of a fetch, by the rules of its version.
  *
- * @param version   of the request
+ * @param context   of the request
  * @param rack      of a consumer that has one, and may therefore read from followers (KIP-392); else empty
  * @param redirects whether leaders send such consumers to followers in their racks
  */
-record PartitionLookup(ReplicaManager replicas, short version, String rack, boolean redirects, TopicAuthorization authorization) {
+record PartitionLookup(ReplicaManager replicas, RequestContext context, String rack, boolean redirects, TopicAuthorization authorization) {
 
     private static final int ZSTD_SINCE = 10;
 
     /** @throws ApiException what the client is to be told of this partition */
     ReadableReplica find(FetchPartition want) {
-        boolean byName = version < FetchHandler.TOPIC_IDS_SINCE;
+        boolean byName = context.apiVersion() < FetchHandler.TOPIC_IDS_SINCE;
         if (authorization.isRestricted()) {
             authorize(want, byName);
         }
@@ -55,7 +57,8 @@ record PartitionLookup(ReplicaManager replicas, short version, String rack, bool
                 || want.leaderEpoch() >= 0 && want.leaderEpoch() != led.leaderEpoch()) {
             return -1;
         }
-        List<Integer> near = replicas.metadata().brokers().stream().filter(broker -> rack.equals(broker.rack())).map(BrokerImage::id).toList();
+        List<Integer> near = new AdvertisedBrokers(context, replicas.metadata()).live().stream()
+                .filter(broker -> rack.equals(broker.rack())).map(BrokerImage::id).toList();
         return near.isEmpty() || near.contains(replicas.broker()) ? -1
                 : led.followersAt(want.fetchOffset()).stream().filter(near::contains).findFirst().orElse(-1);
     }
@@ -77,7 +80,7 @@ record PartitionLookup(ReplicaManager replicas, short version, String rack, bool
 
     /** As Kafka: a client that does not know zstd (KIP-110) is told so by the topic's setting, whatever the records are compressed with. */
     private void ensureReadable(ReadableReplica partition) {
-        if (version < ZSTD_SINCE && partition.log().config().compressionType().equals(CompressionType.ZSTD.name)) {
+        if (context.apiVersion() < ZSTD_SINCE && partition.log().config().compressionType().equals(CompressionType.ZSTD.name)) {
             throw Errors.UNSUPPORTED_COMPRESSION_TYPE.exception();
         }
     }

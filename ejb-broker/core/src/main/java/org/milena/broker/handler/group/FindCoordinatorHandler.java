@@ -16,6 +16,7 @@ import org.milena.broker.authorizer.Operation;
 import org.milena.broker.authorizer.Resource;
 import org.milena.broker.handler.AccessCheck;
 import org.milena.broker.handler.AccessRule;
+import org.milena.broker.handler.AdvertisedBrokers;
 import org.milena.broker.handler.Api;
 import org.milena.broker.handler.ApiSpec;
 import org.milena.broker.handler.RequestContext;
@@ -113,15 +114,15 @@ public final class FindCoordinatorHandler implements RequestHandler<FindCoordina
 
     private ApiMessage answer(RequestContext context, FindCoordinatorRequestData request) {
         if (context.apiVersion() >= 4) {
-            List<Coordinator> all = request.coordinatorKeys().stream().map(key -> find(context.listenerName(), request.keyType(), key)).toList();
+            List<Coordinator> all = request.coordinatorKeys().stream().map(key -> find(context, request.keyType(), key)).toList();
             return new FindCoordinatorResponseData().setCoordinators(all);
         }
-        Coordinator one = find(context.listenerName(), request.keyType(), request.key());
+        Coordinator one = find(context, request.keyType(), request.key());
         return new FindCoordinatorResponseData().setErrorCode(one.errorCode()).setErrorMessage(one.errorMessage())
                 .setNodeId(one.nodeId()).setHost(one.host()).setPort(one.port());
     }
 
-    private Coordinator find(String listener, byte keyType, String key) {
+    private Coordinator find(RequestContext context, byte keyType, String key) {
         Kind kind = kinds.get(keyType);
         if (kind == null) {
             return error(key, Errors.INVALID_REQUEST, "This broker coordinates groups and transactions; key type " + keyType + " is not served.");
@@ -129,9 +130,10 @@ public final class FindCoordinatorHandler implements RequestHandler<FindCoordina
         MetadataImage image = metadata.get();
         TopicImage topic = image.topic(kind.topic());
         PartitionImage partition = topic == null ? null : topic.partitions().get(kind.partitionFor().applyAsInt(key));
-        for (BrokerImage broker : image.brokers()) {
+        AdvertisedBrokers advertised = new AdvertisedBrokers(context, image);
+        for (BrokerImage broker : advertised.live()) {
             if (partition != null && broker.id() == partition.leader()) {
-                Address address = broker.at(listener);
+                Address address = advertised.addressOf(broker);
                 return new Coordinator().setKey(key).setNodeId(broker.id()).setHost(address.host()).setPort(address.port());
             }
         }

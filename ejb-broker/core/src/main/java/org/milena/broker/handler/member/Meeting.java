@@ -17,8 +17,10 @@ import javax.crypto.spec.SecretKeySpec;
  * @param called          who has accepted it
  * @param callerChallenge {@value #CHALLENGE_BYTES} bytes that the caller has made for this meeting
  * @param calledChallenge likewise
+ * @param calledKey       the fingerprint of the called broker's certificate if the connection is encrypted, else null. It binds the proofs to the
+ *                        TLS connection: one that was intercepted on a plaintext connection is not valid on it
  */
-public record Meeting(String clusterId, int caller, int called, byte[] callerChallenge, byte[] calledChallenge) {
+public record Meeting(String clusterId, int caller, int called, byte[] callerChallenge, byte[] calledChallenge, String calledKey) {
 
     /** So many that none is ever made twice. */
     public static final int CHALLENGE_BYTES = 32;
@@ -28,7 +30,10 @@ public record Meeting(String clusterId, int caller, int called, byte[] callerCha
 
     /** Who proves. */
     public enum Side {
-        CALLER, CALLED
+        CALLER,
+        CALLED,
+        /** A caller that hands the connection to an application in its server, and so does not claim a broker's rights for it. */
+        RELAY
     }
 
     public static byte[] newChallenge() {
@@ -47,6 +52,9 @@ public record Meeting(String clusterId, int caller, int called, byte[] callerCha
             for (byte[] part : new byte[][] {word, cluster, number(caller), number(called), callerChallenge, calledChallenge}) {
                 mac.update(number(part.length)); // so that no two meetings give the same bytes
                 mac.update(part);
+            }
+            if (calledKey != null) {
+                mac.update(calledKey.getBytes(StandardCharsets.US_ASCII));
             }
             return mac.doFinal();
         } catch (GeneralSecurityException e) {

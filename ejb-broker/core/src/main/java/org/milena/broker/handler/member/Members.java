@@ -3,7 +3,9 @@ package org.milena.broker.handler.member;
 import java.lang.System.Logger;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.authorizer.Operation;
 import org.milena.broker.handler.AccessRule;
@@ -22,7 +24,7 @@ import org.milena.broker.time.BrokerClock;
 import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.StructMessage;
 
-/** Admits the connections of this cluster's other brokers when they have proved to know its secret. */
+/** Admits the connections of this cluster's other brokers when they have proved to know its secret, and those that they relay. */
 public final class Members {
 
     private static final Logger LOG = System.getLogger(Members.class.getName());
@@ -30,15 +32,28 @@ public final class Members {
     private final int self;
     private final Supplier<String> clusterId;
     private final byte[] secret;
+    private final String fingerprint;
+    private final IntPredicate acceptsPlaintext;
     /** By connection, for as long as it is open. */
     private final Map<String, Meeting> meetings = new ConcurrentHashMap<>();
     private final ImpostorLog impostors;
 
-    /** @param secret see {@link org.milena.broker.cluster.MemberStore#secret} */
+    /** For a broker without TLS. */
     public Members(int self, Supplier<String> clusterId, byte[] secret, BrokerClock clock) {
+        this(self, clusterId, secret, null, caller -> true, clock);
+    }
+
+    /**
+     * @param secret           see {@link org.milena.broker.cluster.MemberStore#secret}
+     * @param fingerprint      of the certificate that this broker presents to other brokers
+     * @param acceptsPlaintext whether the broker with this id may connect without TLS
+     */
+    public Members(int self, Supplier<String> clusterId, byte[] secret, String fingerprint, IntPredicate acceptsPlaintext, BrokerClock clock) {
         this.self = self;
         this.clusterId = clusterId;
         this.secret = secret.clone();
+        this.fingerprint = fingerprint;
+        this.acceptsPlaintext = acceptsPlaintext;
         this.impostors = new ImpostorLog(LOG, clock);
     }
 
@@ -59,20 +74,35 @@ public final class Members {
         if (request.proof() == null && request.challenge() != null && request.challenge().length == Meeting.CHALLENGE_BYTES) {
             response = begin(context, request);
         } else {
-            Meeting meeting = meetings.get(context.connectionId());
-            boolean proved = meeting != null && request.proof() != null && meeting.isProved(Side.CALLER, secret, request.proof());
-            if (proved) {
-                context.admitMember(meeting.caller());
-            } else {
-                impostors.warn(context, "says that it is broker " + request.caller() + " of this cluster, and could not prove it");
-            }
+            boolean proved = admit(context, request);
             response = new Response(proved ? Errors.NONE : Errors.CLUSTER_AUTHORIZATION_FAILED, clusterId.get(), self, null, null);
         }
         context.reply(new StructMessage(PrivateApiKey.PROVE_MEMBERSHIP, MemberMessages.response(response)));
     }
 
+    private boolean admit(RequestContext context, Request request) {
+        Meeting meeting = meetings.get(context.connectionId());
+        Side side = meeting == null || request.proof() == null ? null
+                : Stream.of(Side.CALLER, Side.RELAY).filter(each -> meeting.isProved(each, secret, request.proof())).findAny().orElse(null);
+        if (side == null) {
+            impostors.warn(context, "says that it is broker " + request.caller() + " of this cluster, and could not prove it");
+            return false;
+        }
+        if (!context.isEncrypted() && !acceptsPlaintext.test(meeting.caller())) {
+            impostors.warn(context, "connects as broker " + meeting.caller() + " without TLS, which this broker has registered as required");
+            return false;
+        }
+        if (side == Side.RELAY) {
+            context.admitApplication();
+        } else {
+            context.admitMember(meeting.caller());
+        }
+        return true;
+    }
+
     private Response begin(RequestContext context, Request request) {
-        Meeting meeting = new Meeting(clusterId.get(), request.caller(), self, request.challenge(), Meeting.newChallenge());
+        Meeting meeting = new Meeting(clusterId.get(), request.caller(), self, request.challenge(), Meeting.newChallenge(),
+                context.isEncrypted() ? fingerprint : null);
         String connection = context.connectionId();
         if (meetings.put(connection, meeting) == null) {
             context.onDisconnect(() -> meetings.remove(connection));

@@ -96,13 +96,13 @@ final class ProduceOperation {
     }
 
     private void tellNewLeaders() {
-        NewLeaders leaders = new NewLeaders(metadata.get());
+        NewLeaders leaders = new NewLeaders(context, metadata.get());
         response.responses().forEach(topic -> topic.partitionResponses().stream()
                 .filter(partition -> partition.errorCode() == Errors.NOT_LEADER_OR_FOLLOWER.code())
                 .forEach(partition -> leaders.find(topic.name(), topic.topicId(), partition.index(),
                         (broker, epoch) -> partition.currentLeader().setLeaderId(broker).setLeaderEpoch(epoch))));
         if (!leaders.isEmpty()) {
-            leaders.endpoints(context.listenerName(), (broker, host, port, rack) -> response.nodeEndpoints()
+            leaders.endpoints((broker, host, port, rack) -> response.nodeEndpoints()
                     .add(new ProduceResponseData.NodeEndpoint().setNodeId(broker).setHost(host).setPort(port).setRack(rack)));
         }
     }

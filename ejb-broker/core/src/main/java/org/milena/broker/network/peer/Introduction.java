@@ -1,6 +1,7 @@
 package org.milena.broker.network.peer;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apache.kafka.common.errors.ClusterAuthorizationException;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
@@ -20,11 +21,21 @@ import org.milena.protocol.PrivateApiKey;
  * What is said first on a connection to another broker: who calls, and by which codes both prove that they belong to the cluster.
  *
  * @param called that is meant
+ * @param pin    see {@link Route#pin}
  * @param due    for all of it, by {@link System#nanoTime}
  */
-record Introduction(int called, int self, String clusterId, byte[] secret, long due) {
+record Introduction(int called, int self, String clusterId, byte[] secret, String pin, long due) {
+
+    /** The limit for a response until the other end has proved to be the broker. */
+    static final int LARGEST_RESPONSE = 64 * 1024;
 
     private static final short API_VERSIONS_VERSION = 3;
+
+    static Introduction of(PeerClient client, Route route) {
+        long timeoutMs = Math.min(PeerSockets.CONNECT_MS, client.settings().answerMs());
+        return new Introduction(route.broker(), client.settings().self(), client.clusterId(), client.secret(), route.pin(),
+                System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs));
+    }
 
     /** Gives what the other broker serves. Fails with the reason, as a part of a sentence, when somebody else is there. */
     CompletableFuture<ApiVersionsResponseData> run(Consumer<Call<?>> connection) {
@@ -32,20 +43,30 @@ record Introduction(int called, int self, String clusterId, byte[] secret, long 
         ApiVersionsRequestData name = new ApiVersionsRequestData().setClientSoftwareName(ClientSoftware.BROKER.softwareName())
                 .setClientSoftwareVersion(version == null ? "unknown" : version);
         Call<ApiMessage> hello = Call.of(ApiKeys.API_VERSIONS, API_VERSIONS_VERSION, name, due);
-        byte[] challenge = Meeting.newChallenge();
         connection.accept(hello);
         return hello.answer().thenCompose(answer -> {
             if (((ApiVersionsResponseData) answer).apiKeys().find(PrivateApiKey.PROVE_MEMBERSHIP.id()) == null) {
                 throw new ClusterAuthorizationException("what listens at its address is not a broker of a Milena cluster");
             }
-            return ask(connection, MemberMessages.challenge(self, challenge));
-        }).thenCompose(answer -> ask(connection, MemberMessages.proof(self, proof(challenge, answer)))).thenApply(answer -> {
-            if (answer.error() != Errors.NONE) {
-                throw new ClusterAuthorizationException("it did not believe that this is broker " + self + " of its cluster ("
-                        + answer.error() + ")");
-            }
-            return (ApiVersionsResponseData) hello.answer().join();
+            return prove(connection, Side.CALLER).thenApply(proved -> (ApiVersionsResponseData) answer);
         });
+    }
+
+    /** For a connection that is relayed. It sends no ApiVersions request, so that the other broker sees the application's software name. */
+    CompletableFuture<Void> runForApplication(Consumer<Call<?>> connection) {
+        return prove(connection, Side.RELAY);
+    }
+
+    private CompletableFuture<Void> prove(Consumer<Call<?>> connection, Side side) {
+        byte[] challenge = Meeting.newChallenge();
+        return ask(connection, MemberMessages.challenge(self, challenge))
+                .thenCompose(answer -> ask(connection, MemberMessages.proof(self, proof(side, challenge, answer))))
+                .thenAccept(answer -> {
+                    if (answer.error() != Errors.NONE) {
+                        throw new ClusterAuthorizationException("it did not believe that this is broker " + self + " of its cluster ("
+                                + answer.error() + ")");
+                    }
+                });
     }
 
     private CompletableFuture<Response> ask(Consumer<Call<?>> connection, Struct request) {
@@ -55,16 +76,16 @@ record Introduction(int called, int self, String clusterId, byte[] secret, long 
     }
 
     /** Not given to anybody who has not proved to be the one that is meant. */
-    private byte[] proof(byte[] challenge, Response answer) {
+    private byte[] proof(Side side, byte[] challenge, Response answer) {
         if (!answer.clusterId().equals(clusterId) || answer.called() != called) {
             throw new ClusterAuthorizationException("what listens at its address is broker " + answer.called() + " of cluster "
                     + answer.clusterId() + ". Check advertised.listeners there");
         }
-        Meeting meeting = new Meeting(clusterId, self, called, challenge, answer.challenge());
+        Meeting meeting = new Meeting(clusterId, self, called, challenge, answer.challenge(), pin);
         if (answer.proof() == null || !meeting.isProved(Side.CALLED, secret, answer.proof())) {
             throw new ClusterAuthorizationException("what listens at its address could not prove to be it. "
                     + "Both brokers must use the same metadata database");
         }
-        return meeting.proof(Side.CALLER, secret);
+        return meeting.proof(side, secret);
     }
 }

@@ -6,7 +6,9 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -32,11 +34,30 @@ final class Peer {
     private static final long LONGEST_REST_MS = 1_000;
     private static final long COMPLAIN_EVERY_NANOS = TimeUnit.MINUTES.toNanos(1);
 
+    /** How the connections to the broker are protected. Each change is logged. */
+    enum Protection {
+        ENCRYPTED(Level.INFO, "The connections to broker {0} are encrypted"),
+        NOT_REQUIRED(Level.INFO, "The connections to broker {0} are not encrypted, because no broker has a TLS listener"),
+        NOT_SUPPORTED(Level.WARNING, "The connections to broker {0} are not encrypted, because it runs an earlier release. Records cross the "
+                + "network in plaintext until it is upgraded. It can connect to this broker only through a listener without TLS");
+
+        private final Level level;
+        private final String message;
+
+        Protection(Level level, String message) {
+            this.level = level;
+            this.message = message;
+        }
+    }
+
     private final PeerClient client;
     private final int id;
     private final EventLoop loop;
     private final List<PeerConnection> connections = new ArrayList<>();
+    private final Set<RelayedConnection> relays = new HashSet<>();
     private ScheduledFuture<?> sweeper;
+    /** Null until a connection is proved. Read by any thread. */
+    private volatile Protection protection;
     /** After each failure twice as long, until a connection is proved. */
     private long restMs;
     private long restUntil = System.nanoTime();
@@ -74,7 +95,7 @@ final class Peer {
     }
 
     private PeerConnection connectionFor(Lane lane) {
-        List<PeerConnection> kind = connections.stream().filter(each -> each.lane() == lane).toList();
+        List<PeerConnection> kind = connections.stream().filter(each -> each.lane() == lane && !each.isOutdated()).toList();
         PeerConnection free = kind.stream().min(Comparator.comparingInt(PeerConnection::load)).orElse(null);
         boolean enough = lane == Lane.CACHE || lane != Lane.FETCH && kind.size() >= SHARED_CONNECTIONS;
         return free != null && (free.load() == 0 || enough) ? free : open(lane);
@@ -83,27 +104,82 @@ final class Peer {
     private PeerConnection open(Lane lane) {
         PeerConnection connection = new PeerConnection(this, lane);
         connections.add(connection);
+        startSweeping();
+        connection.open(restUntil - System.nanoTime());
+        return connection;
+    }
+
+    /** From any thread. */
+    RelayedConnection relay(Route route, Runnable closed) {
+        RelayedConnection relay = new RelayedConnection(this, route, closed);
+        loop.execute(() -> {
+            if (client.isClosed()) {
+                relay.end(PeerClient.stopped());
+            } else {
+                relays.add(relay);
+                startSweeping();
+                relay.open();
+            }
+        });
+        return relay;
+    }
+
+    void ended(RelayedConnection relay) {
+        relays.remove(relay);
+    }
+
+    /** Whether a connection by this route is in plaintext although a new one would be encrypted. It takes no further requests. */
+    boolean isOutdated(Route used) {
+        Route current = used.isEncrypted() ? null : client.route(id);
+        return current != null && current.isEncrypted();
+    }
+
+    Protection protection() {
+        return protection;
+    }
+
+    private void startSweeping() {
         if (sweeper == null) {
             long period = Math.max(1, Math.min(1_000, client.settings().answerMs() / 4));
             sweeper = loop.scheduleWithFixedDelay(this::sweep, period, period, TimeUnit.MILLISECONDS);
         }
-        connection.open(restUntil - System.nanoTime());
-        return connection;
     }
 
     private void sweep() {
         long now = System.nanoTime();
         for (PeerConnection connection : List.copyOf(connections)) {
             connection.failOverdue(now);
-            if (connections.size() > 1 && connection.load() == 0 && now - connection.usedNanos() > IDLE_NANOS) {
+            if (connection.load() == 0 && connection.isOutdated()) {
+                connection.close();
+                if (connections.isEmpty()) {
+                    open(Lane.ANY);
+                }
+            } else if (connections.size() > 1 && connection.load() == 0 && now - connection.usedNanos() > IDLE_NANOS) {
                 connection.close();
             }
+        }
+        List.copyOf(relays).forEach(relay -> relay.review(now));
+        reviewProtection();
+    }
+
+    private void reviewProtection() {
+        Route route = client.route(id);
+        List<PeerConnection> proved = connections.stream().filter(PeerConnection::isProved).toList();
+        if (route == null || proved.isEmpty() || proved.stream().anyMatch(PeerConnection::isOutdated)) {
+            return;
+        }
+        Protection now = proved.stream().allMatch(PeerConnection::isEncrypted) ? Protection.ENCRYPTED
+                : route.tlsWanted() ? Protection.NOT_SUPPORTED : Protection.NOT_REQUIRED;
+        if (now != protection) {
+            protection = now;
+            LOG.log(now.level, now.message, String.valueOf(id));
         }
     }
 
     void proved() {
         restMs = 0;
         missed = false;
+        reviewProtection();
     }
 
     /** Told by a connection when it holds nothing any more. */
@@ -136,7 +212,7 @@ final class Peer {
     }
 
     private void lookForIt() {
-        if (missed && connections.isEmpty() && client.address(id) != null) {
+        if (missed && connections.isEmpty() && client.route(id) != null) {
             open(Lane.ANY);
         }
     }
@@ -157,6 +233,7 @@ final class Peer {
                 if (sweeper != null) {
                     sweeper.cancel(false);
                 }
+                List.copyOf(relays).forEach(relay -> relay.end(PeerClient.stopped()));
                 CompletableFuture.allOf(List.copyOf(connections).stream().map(PeerConnection::close).toArray(CompletableFuture[]::new))
                         .whenComplete((done, error) -> closed.complete(null));
             });

@@ -1,18 +1,23 @@
 package org.milena.broker.network.peer;
 
 import io.netty.buffer.PooledByteBufAllocator;
+import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.errors.NetworkException;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -21,15 +26,15 @@ import org.milena.broker.authorizer.Principal;
 import org.milena.broker.cluster.PeerListener;
 import org.milena.broker.cluster.Peers;
 import org.milena.broker.metadata.MetadataImage;
-import org.milena.broker.metadata.MetadataImage.Address;
 import org.milena.broker.network.EventLoops;
+import org.milena.broker.network.tls.InterBrokerAcceptor;
 import org.milena.protocol.PrivateApiKey;
 
 /**
  * Speaks with the other brokers of the cluster, over sockets. What goes to one broker is the business of one control loop, so there is no lock; see
  * {@link Peer}.
  */
-public final class PeerClient implements Peers, AutoCloseable {
+public final class PeerClient implements Peers, PeerLinks, AutoCloseable {
 
     private static final Logger LOG = System.getLogger(PeerClient.class.getName());
 
@@ -38,21 +43,22 @@ public final class PeerClient implements Peers, AutoCloseable {
 
     /** What an answer may add to the largest batch of records: the other partitions of a Fetch, and all that is no record. */
     private static final int BESIDE_RECORDS = 16 << 20;
-    private static final int LARGEST_ARRAY = Integer.MAX_VALUE - 8;
+    static final int LARGEST_ARRAY = Integer.MAX_VALUE - 8;
 
     /**
      * How this broker speaks with others.
      *
      * @param self            this broker's id
-     * @param listener        whose addresses the others are asked under; they are asked under their first where they have none of the name
+     * @param listener        the inter-broker listener; a broker that has none of this name is reached at its own inter-broker listener
+     * @param requiresTls     this broker encrypts its connections, whatever the others have registered
      * @param maxRequestBytes {@code socket.request.max.bytes}: no batch of records is larger, so an answer is at most 16 MiB larger. One is in
      *                        memory for each Fetch under way
      * @param answerMs        after which an answer is not waited for any more
      */
-    public record Settings(int self, String listener, int maxRequestBytes, long answerMs) {
+    public record Settings(int self, String listener, boolean requiresTls, int maxRequestBytes, long answerMs) {
 
-        public Settings(int self, String listener, int maxRequestBytes) {
-            this(self, listener, maxRequestBytes, ANSWER_MS);
+        public Settings(int self, String listener, boolean requiresTls, int maxRequestBytes) {
+            this(self, listener, requiresTls, maxRequestBytes, ANSWER_MS);
         }
 
         int maxAnswerBytes() {
@@ -65,6 +71,7 @@ public final class PeerClient implements Peers, AutoCloseable {
     private final Executor lookups;
     private final Supplier<MetadataImage> image;
     private final byte[] secret;
+    private final InterBrokerTls tls;
     private final PeerListener listener;
     private final PooledByteBufAllocator allocator = new PooledByteBufAllocator(true);
     private final Map<Integer, Peer> peers = new ConcurrentHashMap<>();
@@ -74,13 +81,16 @@ public final class PeerClient implements Peers, AutoCloseable {
      * @param lookups finds the addresses of hosts, and may block; asked only for hosts that have names
      * @param image   the current one
      * @param secret  see {@link org.milena.broker.cluster.MemberStore#secret}
+     * @param tls     is closed with this client
      */
-    public PeerClient(Settings settings, EventLoops loops, Executor lookups, Supplier<MetadataImage> image, byte[] secret, PeerListener listener) {
+    public PeerClient(Settings settings, EventLoops loops, Executor lookups, Supplier<MetadataImage> image, byte[] secret, InterBrokerTls tls,
+                      PeerListener listener) {
         this.settings = settings;
         this.loops = loops;
         this.lookups = lookups;
         this.image = image;
         this.secret = secret.clone();
+        this.tls = tls;
         this.listener = listener;
     }
 
@@ -117,11 +127,45 @@ public final class PeerClient implements Peers, AutoCloseable {
             return CompletableFuture.failedFuture(e);
         }
         try {
-            peers.computeIfAbsent(broker, id -> new Peer(this, id, loops.control().next())).send(call);
+            peer(broker).send(call);
         } catch (RejectedExecutionException e) {
             call.fail(stopped());
         }
         return call.answer();
+    }
+
+    private Peer peer(int broker) {
+        return peers.computeIfAbsent(broker, id -> new Peer(this, id, loops.control().next()));
+    }
+
+    /** An offline broker is an error, not null: the application would open a socket, and be anonymous on it if the broker is back by then. */
+    @Override
+    public Function<ByteBuffer, CompletionStage<ByteBuffer>> relay(int broker, Runnable onClose) throws IOException {
+        Route route = route(broker);
+        if (closed || route == null) {
+            throw new IOException(closed ? "the broker has stopped" : "broker " + broker + " is offline");
+        }
+        try {
+            return route.security().hasKey() ? peer(broker).relay(route, onClose) : null;
+        } catch (RejectedExecutionException e) {
+            throw new IOException("the broker has stopped", e);
+        }
+    }
+
+    @Override
+    public String fingerprint() {
+        return tls.fingerprint();
+    }
+
+    @Override
+    public InterBrokerAcceptor acceptor() {
+        return tls;
+    }
+
+    @Override
+    public Map<Integer, Boolean> encryption() {
+        return peers.values().stream().filter(peer -> peer.protection() != null && route(peer.id()) != null)
+                .collect(Collectors.toMap(Peer::id, peer -> peer.protection() == Peer.Protection.ENCRYPTED));
     }
 
     /** Ends every connection; what is under way fails. To be called before the event loops are closed, and not on one of them. */
@@ -133,6 +177,8 @@ public final class PeerClient implements Peers, AutoCloseable {
             CompletableFuture.allOf(closing).get(10, TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException e) {
             LOG.log(Level.WARNING, "Connections to other brokers are still open, and end with the event loops", e);
+        } finally {
+            tls.close();
         }
     }
 
@@ -159,9 +205,12 @@ public final class PeerClient implements Peers, AutoCloseable {
     }
 
     /** Null while the broker is not up. */
-    Address address(int broker) {
-        return image.get().brokers().stream().filter(each -> each.id() == broker && !each.addresses().isEmpty()).findAny()
-                .map(each -> each.at(settings.listener())).orElse(null);
+    Route route(int broker) {
+        return Route.to(broker, settings, image.get());
+    }
+
+    InterBrokerTls tls() {
+        return tls;
     }
 
     byte[] secret() {

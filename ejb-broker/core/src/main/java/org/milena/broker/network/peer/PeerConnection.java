@@ -1,33 +1,24 @@
 package org.milena.broker.network.peer;
 
-import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.ConnectTimeoutException;
-import io.netty.channel.socket.nio.NioSocketChannel;
-import io.netty.util.NetUtil;
 import java.io.IOException;
 import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.net.ConnectException;
-import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLException;
 import org.apache.kafka.common.errors.NetworkException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.message.ApiVersionsResponseData.ApiVersionCollection;
-import org.milena.broker.metadata.MetadataImage.Address;
 import org.milena.broker.network.peer.Call.Lane;
 import org.milena.protocol.PrivateApiKey;
 
@@ -55,21 +46,16 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         OPENING, PROVING, READY, ENDED
     }
 
-    private static final Logger LOG = System.getLogger(PeerConnection.class.getName());
-
-    /** As Kafka's socket.connection.setup.timeout.ms. Below the operating system's own, so that a refusal is the only other thing it can say. */
-    private static final int CONNECT_MS = 10_000;
-    /** Whoever is there must prove who it is before it may send much. */
-    private static final int LARGEST_UNPROVED = 64 * 1024;
-
     private final Peer peer;
     private final Lane lane;
-    private final AnswerDecoder decoder = new AnswerDecoder(LARGEST_UNPROVED);
+    private final AnswerDecoder decoder = new AnswerDecoder(Introduction.LARGEST_RESPONSE);
     /** Until the connection is proved. */
     private final Deque<Call<?>> waiting = new ArrayDeque<>();
     private final Deque<Call<?>> underWay = new ArrayDeque<>();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private State state = State.OPENING;
+    /** Null until it connects. */
+    private Route route;
     private Channel channel;
     /** Once it is proved. */
     private ApiVersionCollection served;
@@ -88,6 +74,19 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
 
     int load() {
         return waiting.size() + underWay.size();
+    }
+
+    /** Whether it is in plaintext although a new connection would be encrypted. */
+    boolean isOutdated() {
+        return route != null && peer.isOutdated(route);
+    }
+
+    boolean isProved() {
+        return state == State.READY;
+    }
+
+    boolean isEncrypted() {
+        return route != null && route.isEncrypted();
     }
 
     long usedNanos() {
@@ -129,56 +128,22 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
 
     void open(long delayNanos) {
         if (delayNanos > 0) {
-            peer.loop().schedule(this::lookUp, delayNanos, TimeUnit.NANOSECONDS);
+            peer.loop().schedule(this::connect, delayNanos, TimeUnit.NANOSECONDS);
         } else {
-            lookUp();
+            connect();
         }
     }
 
-    private void lookUp() {
+    private void connect() {
         if (state == State.ENDED) {
             return;
         }
-        Address address = peer.client().address(peer.id());
-        if (address == null) {
+        route = peer.client().route(peer.id());
+        if (route == null) {
             end(Ended.UNREACHABLE, new IOException("it is not up"));
-        } else if (NetUtil.isValidIpV4Address(address.host()) || NetUtil.isValidIpV6Address(address.host())) {
-            connect(new InetSocketAddress(address.host(), address.port()));
-        } else {
-            try {
-                peer.client().lookups().execute(() -> {
-                    InetSocketAddress found = new InetSocketAddress(address.host(), address.port());
-                    try {
-                        peer.loop().execute(() -> connect(found));
-                    } catch (RejectedExecutionException e) {
-                        LOG.log(Level.DEBUG, "The address of a broker was found when this one had stopped", e);
-                    }
-                });
-            } catch (RejectedExecutionException e) {
-                end(Ended.UNREACHABLE, e);
-            }
-        }
-    }
-
-    private void connect(InetSocketAddress address) {
-        if (state == State.ENDED) {
             return;
         }
-        if (address.isUnresolved()) {
-            end(Ended.UNREACHABLE, new UnknownHostException(address.getHostString()));
-            return;
-        }
-        ChannelFuture connecting = new Bootstrap().group(peer.loop()).channel(NioSocketChannel.class).disableResolver()
-                .option(ChannelOption.ALLOCATOR, peer.client().allocator())
-                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MS)
-                .option(ChannelOption.TCP_NODELAY, true)
-                .option(ChannelOption.SO_KEEPALIVE, true)
-                .handler(new ChannelInitializer<>() {
-                    @Override
-                    protected void initChannel(Channel opened) {
-                        opened.pipeline().addLast(decoder, PeerConnection.this);
-                    }
-                }).connect(address);
+        ChannelFuture connecting = PeerSockets.connect(peer, route, decoder, this);
         channel = connecting.channel();
         connecting.addListener(done -> {
             if (done.isSuccess()) {
@@ -195,9 +160,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
             return;
         }
         state = State.PROVING;
-        Introduction introduction = new Introduction(peer.id(), peer.client().settings().self(), peer.client().clusterId(),
-                peer.client().secret(), System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Math.min(CONNECT_MS, peer.client().settings().answerMs())));
-        introduction.run(this::write).whenComplete((versions, error) -> {
+        Introduction.of(peer.client(), route).run(this::write).whenComplete((versions, error) -> {
             if (state != State.PROVING) {
                 return;
             }
@@ -237,7 +200,12 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        end(state == State.PROVING ? Ended.UNREACHABLE : Ended.BROKEN, cause);
+        if (state != State.READY && (cause instanceof SSLException || cause.getCause() instanceof SSLException)) {
+            end(Ended.UNPROVED, new IOException("the TLS handshake failed (" + cause.getMessage() + "). What listens at its address does not have "
+                    + "the key that it has registered. Unless it has just restarted, check its advertised.listeners and the network", cause));
+        } else {
+            end(state == State.PROVING ? Ended.UNREACHABLE : Ended.BROKEN, cause);
+        }
     }
 
     @Override
@@ -261,7 +229,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         if (channel == null) {
             closed.complete(null);
         } else {
-            channel.close().addListener(done -> closed.complete(null));
+            PeerSockets.close(channel).addListener(done -> closed.complete(null));
         }
         failure = why instanceof TimeoutException late ? late : why == null ? PeerClient.stopped()
                 : new NetworkException("There is no connection to broker " + peer.id() + " any more: " + why.getMessage(), why);

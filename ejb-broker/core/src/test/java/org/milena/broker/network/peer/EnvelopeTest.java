@@ -42,6 +42,7 @@ import org.milena.broker.network.EventLoops;
 import org.milena.broker.network.NetworkConfig;
 import org.milena.broker.network.RequestListener;
 import org.milena.broker.network.WireClient;
+import org.milena.broker.network.tls.TlsProvider;
 import org.milena.broker.testing.TestApis;
 import org.milena.broker.testing.TestAuthorizers;
 import org.milena.broker.time.BrokerClock;
@@ -79,7 +80,8 @@ class EnvelopeTest {
         server.start();
         MetadataImage image = new MetadataImage(1, CLUSTER, RECEIVER, List.of(new BrokerImage(RECEIVER, "127.0.0.1", port(), null)),
                 Map.of(), Map.of(), Map.of(), Map.of());
-        peers = new PeerClient(new PeerClient.Settings(1, "PLAINTEXT", 1 << 20), loops, Runnable::run, () -> image, SECRET, new PeerListener() {
+        peers = new PeerClient(new PeerClient.Settings(1, "PLAINTEXT", false, 1 << 20), loops, Runnable::run, () -> image, SECRET,
+                new InterBrokerTls(TlsProvider.JDK), new PeerListener() {
             @Override
             public void refused(int broker) {
                 // the request fails, too

@@ -58,6 +58,7 @@ import org.milena.broker.network.EventLoops;
 import org.milena.broker.network.NetworkConfig;
 import org.milena.broker.network.RequestListener;
 import org.milena.broker.network.WireClient;
+import org.milena.broker.network.tls.TlsProvider;
 import org.milena.broker.testing.Logged;
 import org.milena.broker.testing.TestApis;
 import org.milena.broker.time.BrokerClock;
@@ -173,9 +174,10 @@ class PeerClientTest {
     }
 
     private PeerClient client(byte[] secret, long answerMs) {
-        PeerClient client = new PeerClient(new PeerClient.Settings(SELF, "PLAINTEXT", MAX_REQUEST, answerMs), loops, Runnable::run,
+        PeerClient client = new PeerClient(new PeerClient.Settings(SELF, "PLAINTEXT", false, MAX_REQUEST, answerMs), loops, Runnable::run,
                 () -> new MetadataImage(1, CLUSTER, OTHER, List.of(new BrokerImage(OTHER, "127.0.0.1", port, null)), Map.of(), Map.of(), Map.of(),
-                        Map.of()), secret, new PeerListener() {
+                        Map.of()), secret,
+                new InterBrokerTls(TlsProvider.JDK), new PeerListener() {
                             @Override
                             public void refused(int broker) {
                                 heard.add("refused " + broker);

@@ -7,7 +7,6 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ConnectTimeoutException;
 import java.io.IOException;
-import java.lang.System.Logger;
 import java.net.ConnectException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;

@@ -1,5 +1,6 @@
 package org.milena.broker.api;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
@@ -160,5 +161,22 @@ public interface Monitoring {
      */
     record Machine(Instant startedAt, String version, String java, String system, int processors, double load, long heapBytes, long heapMax,
                    long directBytes, long directMax, int threads, int threadsPeak, long files, long fileMax) {
+    }
+
+    /** For each TLS listener of this broker, the certificate that expires first. */
+    default List<Certificate> certificates() {
+        return List.of();
+    }
+
+    /** A certificate that a listener presents. */
+    record Certificate(String listener, String subject, Instant notBefore, Instant notAfter) {
+
+        private static final Duration NOTICE = Duration.ofDays(30);
+
+        /** True in the last 30 days, but only in the last quarter of the lifetime: tools renew short-lived certificates when a third is left. */
+        public boolean needsRenewal(Instant now) {
+            Duration left = Duration.between(now, notAfter);
+            return left.compareTo(NOTICE) < 0 && left.compareTo(Duration.between(notBefore, notAfter).dividedBy(4)) < 0;
+        }
     }
 }

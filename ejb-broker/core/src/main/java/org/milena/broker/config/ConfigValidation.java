@@ -1,6 +1,7 @@
 package org.milena.broker.config;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigException;
@@ -84,6 +85,10 @@ public final class ConfigValidation {
             if (!definition.actsWithoutRestart()) {
                 fixed.add(key);
             }
+            if (definition.name().equals(TlsKeys.KEYSTORE_LOCATION) && (name.isEmpty() || key.equals(definition.name()))) {
+                throw new InvalidRequestException("A keystore can be set dynamically only for one broker and one listener, as listener.name.<listener>."
+                        + TlsKeys.KEYSTORE_LOCATION);
+            }
         }
         if (!fixed.isEmpty()) {
             throw new InvalidRequestException("Cannot update these configs dynamically: " + fixed);
@@ -91,6 +96,21 @@ public final class ConfigValidation {
         try {
             settings.forEach((key, value) -> BrokerKeys.KEYS.get(key).parse(value));
             cleanerThreads(current, name.isEmpty() ? current.with(settings, current.perBroker()) : current.with(current.clusterWide(), settings));
+        } catch (ConfigException e) {
+            throw new InvalidRequestException(e.getMessage());
+        }
+    }
+
+    /**
+     * Lets the running parts of this broker check its own dynamic configs, after {@link #broker}. May block on the disk.
+     *
+     * @param requested the keys that the request names. The others are not checked again, so that a file that has gone bad blocks no other change
+     * @throws InvalidRequestException a part could not use its new value
+     */
+    public static void ownBroker(Map<String, String> settings, Collection<String> requested, CurrentBrokerConfig config) {
+        try {
+            BrokerConfig proposed = config.get().with(config.get().clusterWide(), settings);
+            config.validators().forEach(validator -> validator.validate(proposed, requested));
         } catch (ConfigException e) {
             throw new InvalidRequestException(e.getMessage());
         }

@@ -1,5 +1,8 @@
 package org.milena.broker.config;
 
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.milena.broker.metadata.MetadataCache;
 import org.milena.broker.metadata.MetadataImage;
@@ -10,6 +13,18 @@ import org.milena.broker.metadata.MetadataImage;
  */
 public final class CurrentBrokerConfig implements Supplier<BrokerConfig>, MetadataCache.Listener {
 
+    /** Checks what only the running broker can, such as whether a file is usable. May block on the disk. */
+    @FunctionalInterface
+    public interface Validator {
+
+        /**
+         * @param keys those that the request names
+         * @throws org.apache.kafka.common.config.ConfigException to refuse the change
+         */
+        void validate(BrokerConfig proposed, Collection<String> keys);
+    }
+
+    private final List<Validator> validators = new CopyOnWriteArrayList<>();
     private volatile BrokerConfig current;
 
     public CurrentBrokerConfig(BrokerConfig statics) {
@@ -19,6 +34,14 @@ public final class CurrentBrokerConfig implements Supplier<BrokerConfig>, Metada
     @Override
     public BrokerConfig get() {
         return current;
+    }
+
+    public void addValidator(Validator validator) {
+        validators.add(validator);
+    }
+
+    List<Validator> validators() {
+        return validators;
     }
 
     @Override

@@ -8,7 +8,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.milena.broker.api.Monitoring;
+import org.milena.broker.api.Monitoring.Certificate;
 import org.milena.broker.api.Monitoring.Clients;
 import org.milena.broker.api.Monitoring.Machine;
 import org.milena.broker.api.Monitoring.RequestTimes;
@@ -39,7 +41,7 @@ public final class BrokerMonitoring implements Monitoring {
 
     /** The broker's parts that are asked. */
     public record Parts(MetadataCache metadata, LogManager logs, ReplicaManager replicas, DiskSpaceGuard space, DescriptorBudget descriptors,
-                        LatestRequests requests, Server server) {
+                        LatestRequests requests, Server server, Supplier<List<Certificate>> certificates) {
     }
 
     private final Parts parts;
@@ -102,6 +104,11 @@ public final class BrokerMonitoring implements Monitoring {
     @Override
     public List<Integer> underusedBrokers() {
         return UnderusedBrokers.in(parts.metadata.image());
+    }
+
+    @Override
+    public List<Certificate> certificates() {
+        return parts.certificates.get();
     }
 
     private Totals count(MetadataImage image, List<Disk> found) {

@@ -51,6 +51,7 @@ public final class BrokerServer implements Server {
     private final PooledByteBufAllocator allocator;
     private final AtomicLong connectionNumber = new AtomicLong();
     private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
+    private final OpenSockets sockets = new OpenSockets();
     private final List<Channel> bound = new ArrayList<>();
     private ScheduledFuture<?> sweeper;
     private long badInputMinute;
@@ -123,6 +124,10 @@ public final class BrokerServer implements Server {
         return bootstrap.childHandler(new ChannelInitializer<SocketChannel>() {
             @Override
             protected void initChannel(SocketChannel channel) {
+                if (!sockets.track(channel)) {
+                    channel.close();
+                    return;
+                }
                 policies.encryption().install(channel, endpoint.name());
                 FrameDecoder decoder = new FrameDecoder(config.maxRequestBytes(), memory, System::nanoTime);
                 channel.pipeline().addLast(decoder, new Connection(BrokerServer.this, endpoint.name(), decoder));
@@ -242,7 +247,7 @@ public final class BrokerServer implements Server {
         }
     }
 
-    /** Closes listeners and connections. The loops belong to whoever made them. */
+    /** Closes listeners and connections, and waits until the sockets' handlers are removed. The event loops keep running. */
     @Override
     public void close() {
         stopped = true;
@@ -252,6 +257,7 @@ public final class BrokerServer implements Server {
         bound.forEach(c -> c.close().awaitUninterruptibly(10, TimeUnit.SECONDS));
         bound.clear();
         connections.forEach(Connection::close);
+        sockets.closeAll();
         NettyTraces.removeFromThisThread();
     }
 

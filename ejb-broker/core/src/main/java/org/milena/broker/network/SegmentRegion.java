@@ -51,17 +51,21 @@ final class SegmentRegion extends AbstractReferenceCounted implements FileRegion
 
     /** Copies all of it. Blocks on the disk. */
     void copyTo(ByteBuffer target) throws IOException {
+        copyNext(target, (int) count);
+    }
+
+    /** Copies the next {@code length} bytes that have not been transferred. Blocks on the disk. */
+    void copyNext(ByteBuffer target, int length) throws IOException {
         int limit = target.limit();
-        target.limit(target.position() + (int) count);
-        for (long from = 0; target.hasRemaining(); ) {
-            int n = read.read(target, from);
+        target.limit(target.position() + length);
+        while (target.hasRemaining()) {
+            int n = read.read(target, transferred);
             if (n <= 0) {
                 throw new IOException("segment ended " + target.remaining() + " bytes early");
             }
-            from += n;
+            transferred += n;
         }
         target.limit(limit);
-        transferred = count;
     }
 
     @Override

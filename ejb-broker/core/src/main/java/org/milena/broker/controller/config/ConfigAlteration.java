@@ -130,6 +130,9 @@ public final class ConfigAlteration {
         Map<String, String> current = context.image().brokerConfigs().getOrDefault(name, Map.of());
         Map<String, String> next = next(alteration, BrokerKeys.KEYS, current);
         ConfigValidation.broker(name, next, context.config().get());
+        if (name.equals(String.valueOf(context.config().get().nodeId()))) {
+            ConfigValidation.ownBroker(next, alteration.operations().stream().map(Operation::key).toList(), context.config());
+        }
         NewTopicConfigs.check(ConfigChange.difference(current, next), registered);
         if (validateOnly) {
             return;

@@ -1,0 +1,155 @@
+package org.milena.broker.network.tls;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.security.AlgorithmParameters;
+import java.security.GeneralSecurityException;
+import java.security.KeyException;
+import java.security.KeyFactory;
+import java.security.NoSuchAlgorithmException;
+import java.security.PrivateKey;
+import java.security.PublicKey;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.security.spec.InvalidKeySpecException;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.crypto.Cipher;
+import javax.crypto.EncryptedPrivateKeyInfo;
+import javax.crypto.SecretKeyFactory;
+import javax.crypto.spec.PBEKeySpec;
+
+/**
+ * The certificates and the private key in PEM text. Text outside the blocks and whitespace within them are ignored, so any line ending, a byte
+ * order mark and a value on one line of a properties file are read. No exception quotes the text.
+ */
+final class Pem {
+
+    private static final Pattern BEGIN = Pattern.compile("-----BEGIN ([A-Z0-9 ]{1,40})-----");
+    private static final String CONVERT = "Convert it with: openssl pkcs8 -topk8 -v2 aes-256-cbc";
+    private static final int DER_OCTET_STRING = 0x04;
+    private static final int DER_SEQUENCE = 0x30;
+    private static final byte[] DER_VERSION_0 = {0x02, 0x01, 0x00};
+
+    private record Block(String label, byte[] der) {
+    }
+
+    private final List<Block> blocks = new ArrayList<>();
+
+    Pem(byte[] content) throws GeneralSecurityException {
+        String text = new String(content, StandardCharsets.ISO_8859_1);
+        for (Matcher begin = BEGIN.matcher(text); begin.find(); ) {
+            String label = begin.group(1);
+            int end = text.indexOf("-----END " + label + "-----", begin.end());
+            if (end < 0) {
+                throw new GeneralSecurityException("its " + label + " block is incomplete");
+            }
+            blocks.add(new Block(label, decode(label, text.substring(begin.end(), end))));
+        }
+    }
+
+    static boolean isPem(byte[] content) {
+        return BEGIN.matcher(new String(content, StandardCharsets.ISO_8859_1)).find();
+    }
+
+    private static byte[] decode(String label, String body) throws GeneralSecurityException {
+        if (body.contains("Proc-Type:")) {
+            throw new KeyException("its key is encrypted in OpenSSL's legacy format. " + CONVERT);
+        }
+        try {
+            return Base64.getDecoder().decode(body.replaceAll("\\s", ""));
+        } catch (IllegalArgumentException e) {
+            throw new GeneralSecurityException("its " + label + " block is not valid Base64");
+        }
+    }
+
+    /** At least one, in the order of the text. */
+    List<X509Certificate> certificates() throws CertificateException {
+        CertificateFactory factory = CertificateFactory.getInstance("X.509");
+        List<X509Certificate> certificates = new ArrayList<>();
+        for (Block block : blocks) {
+            if (block.label().equals("CERTIFICATE")) {
+                certificates.add((X509Certificate) factory.generateCertificate(new ByteArrayInputStream(block.der())));
+            }
+        }
+        if (certificates.isEmpty()) {
+            throw new CertificateException("it contains no CERTIFICATE block");
+        }
+        return certificates;
+    }
+
+    /**
+     * @param certified the public key of the certificate, which determines the algorithm
+     * @param password  may be null
+     */
+    PrivateKey privateKey(PublicKey certified, String password) throws GeneralSecurityException {
+        List<Block> keys = blocks.stream().filter(block -> block.label().endsWith("PRIVATE KEY")).toList();
+        if (keys.size() != 1) {
+            throw new KeyException("it contains " + keys.size() + " PRIVATE KEY blocks instead of one");
+        }
+        Block key = keys.get(0);
+        PKCS8EncodedKeySpec spec = switch (key.label()) {
+            case "PRIVATE KEY" -> new PKCS8EncodedKeySpec(key.der());
+            case "ENCRYPTED PRIVATE KEY" -> decrypt(key.der(), password);
+            case "RSA PRIVATE KEY", "EC PRIVATE KEY" -> new PKCS8EncodedKeySpec(
+                    der(DER_SEQUENCE, DER_VERSION_0, algorithmIdentifier(certified), der(DER_OCTET_STRING, key.der())));
+            default -> throw new KeyException("the format " + key.label() + " is not supported. Use PKCS#8");
+        };
+        try {
+            return KeyFactory.getInstance(certified.getAlgorithm()).generatePrivate(spec);
+        } catch (InvalidKeySpecException e) {
+            throw new KeyException("the private key does not match the certificate: it is not a valid " + certified.getAlgorithm() + " key");
+        }
+    }
+
+    private static PKCS8EncodedKeySpec decrypt(byte[] der, String password) throws GeneralSecurityException {
+        if (password == null) {
+            throw new KeyException("its key is encrypted, and ssl.key.password is not set");
+        }
+        try {
+            EncryptedPrivateKeyInfo encrypted = new EncryptedPrivateKeyInfo(der);
+            AlgorithmParameters parameters = encrypted.getAlgParameters();
+            // The JDK has no cipher named PBES2. Its parameters print the name of the scheme that they select.
+            boolean pbes2 = List.of("PBES2", "1.2.840.113549.1.5.13").contains(encrypted.getAlgName());
+            String algorithm = pbes2 ? String.valueOf(parameters) : encrypted.getAlgName();
+            Cipher cipher = Cipher.getInstance(algorithm);
+            cipher.init(Cipher.DECRYPT_MODE, SecretKeyFactory.getInstance(algorithm).generateSecret(new PBEKeySpec(password.toCharArray())), parameters);
+            return encrypted.getKeySpec(cipher);
+        } catch (IOException | NoSuchAlgorithmException e) {
+            throw new KeyException("its key is encrypted with an algorithm that the JDK does not support. " + CONVERT);
+        } catch (InvalidKeySpecException e) {
+            throw new KeyException("ssl.key.password is wrong");
+        }
+    }
+
+    /** The first element of the SubjectPublicKeyInfo. PKCS#8 names the algorithm and the curve in the same way. */
+    private static byte[] algorithmIdentifier(PublicKey key) {
+        byte[] info = key.getEncoded();
+        int start = 2 + (info[1] < 0 ? info[1] & 0x7f : 0);
+        return Arrays.copyOfRange(info, start, start + 2 + (info[start + 1] & 0x7f));
+    }
+
+    private static byte[] der(int tag, byte[]... parts) {
+        int length = Arrays.stream(parts).mapToInt(part -> part.length).sum();
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        out.write(tag);
+        int lengthBytes = (BigInteger.valueOf(length).bitLength() + 7) / 8;
+        if (length > 0x7f) {
+            out.write(0x80 | lengthBytes);
+        }
+        for (int i = Math.max(1, lengthBytes) - 1; i >= 0; i--) {
+            out.write(length >> 8 * i);
+        }
+        Arrays.stream(parts).forEach(out::writeBytes);
+        return out.toByteArray();
+    }
+}

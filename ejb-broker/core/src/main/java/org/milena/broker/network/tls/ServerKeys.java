@@ -1,0 +1,153 @@
+package org.milena.broker.network.tls;
+
+import java.security.GeneralSecurityException;
+import java.security.KeyException;
+import java.security.KeyStore;
+import java.security.KeyStoreException;
+import java.security.PrivateKey;
+import java.security.PublicKey;
+import java.security.Signature;
+import java.security.SignatureException;
+import java.security.UnrecoverableKeyException;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.security.interfaces.RSAKey;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import javax.net.ssl.KeyManagerFactory;
+import org.milena.broker.config.ListenerConfig;
+
+/** The private keys and certificate chains of a listener. Each key matches its certificate, which was valid when it was loaded. Immutable. */
+final class ServerKeys {
+
+    private final KeyStore store;
+    private final char[] keyPassword;
+    /** One for each key, the key's own certificate first. */
+    private final List<List<X509Certificate>> chains = new ArrayList<>();
+
+    /** @throws GeneralSecurityException its message is a clause that names the cause */
+    ServerKeys(byte[] content, ListenerConfig config, Instant now) throws GeneralSecurityException {
+        String passwordKey = config.isSet("ssl.key.password") ? "ssl.key.password" : "ssl.keystore.password";
+        String password = config.password(passwordKey);
+        if (Pem.isPem(content)) {
+            keyPassword = new char[0];
+            store = fromPem(new Pem(content), password);
+        } else {
+            keyPassword = password == null ? new char[0] : password.toCharArray();
+            store = KeyStores.binary(content, config, "ssl.keystore.password");
+        }
+        for (String alias : Collections.list(store.aliases())) {
+            if (store.entryInstanceOf(alias, KeyStore.PrivateKeyEntry.class)) {
+                add(alias, now);
+            }
+        }
+        if (chains.isEmpty()) {
+            throw new KeyStoreException("it contains no private key with a certificate, or ssl.keystore.password is needed to read it");
+        }
+    }
+
+    private KeyStore fromPem(Pem pem, String password) throws GeneralSecurityException {
+        List<X509Certificate> chain = pem.certificates();
+        PrivateKey key = pem.privateKey(chain.get(0).getPublicKey(), password);
+        requireMatch(key, chain.get(0));
+        KeyStore converted = KeyStores.empty();
+        try {
+            converted.setKeyEntry("key", key, keyPassword, chain.toArray(X509Certificate[]::new));
+        } catch (KeyStoreException e) {
+            throw new CertificateException("its certificates are not a chain: each must be followed by its issuer");
+        }
+        return converted;
+    }
+
+    private void add(String alias, Instant now) throws GeneralSecurityException {
+        List<X509Certificate> chain = Arrays.stream(store.getCertificateChain(alias)).map(X509Certificate.class::cast).toList();
+        X509Certificate own = chain.get(0);
+        try {
+            requireMatch((PrivateKey) store.getKey(alias, keyPassword), own);
+        } catch (UnrecoverableKeyException e) {
+            throw new KeyException("ssl.key.password is wrong or missing for the key " + alias);
+        }
+        if (now.isAfter(own.getNotAfter().toInstant())) {
+            throw new CertificateException("the certificate " + subject(own) + " expired at " + own.getNotAfter().toInstant());
+        }
+        if (now.isBefore(own.getNotBefore().toInstant())) {
+            throw new CertificateException("the certificate " + subject(own) + " is not valid before " + own.getNotBefore().toInstant());
+        }
+        chains.add(chain);
+    }
+
+    private static void requireMatch(PrivateKey key, X509Certificate certificate) throws GeneralSecurityException {
+        PublicKey certified = certificate.getPublicKey();
+        boolean matches = key instanceof RSAKey rsa ? certified instanceof RSAKey other && rsa.getModulus().equals(other.getModulus())
+                : key.getAlgorithm().equals(certified.getAlgorithm()) && verifies(key, certified);
+        if (!matches) {
+            throw new KeyException("the private key does not match the certificate " + subject(certificate));
+        }
+    }
+
+    private static boolean verifies(PrivateKey key, PublicKey certified) throws GeneralSecurityException {
+        Signature signature = Signature.getInstance(key.getAlgorithm().equals("EC") ? "SHA256withECDSA" : key.getAlgorithm());
+        try {
+            signature.initSign(key);
+            signature.update(certified.getEncoded());
+            byte[] signed = signature.sign();
+            signature.initVerify(certified);
+            signature.update(certified.getEncoded());
+            return signature.verify(signed);
+        } catch (SignatureException e) { // the curves differ
+            return false;
+        }
+    }
+
+    /** Returns its argument. */
+    KeyManagerFactory init(KeyManagerFactory factory) throws GeneralSecurityException {
+        factory.init(store, keyPassword);
+        return factory;
+    }
+
+    Set<String> algorithms() {
+        return chains.stream().map(chain -> chain.get(0).getPublicKey().getAlgorithm()).collect(Collectors.toSet());
+    }
+
+    /** Among all certificates that the listener presents. */
+    X509Certificate firstToExpire() {
+        return chains.stream().flatMap(List::stream).min(Comparator.comparing(X509Certificate::getNotAfter)).orElseThrow();
+    }
+
+    /** Kafka's check of a dynamic update: clients that accept these certificates should accept the next ones. */
+    void checkSuccessor(ServerKeys next, ListenerConfig config) throws CertificateException {
+        if (!config.flag("ssl.allow.dn.changes") && !next.subjects().equals(subjects())) {
+            throw new CertificateException("its subject " + next.subjects() + " differs from " + subjects() + ", and ssl.allow.dn.changes is false");
+        }
+        if (!config.flag("ssl.allow.san.changes") && !next.alternativeNames().containsAll(alternativeNames())) {
+            throw new CertificateException("it lacks alternative names of the current certificate, and ssl.allow.san.changes is false");
+        }
+    }
+
+    private Set<String> subjects() {
+        return chains.stream().map(chain -> subject(chain.get(0))).collect(Collectors.toSet());
+    }
+
+    private Set<String> alternativeNames() throws CertificateException {
+        Set<String> names = new HashSet<>();
+        for (List<X509Certificate> chain : chains) {
+            Collection<List<?>> own = chain.get(0).getSubjectAlternativeNames();
+            if (own != null) {
+                own.forEach(name -> names.add(Arrays.deepToString(name.toArray())));
+            }
+        }
+        return names;
+    }
+
+    static String subject(X509Certificate certificate) {
+        return certificate.getSubjectX500Principal().getName();
+    }
+}

@@ -1,0 +1,120 @@
+package org.milena.broker.network.tls;
+
+import io.netty.channel.socket.SocketChannel;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import org.apache.kafka.common.config.ConfigException;
+import org.milena.broker.api.Monitoring.Certificate;
+import org.milena.broker.config.BrokerConfig;
+import org.milena.broker.config.CurrentBrokerConfig;
+import org.milena.broker.config.ListenerConfig;
+import org.milena.broker.network.Encryption;
+import org.milena.broker.time.BrokerClock;
+
+/**
+ * TLS for all listeners of a broker. Every accepted socket starts with a {@link ProtocolDetector}. On a plaintext connection it leaves nothing
+ * behind. A TLS connection gets the listener's keys, or the brokers' own keys if its ClientHello names {@link InterBrokerAcceptor#SERVER_NAME}.
+ * Without a TLS listener, no file is read and no native library is loaded.
+ *
+ * <p>Thread-safe. Close it after the server, to release the contexts.
+ */
+public final class TlsListeners implements Encryption, AutoCloseable {
+
+    /** How many handshakes have failed on a listener for one reason. */
+    public record FailureCount(String listener, String reason, long count) {
+    }
+
+    private static final Logger LOG = System.getLogger(TlsListeners.class.getName());
+
+    private final CurrentBrokerConfig config;
+    private final Map<String, Port> ports = new LinkedHashMap<>();
+
+    /**
+     * Loads the stores, and validates dynamic keystores from now on.
+     *
+     * @param interBroker empty on a standalone broker
+     * @throws ConfigException names the key, the file and the cause
+     */
+    public TlsListeners(CurrentBrokerConfig config, Optional<InterBrokerAcceptor> interBroker, BrokerClock clock) {
+        this.config = config;
+        BrokerConfig current = config.get();
+        try {
+            for (ListenerConfig listener : current.with(Map.of(), Map.of()).listenerConfigs()) {
+                Optional<TlsListener> tls = listener.usesTls() ? Optional.of(new TlsListener(listener, current, clock)) : Optional.empty();
+                ports.put(listener.name(), new Port(listener.protocol(), tls, interBroker, listener.longValue("milena.ssl.handshake.timeout.ms"),
+                        new HandshakeFailures(listener.name(), clock)));
+            }
+        } catch (RuntimeException | Error e) {
+            close();
+            throw e;
+        }
+        config.addValidator(this::validate);
+    }
+
+    @Override
+    public void install(SocketChannel channel, String listener) {
+        channel.pipeline().addLast(new ProtocolDetector(ports.get(listener)));
+    }
+
+    public boolean hasTlsListener() {
+        return listeners().findAny().isPresent();
+    }
+
+    /** Returns a task to run every second. It does not block: it lets {@code executor} check the files, unless the last check is still running. */
+    public Runnable reloadOn(Executor executor) {
+        AtomicBoolean running = new AtomicBoolean();
+        Runnable reload = () -> {
+            try {
+                listeners().forEach(listener -> listener.reload(config.get()));
+            } finally {
+                running.set(false);
+            }
+        };
+        return () -> {
+            try {
+                if (running.compareAndSet(false, true)) {
+                    executor.execute(reload);
+                }
+            } catch (RejectedExecutionException e) {
+                LOG.log(Level.DEBUG, "The certificates are no longer reloaded, because the broker is stopping");
+            }
+        };
+    }
+
+    private void validate(BrokerConfig proposed, Collection<String> keys) {
+        for (String key : keys) {
+            if (key.endsWith(TlsSettings.KEYSTORE_LOCATION) && proposed.perBroker().containsKey(key)) {
+                listeners().filter(listener -> listener.dynamicKey().equals(key)).findAny()
+                        .orElseThrow(() -> new ConfigException(key + " does not name a TLS listener of this broker in lower case")).validate(proposed);
+            }
+        }
+    }
+
+    /** For each TLS listener, the certificate that expires first. */
+    public List<Certificate> certificates() {
+        return listeners().map(TlsListener::certificate).toList();
+    }
+
+    /** Only the reasons that have occurred. */
+    public List<FailureCount> failures() {
+        return ports.values().stream().flatMap(port -> port.failures().counts().stream()).toList();
+    }
+
+    private Stream<TlsListener> listeners() {
+        return ports.values().stream().flatMap(port -> port.tls().stream());
+    }
+
+    @Override
+    public void close() {
+        listeners().forEach(TlsListener::close);
+    }
+}

@@ -110,6 +110,7 @@ public class Attention {
         ReplicationPoints replication = new ReplicationPoints(CurrentUrl.under("brokers"), topic -> CurrentUrl.of("topic", "name", topic));
         attempt(found, () -> found.addAll(replication.of(Answers.of(brokers.replication(me.caller())))));
         totals.disks().forEach(disk -> addDisk(found, disk));
+        found.addAll(CertificatePoints.of(monitoring.certificates(), Instant.now(), CurrentUrl.under("status")));
         attempt(found, () -> addTransactions(found));
         attempt(found, () -> addGroups(found));
         addSingleCopies(found);

@@ -86,8 +86,8 @@ public final class ConfigValidation {
                 fixed.add(key);
             }
             if (definition.name().equals(TlsKeys.KEYSTORE_LOCATION) && (name.isEmpty() || key.equals(definition.name()))) {
-                throw new InvalidRequestException("A keystore can be set dynamically only for one broker and one listener, as listener.name.<listener>."
-                        + TlsKeys.KEYSTORE_LOCATION);
+                throw new InvalidRequestException("A keystore can be set dynamically only for one broker and one listener, as "
+                        + "listener.name.<listener>." + TlsKeys.KEYSTORE_LOCATION);
             }
         }
         if (!fixed.isEmpty()) {

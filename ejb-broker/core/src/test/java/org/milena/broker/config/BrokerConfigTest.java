@@ -127,8 +127,8 @@ class BrokerConfigTest {
 
     @Test
     void aKeyThatDoesNotActIsRefused() {
-        assertThatThrownBy(() -> config("ssl.keystore.location", "x")).isInstanceOf(ConfigException.class)
-                .hasMessageStartingWith("Unknown configuration ssl.keystore.location: Milena has no such key");
+        assertThatThrownBy(() -> config("create.topic.policy.class.name", "x")).isInstanceOf(ConfigException.class)
+                .hasMessageStartingWith("Unknown configuration create.topic.policy.class.name: Milena has no such key");
     }
 
     @Test

@@ -57,6 +57,11 @@ public class MonitoringBean implements Monitoring {
     }
 
     @Override
+    public List<Certificate> certificates() {
+        return monitoring.certificates();
+    }
+
+    @Override
     public List<RequestTimes> requests() {
         return monitoring.requests();
     }

@@ -19,6 +19,7 @@ import org.milena.broker.config.ConfigChange.OpType;
 import org.milena.broker.config.ConfigChange.Operation;
 import org.milena.broker.config.ConfigKeys;
 import org.milena.broker.config.ConfigValidation;
+import org.milena.broker.config.CurrentBrokerConfig;
 import org.milena.broker.config.GroupKeys;
 import org.milena.broker.config.TopicKeys;
 import org.milena.broker.controller.context.AdminContext;
@@ -130,8 +131,8 @@ public final class ConfigAlteration {
         Map<String, String> current = context.image().brokerConfigs().getOrDefault(name, Map.of());
         Map<String, String> next = next(alteration, BrokerKeys.KEYS, current);
         ConfigValidation.broker(name, next, context.config().get());
-        if (name.equals(String.valueOf(context.config().get().nodeId()))) {
-            ConfigValidation.ownBroker(next, alteration.operations().stream().map(Operation::key).toList(), context.config());
+        if (context.config() instanceof CurrentBrokerConfig own && name.equals(String.valueOf(own.get().nodeId()))) {
+            ConfigValidation.ownBroker(next, alteration.operations().stream().map(Operation::key).toList(), own);
         }
         NewTopicConfigs.check(ConfigChange.difference(current, next), registered);
         if (validateOnly) {

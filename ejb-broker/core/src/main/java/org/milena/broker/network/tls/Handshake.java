@@ -62,7 +62,7 @@ final class Handshake extends ChannelInboundHandlerAdapter {
     void begin(boolean fromBroker, ChannelHandler router) {
         interBroker = fromBroker;
         if (fromBroker && port.interBroker().isEmpty()) {
-            fail(Reason.PROTOCOL, "a broker of a cluster tried to connect, but this broker is standalone. Check advertised.listeners in that cluster");
+            fail(Reason.PROTOCOL, "a broker of a cluster connected to this standalone broker. Check advertised.listeners in that cluster");
         } else if (!fromBroker && port.tls().isEmpty()) {
             fail(Reason.TLS_CLIENT, "the client uses TLS, but the listener does not. Set security.protocol=" + port.protocol()
                     + " in the client, or connect to a TLS listener");

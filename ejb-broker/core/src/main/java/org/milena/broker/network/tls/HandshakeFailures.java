@@ -63,7 +63,7 @@ final class HandshakeFailures {
     }
 
     synchronized List<TlsListeners.FailureCount> counts() {
-        return tallies.entrySet().stream().map(entry ->
-                new TlsListeners.FailureCount(listener, entry.getKey().name().toLowerCase(Locale.ROOT).replace('_', '-'), entry.getValue().count)).toList();
+        return tallies.entrySet().stream().map(entry -> new TlsListeners.FailureCount(listener,
+                entry.getKey().name().toLowerCase(Locale.ROOT).replace('_', '-'), entry.getValue().count)).toList();
     }
 }

@@ -25,6 +25,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.crypto.Cipher;
 import javax.crypto.EncryptedPrivateKeyInfo;
+import javax.crypto.SecretKey;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
@@ -122,7 +123,8 @@ final class Pem {
             boolean pbes2 = List.of("PBES2", "1.2.840.113549.1.5.13").contains(encrypted.getAlgName());
             String algorithm = pbes2 ? String.valueOf(parameters) : encrypted.getAlgName();
             Cipher cipher = Cipher.getInstance(algorithm);
-            cipher.init(Cipher.DECRYPT_MODE, SecretKeyFactory.getInstance(algorithm).generateSecret(new PBEKeySpec(password.toCharArray())), parameters);
+            SecretKey secret = SecretKeyFactory.getInstance(algorithm).generateSecret(new PBEKeySpec(password.toCharArray()));
+            cipher.init(Cipher.DECRYPT_MODE, secret, parameters);
             return encrypted.getKeySpec(cipher);
         } catch (IOException | NoSuchAlgorithmException e) {
             throw new KeyException("its key is encrypted with an algorithm that the JDK does not support. " + CONVERT);

@@ -71,7 +71,8 @@ final class TlsListener implements AutoCloseable {
         }
         loadFirstKeystore(selectedKeystore(current));
         LOG.log(Level.INFO, "Listener {0} uses TLS by {1}. Its certificate {2} is valid until {3}", config.name(),
-                context.sessionContext() instanceof OpenSslSessionContext ? "BoringSSL" : "the JDK", certificate().subject(), certificate().notAfter());
+                context.sessionContext() instanceof OpenSslSessionContext ? "BoringSSL" : "the JDK", certificate().subject(),
+                certificate().notAfter());
         warnOfExpiry();
     }
 

@@ -94,7 +94,8 @@ public final class TlsListeners implements Encryption, AutoCloseable {
         for (String key : keys) {
             if (key.endsWith(TlsSettings.KEYSTORE_LOCATION) && proposed.perBroker().containsKey(key)) {
                 listeners().filter(listener -> listener.dynamicKey().equals(key)).findAny()
-                        .orElseThrow(() -> new ConfigException(key + " does not name a TLS listener of this broker in lower case")).validate(proposed);
+                        .orElseThrow(() -> new ConfigException(key + " does not name a TLS listener of this broker in lower case"))
+                        .validate(proposed);
             }
         }
     }

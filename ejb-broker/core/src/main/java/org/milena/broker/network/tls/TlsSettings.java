@@ -132,7 +132,8 @@ final class TlsSettings {
                     + chain + ". Set them in milena.properties, or with the prefix milena.");
         }
         return hasSecret(key)
-                ? new StoreSource.Inline(config.decidingName(key) + " and " + config.decidingName(chain), config.password(key) + config.password(chain))
+                ? new StoreSource.Inline(config.decidingName(key) + " and " + config.decidingName(chain),
+                        config.password(key) + config.password(chain))
                 : new StoreSource.ConfiguredFile(config.decidingName(KEYSTORE_LOCATION), config.text(KEYSTORE_LOCATION));
     }
 
@@ -140,13 +141,14 @@ final class TlsSettings {
         String inline = "ssl.truststore.certificates";
         String location = "ssl.truststore.location";
         if (hasSecret(inline) && hasText(location)) {
-            throw new ConfigException("Listener " + config.name() + " has both " + config.decidingName(location) + " and " + config.decidingName(inline)
-                    + ". Remove one of them");
+            throw new ConfigException("Listener " + config.name() + " has both " + config.decidingName(location) + " and "
+                    + config.decidingName(inline) + ". Remove one of them");
         }
         if (hasSecret(inline)) {
             return Optional.of(new StoreSource.Inline(config.decidingName(inline), config.password(inline)));
         }
-        return hasText(location) ? Optional.of(new StoreSource.ConfiguredFile(config.decidingName(location), config.text(location))) : Optional.empty();
+        return hasText(location) ? Optional.of(new StoreSource.ConfiguredFile(config.decidingName(location), config.text(location)))
+                : Optional.empty();
     }
 
     /**

@@ -3,6 +3,7 @@ package org.milena.broker;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.Endpoint;
@@ -14,9 +15,10 @@ import org.milena.broker.metrics.BrokerMonitoring;
 import org.milena.broker.metrics.prometheus.BrokerMetrics;
 import org.milena.broker.network.Authentication;
 import org.milena.broker.network.ConnectionPolicies;
-import org.milena.broker.network.Encryption;
 import org.milena.broker.network.Server;
 import org.milena.broker.network.Throttler;
+import org.milena.broker.network.tls.InterBrokerAcceptor;
+import org.milena.broker.network.tls.TlsListeners;
 import org.milena.broker.operation.LocalNumbers;
 import org.milena.broker.operation.Operations;
 import org.milena.broker.operation.TopicRates;
@@ -47,7 +49,11 @@ record ListenerStage(ApiRegistry apis, Operations operations, Server server, Bro
         topology.registerInterBrokerApis(apis, operations, transactions);
 
         List<DirectoryExecutor> directories = logs.manager().directories().stream().map(LogDirectory::executor).toList();
-        Encryption encryption = Encryption.NONE;
+        Optional<InterBrokerAcceptor> interBroker = Optional.empty();
+        TlsListeners encryption = context.resources().add(new TlsListeners(context.config(), interBroker, context.clock()));
+        if (encryption.hasTlsListener()) {
+            housekeeping.tasks().everySecond(encryption.reloadOn(context.pool("tls", 1)));
+        }
 
         Authentication authentication = new SaslMechanisms(context, access.control()).authentication();
 
@@ -63,8 +69,9 @@ record ListenerStage(ApiRegistry apis, Operations operations, Server server, Bro
 
         metrics.gauge("milena_network_direct_memory_bytes", "Direct memory of the listener's buffers", server::directMemory);
         metrics.observe(server, config.listeners().stream().map(Endpoint::name).toList());
+        metrics.observe(encryption);
         BrokerMonitoring monitoring = new BrokerMonitoring(new BrokerMonitoring.Parts(context.metadata(), logs.manager(), partitions.replicas(),
-                logs.diskSpace(), logs.descriptors(), metrics.latestRequests(), server), context.clock());
+                logs.diskSpace(), logs.descriptors(), metrics.latestRequests(), server, encryption::certificates), context.clock());
         housekeeping.tasks().everySecond(monitoring::tick);
         return new ListenerStage(apis, operations, server, self, monitoring);
     }

@@ -208,7 +208,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     /** Another number whenever the client has taken some of what it is sent. */
     private long toSend() {
         ChannelOutboundBuffer out = ctx.channel().unsafe().outboundBuffer();
-        return out == null ? 0 : out.totalPendingWriteBytes() - out.currentProgress();
+        return out == null ? 0 : out.totalPendingWriteBytes() - out.currentProgress() + RegionCopier.waitingBytes(ctx.channel());
     }
 
     void answer(Request request, ApiMessage response, short version) {

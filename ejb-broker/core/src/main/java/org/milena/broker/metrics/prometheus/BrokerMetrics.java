@@ -27,6 +27,7 @@ import org.milena.broker.network.ConnectedClient;
 import org.milena.broker.network.EventLoops;
 import org.milena.broker.network.RequestListener;
 import org.milena.broker.network.Server;
+import org.milena.broker.network.tls.TlsListeners;
 import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.replication.TopicCounters;
 import org.milena.broker.replication.TopicMetrics;
@@ -103,6 +104,10 @@ public final class BrokerMetrics implements RequestListener, TopicMetrics, Flush
                     clients.stream().filter(client -> name.equals(client.listener())).count(), "listener", name));
             return out.build();
         });
+    }
+
+    public void observe(TlsListeners tls) {
+        registry.register(new TlsMetrics(tls));
     }
 
     public void observe(SegmentCache cache) {

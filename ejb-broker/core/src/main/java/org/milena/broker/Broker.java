@@ -211,6 +211,7 @@ public final class Broker implements AutoCloseable {
 
     /** For clients in this JVM, while the listeners are open. */
     public InVmAccess inVmAccess() {
-        return server().inVmAccess(context.nodeId());
+        InVmAccess local = server().inVmAccess(context.nodeId());
+        return logs.get().network().peerLinks().map(local::with).orElse(local);
     }
 }

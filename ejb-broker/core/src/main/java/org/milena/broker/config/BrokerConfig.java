@@ -300,8 +300,8 @@ public final class BrokerConfig {
     }
 
     /**
-     * What clients are told, by the listener that they came through: it may not be reachable from where others are. The first counts where there is
-     * none. A port of 0 stands for the port that the listener got.
+     * What clients are told, by the listener that they came through: it may not be reachable from where others are.
+     * A port of 0 stands for the port that the listener got.
      * May ask the system for the host's name: call it once.
      */
     public List<Endpoint> advertisedListeners() {

@@ -13,6 +13,7 @@ final class BrokerConfigRules {
     static void check(BrokerConfig config) {
         identity(config);
         listeners(config);
+        InterBrokerConfig.of(config);
         order(config, "group.min.session.timeout.ms", "group.max.session.timeout.ms");
         order(config, "group.consumer.min.session.timeout.ms", "group.consumer.session.timeout.ms");
         order(config, "group.consumer.session.timeout.ms", "group.consumer.max.session.timeout.ms");

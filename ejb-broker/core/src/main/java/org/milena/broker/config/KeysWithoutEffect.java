@@ -23,7 +23,7 @@ public final class KeysWithoutEffect {
 
     private static final Set<String> NAMES = Set.of("process.roles", "broker.id.generation.enable", "reserved.broker.max.id",
             "broker.heartbeat.interval.ms", "broker.session.timeout.ms", "initial.broker.registration.timeout.ms", "control.plane.listener.name",
-            "security.inter.broker.protocol", "sasl.mechanism.inter.broker.protocol", "early.start.listeners",
+            "sasl.mechanism.inter.broker.protocol", "early.start.listeners",
             "num.replica.fetchers", "num.replica.alter.log.dirs.threads", "background.threads",
             "queued.max.requests", "request.timeout.ms", "server.max.startup.time.ms", "log.message.format.version", "log.preallocate",
             "log.flush.scheduler.interval.ms", "log.flush.start.offset.checkpoint.interval.ms", "log.cleaner.io.buffer.size",

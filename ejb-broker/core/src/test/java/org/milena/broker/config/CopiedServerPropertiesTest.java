@@ -79,7 +79,7 @@ class CopiedServerPropertiesTest {
         assertThat(config.advertisedListeners()).containsExactly(new Endpoint("PLAINTEXT", "localhost", 9092));
         assertThat(config.logDirs()).containsExactly(Path.of("/tmp/kraft-combined-logs"));
         assertThat(KeysWithoutEffect.notice(read(KAFKA_4))).contains("These keys of Apache Kafka have no effect in Milena, and may stay: "
-                + "controller.listener.names, controller.quorum.bootstrap.servers, inter.broker.listener.name, "
+                + "controller.listener.names, controller.quorum.bootstrap.servers, "
                 + "process.roles, share.coordinator.state.topic.min.isr, "
                 + "share.coordinator.state.topic.replication.factor");
     }

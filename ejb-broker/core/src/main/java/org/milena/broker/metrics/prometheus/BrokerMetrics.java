@@ -7,6 +7,7 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
+import java.util.Map;
 import java.util.function.DoubleSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
@@ -85,6 +86,16 @@ public final class BrokerMetrics implements RequestListener, TopicMetrics, Flush
     /** @param fetchedBytes the bytes that this broker's followers have fetched */
     public void observeCluster(int brokerId, ReplicaManager replicas, Supplier<List<Seen>> members, ClusterHealth health, LongSupplier fetchedBytes) {
         registry.register(new ClusterMetrics(brokerId, replicas, members, health, fetchedBytes));
+    }
+
+    /** @param encryption by the id of the other broker */
+    public void observeLinks(Supplier<Map<Integer, Boolean>> encryption) {
+        registry.register((MultiCollector) () -> {
+            Snapshots out = new Snapshots();
+            encryption.get().forEach((broker, encrypted) -> out.gauge("milena_inter_broker_link_encrypted",
+                    "1 if this broker's connections to the other broker use TLS", encrypted ? 1 : 0, "peer", String.valueOf(broker)));
+            return out.build();
+        });
     }
 
     /** Control loops stand for Kafka's network threads, data loops for its request handlers. Call it once the log directories are open. */

@@ -27,6 +27,7 @@ public final class Brokers implements AutoCloseable {
 
     private final Path dir;
     private final InMemoryMetadataStore store = new InMemoryMetadataStore();
+    private final Map<Integer, InMemoryMetadataStore> handles = new HashMap<>();
     private final Map<Integer, EmbeddedBroker> running = new TreeMap<>();
     /** Each broker keeps its own, as clients remember where the brokers were. */
     private final Map<Integer, Integer> ports = new HashMap<>();
@@ -56,7 +57,13 @@ public final class Brokers implements AutoCloseable {
                 "default.replication.factor", "3", "min.insync.replicas", "2", "offsets.topic.replication.factor", "3",
                 "transaction.state.log.replication.factor", "3", "transaction.state.log.min.isr", "2"));
         all.putAll(settings.apply(id));
-        running.put(id, EmbeddedBroker.startMember(dir.resolve("node-" + id), store.forAnother(), all, disk));
+        handles.put(id, store.forAnother());
+        running.put(id, EmbeddedBroker.startMember(dir.resolve("node-" + id), handles.get(id), all, disk));
+    }
+
+    /** @param error of every call that a running broker makes to the metadata store from now on; null ends the outage */
+    void failStoreWith(RuntimeException error) {
+        handles.values().forEach(handle -> handle.failWith(error));
     }
 
     public void stop(int id) {

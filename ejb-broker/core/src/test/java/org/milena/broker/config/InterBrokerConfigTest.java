@@ -17,11 +17,8 @@ class InterBrokerConfigTest {
     private static final String MIXED = "EXTERNAL://:9092,SECURE://:9093";
 
     private static InterBrokerConfig of(String listeners, String name, String protocol) {
-        Map<String, String> values = new HashMap<>(Map.of("listeners", listeners, "sasl.enabled.mechanisms", "PLAIN",
+        Map<String, String> values = new HashMap<>(Map.of("listeners", listeners,
                 "listener.security.protocol.map", "EXTERNAL:PLAINTEXT,INTERNAL:PLAINTEXT,SECURE:SASL_PLAINTEXT"));
-        if (listeners.equals(OPEN)) {
-            values.remove("sasl.enabled.mechanisms");
-        }
         if (name != null) {
             values.put("inter.broker.listener.name", name);
         }

@@ -121,8 +121,8 @@ class AccessTest {
         new ResponseHeaderData(answer, ApiKeys.DELETE_TOPICS.responseHeaderVersion(VERSION));
         assertThat(new DeleteTopicsResponseData(answer, VERSION).responses()).hasSize(1).allMatch(topic ->
                 topic.name().equals("orders") && topic.errorCode() == Errors.TOPIC_AUTHORIZATION_FAILED.code());
-        assertThat(audit.messages()).hasSize(1).first().asString().startsWith("DeleteTopics by User:ANONYMOUS from ")
-                .endsWith(" through PLAINTEXT, client \"eve\\n\": TOPIC_AUTHORIZATION_FAILED \"orders\"");
+        assertThat(audit.messages()).hasSize(1).first().asString().startsWith("DeleteTopics by User:(application) from ")
+                .endsWith(" through application, client \"eve\\n\": TOPIC_AUTHORIZATION_FAILED \"orders\"");
     }
 
     @Test

@@ -37,10 +37,6 @@ public final class Wiretap implements AutoCloseable {
         return recordings.stream().anyMatch(recording -> recording.toString(StandardCharsets.ISO_8859_1).contains(text));
     }
 
-    public long bytes() {
-        return recordings.stream().mapToLong(ByteArrayOutputStream::size).sum();
-    }
-
     /** Closes all connections, and goes on accepting new ones. */
     public void disconnect() {
         sockets.forEach(this::close);

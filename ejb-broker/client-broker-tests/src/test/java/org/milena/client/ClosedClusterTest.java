@@ -1,0 +1,85 @@
+package org.milena.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.function.BiFunction;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.assertj.core.api.InstanceOfAssertFactories;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.milena.broker.cluster.Brokers;
+import org.milena.broker.log.NioDisk;
+import org.milena.broker.testing.Wiretap;
+import org.milena.testing.CertificateAuthority;
+import org.milena.testing.Ports;
+
+/** Beans in the server of broker 1, in a cluster that has only SASL_SSL listeners and enforces ACLs, of which there are none. */
+class ClosedClusterTest {
+
+    private static final CertificateAuthority AUTHORITY = new CertificateAuthority();
+    private static final List<Wiretap> TAPS = new ArrayList<>();
+
+    @TempDir
+    static Path dir;
+    private static Brokers brokers;
+
+    @BeforeAll
+    static void start() {
+        Path keystore = CertificateAuthority.writePemKeystore(AUTHORITY.issue("CN=broker"), dir.resolve("keystore.pem"));
+        brokers = new Brokers(dir, id -> {
+            int port = Ports.reserve();
+            Wiretap tap = new Wiretap(port);
+            TAPS.add(tap);
+            return Map.of("listeners", "SASL_SSL://127.0.0.1:" + port, "advertised.listeners", "SASL_SSL://127.0.0.1:" + tap.port(),
+                    "ssl.keystore.type", "PEM", "ssl.keystore.location", keystore.toString(), "sasl.enabled.mechanisms", "PLAIN",
+                    "listener.name.sasl_ssl.plain.sasl.jaas.config",
+                    "org.apache.kafka.common.security.plain.PlainLoginModule required user_eve=\"eve-secret\";",
+                    "milena.acl.mode", "enforce", "num.partitions", "3");
+        }, new NioDisk());
+    }
+
+    @AfterAll
+    static void stop() throws IOException {
+        brokers.close();
+        for (Wiretap tap : TAPS) {
+            tap.close();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void anApplicationSendsPreparesAndConsumesAtAllBrokers(AdapterRelease release) throws Exception {
+        String topic = release.name().toLowerCase(Locale.ROOT);
+        Callable<?> application = (Callable<?>) release.application(dir.resolve(topic)).getConstructor(BiFunction.class, String.class)
+                .newInstance(brokers.broker(1).broker().inVmAccess(), topic);
+
+        assertThat(application.call()).asInstanceOf(InstanceOfAssertFactories.LIST).containsExactlyInAnyOrder("confidential-plain-0",
+                "confidential-plain-1", "confidential-plain-2", "confidential-xa-0", "confidential-xa-1", "confidential-xa-2");
+        assertThat(List.of(0, 1, 2)).extracting(partition -> brokers.leader(topic, partition)).contains(2, 3);
+        assertThat(TAPS).noneMatch(tap -> tap.hasSeen("confidential") || tap.hasSeen("milena-broker") || tap.hasSeen("milena-c"));
+    }
+
+    @Test
+    void aClientWithoutAclsIsRefused() {
+        try (Admin admin = Admin.create(brokers.properties("security.protocol", "SASL_SSL", "sasl.mechanism", "PLAIN", "sasl.jaas.config",
+                "org.apache.kafka.common.security.plain.PlainLoginModule required username=\"eve\" password=\"eve-secret\";",
+                "ssl.truststore.type", "PEM", "ssl.truststore.location", AUTHORITY.writePemTruststore(dir.resolve("truststore.pem")).toString()))) {
+            assertThatThrownBy(admin.createTopics(List.of(new NewTopic("denied", 1, (short) 1))).all()::get)
+                    .hasCauseInstanceOf(TopicAuthorizationException.class);
+        }
+    }
+}

@@ -17,6 +17,7 @@ import org.milena.broker.network.Authentication;
 import org.milena.broker.network.ConnectionPolicies;
 import org.milena.broker.network.Server;
 import org.milena.broker.network.Throttler;
+import org.milena.broker.network.peer.PeerLinks;
 import org.milena.broker.network.tls.InterBrokerAcceptor;
 import org.milena.broker.network.tls.TlsListeners;
 import org.milena.broker.operation.LocalNumbers;
@@ -49,7 +50,7 @@ record ListenerStage(ApiRegistry apis, Operations operations, Server server, Bro
         topology.registerInterBrokerApis(apis, operations, transactions);
 
         List<DirectoryExecutor> directories = logs.manager().directories().stream().map(LogDirectory::executor).toList();
-        Optional<InterBrokerAcceptor> interBroker = Optional.empty();
+        Optional<InterBrokerAcceptor> interBroker = logs.network().peerLinks().map(PeerLinks::acceptor);
         TlsListeners encryption = context.resources().add(new TlsListeners(context.config(), interBroker, context.clock()));
         if (encryption.hasTlsListener()) {
             housekeeping.tasks().everySecond(encryption.reloadOn(context.pool("tls", 1)));

@@ -13,7 +13,19 @@ import java.util.concurrent.Callable;
 import java.util.function.BiFunction;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.message.CreateAclsRequestData;
+import org.apache.kafka.common.message.CreateAclsResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.CreateAclsRequest;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -22,7 +34,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.milena.broker.cluster.Brokers;
+import org.milena.broker.handler.audit.AuditLog;
 import org.milena.broker.log.NioDisk;
+import org.milena.broker.testing.Logged;
 import org.milena.broker.testing.Wiretap;
 import org.milena.testing.CertificateAuthority;
 import org.milena.testing.Ports;
@@ -71,6 +85,22 @@ class ClosedClusterTest {
                 "confidential-plain-1", "confidential-plain-2", "confidential-xa-0", "confidential-xa-1", "confidential-xa-2");
         assertThat(List.of(0, 1, 2)).extracting(partition -> brokers.leader(topic, partition)).contains(2, 3);
         assertThat(TAPS).noneMatch(tap -> tap.hasSeen("confidential") || tap.hasSeen("milena-broker") || tap.hasSeen("milena-c"));
+    }
+
+    @Test
+    void aRelayedApplicationMayCreateAclsAndIsAuditedOnce() throws Exception {
+        CreateAclsRequestData request = new CreateAclsRequestData().setCreations(List.of(CreateAclsRequest.aclCreation(new AclBinding(
+                new ResourcePattern(ResourceType.TOPIC, "granted", PatternType.LITERAL),
+                new AccessControlEntry("User:bob", "*", AclOperation.READ, AclPermissionType.ALLOW)))));
+        Deadline deadline = Deadline.after(120_000);
+        try (Logged audit = new Logged(AuditLog.CATEGORY);
+             Cluster cluster = new Cluster(new InVm(brokers.broker(1).broker()::inVmAccess, Way.NO_SOCKETS), ClientConfig.DEFAULT)) {
+            assertThat(cluster.nodeIds(deadline)).containsExactlyInAnyOrder(1, 2, 3);
+            CreateAclsResponseData response = (CreateAclsResponseData) cluster.node(3, deadline).send(ApiKeys.CREATE_ACLS, (short) 3, request)
+                    .await(deadline);
+            assertThat(response.results()).extracting(result -> Errors.forCode(result.errorCode())).containsExactly(Errors.NONE);
+            assertThat(audit.messages()).singleElement().asString().startsWith("CreateAcls by User:(application) from 127.0.0.1 through application");
+        }
     }
 
     @Test

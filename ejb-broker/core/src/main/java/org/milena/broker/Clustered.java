@@ -91,10 +91,11 @@ final class Clustered implements Topology {
         this.store = store;
         nodeId = context.nodeId();
         image = context.metadata()::image;
-        secret = store.secret();
+        List<byte[]> secrets = store.secrets();
+        secret = secrets.get(0);
         Timer timer = logs.network().timer();
         Executor cachePackets = context.pool("cache-packets", 1);
-        peers = logs.network().newPeers(image, secret, broker -> heartbeats.ifStarted().ifPresent(loop -> loop.connectionRefused(broker)));
+        peers = logs.network().newPeers(image, secrets, broker -> heartbeats.ifStarted().ifPresent(loop -> loop.connectionRefused(broker)));
         InterBrokerConfig interBroker = InterBrokerConfig.of(context.config().get());
         interBroker.warnings().forEach(warning -> LOG.log(Level.WARNING, warning));
         Optional<PeerLinks> links = logs.network().peerLinks();

@@ -1,5 +1,6 @@
 package org.milena.broker.cluster;
 
+import java.util.List;
 import java.util.Set;
 import org.apache.kafka.common.errors.StaleBrokerEpochException;
 
@@ -68,4 +69,12 @@ public interface MemberStore {
 
     /** By which members prove to each other that they belong to this cluster; made by the first call, kept for good. */
     byte[] secret();
+
+    /**
+     * The {@link #secret}, followed by a second one while an operator rotates it. A broker admits callers by the first alone, and calls another
+     * broker with whichever that one proves to have.
+     */
+    default List<byte[]> secrets() {
+        return List.of(secret());
+    }
 }

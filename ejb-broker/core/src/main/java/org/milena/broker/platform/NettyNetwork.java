@@ -66,14 +66,14 @@ final class NettyNetwork implements Network {
     }
 
     @Override
-    public Peers newPeers(Supplier<MetadataImage> image, byte[] secret, PeerListener listener) {
+    public Peers newPeers(Supplier<MetadataImage> image, List<byte[]> secrets, PeerListener listener) {
         Executor lookups = resources.add("lookups", threads.pool("lookups", 1));
         InterBrokerConfig own = InterBrokerConfig.of(config);
         PeerClient.Settings settings = new PeerClient.Settings(config.nodeId(), own.listener(), own.requiresTls(),
                 config.intValue("socket.request.max.bytes"));
         // A broker that encrypts only because another requires it does not load the native library.
         InterBrokerTls tls = new InterBrokerTls(own.requiresTls() ? TlsProvider.of(config) : TlsProvider.JDK);
-        peers = resources.add(new PeerClient(settings, loops, lookups, image, secret, tls, listener));
+        peers = resources.add(new PeerClient(settings, loops, lookups, image, secrets, tls, listener));
         return peers;
     }
 

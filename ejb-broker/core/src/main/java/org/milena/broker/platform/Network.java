@@ -40,9 +40,9 @@ public interface Network {
     /**
      * Creates the client for requests to other brokers, and adds it to the broker's resources.
      *
-     * @param secret proves membership of the cluster
+     * @param secrets prove membership of the cluster
      */
-    Peers newPeers(Supplier<MetadataImage> image, byte[] secret, PeerListener listener);
+    Peers newPeers(Supplier<MetadataImage> image, List<byte[]> secrets, PeerListener listener);
 
     /** Present once {@link #newPeers} has been called, if the peers are reached by sockets. */
     default Optional<PeerLinks> peerLinks() {

@@ -8,6 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.StaleBrokerEpochException;
 import org.milena.broker.cluster.ClusterView;
 import org.milena.broker.cluster.Member;
@@ -28,6 +31,7 @@ import org.milena.persistence.RegisteredMember;
 public final class DatabaseMemberStore implements MemberStore {
 
     private static final int SECRET_BYTES = 32;
+    private static final Pattern BASE64_SECRET = Pattern.compile("[A-Za-z0-9+/]{43}=");
     /**
      * A broker's {@link BrokerSecurity} is stored as the host of one more address, after the real ones and under a name that no listener can have.
      * Release 700cb6f2 reads it as an address and never uses it (decision 30).
@@ -202,7 +206,12 @@ public final class DatabaseMemberStore implements MemberStore {
 
     @Override
     public byte[] secret() {
-        return Base64.getDecoder().decode(database.<String>callDurably(entities -> {
+        return secrets().get(0);
+    }
+
+    @Override
+    public List<byte[]> secrets() {
+        String stored = database.callDurably(entities -> {
             Controller controller = new ClusterRepository(entities).takeTurn(true);
             if (controller.getSecret() == null) {
                 byte[] secret = new byte[SECRET_BYTES];
@@ -210,6 +219,15 @@ public final class DatabaseMemberStore implements MemberStore {
                 controller.setSecret(Base64.getEncoder().encodeToString(secret));
             }
             return controller.getSecret();
-        }));
+        });
+        return Stream.of(stored.split(",", -1)).map(DatabaseMemberStore::decodeSecret).toList();
+    }
+
+    private static byte[] decodeSecret(String text) {
+        if (!BASE64_SECRET.matcher(text).matches()) {
+            throw new ConfigException("The column milena_controller.secret of the metadata database is invalid. It must hold one secret, or two "
+                    + "separated by a comma, each of " + SECRET_BYTES + " random bytes in Base64");
+        }
+        return Base64.getDecoder().decode(text);
     }
 }

@@ -1,5 +1,6 @@
 package org.milena.broker.network.peer;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -24,7 +25,7 @@ import org.milena.protocol.PrivateApiKey;
  * @param pin    see {@link Route#pin}
  * @param due    for all of it, by {@link System#nanoTime}
  */
-record Introduction(int called, int self, String clusterId, byte[] secret, String pin, long due) {
+record Introduction(int called, int self, String clusterId, List<byte[]> secrets, String pin, long due) {
 
     /** The limit for a response until the other end has proved to be the broker. */
     static final int LARGEST_RESPONSE = 64 * 1024;
@@ -33,7 +34,7 @@ record Introduction(int called, int self, String clusterId, byte[] secret, Strin
 
     static Introduction of(PeerClient client, Route route) {
         long timeoutMs = Math.min(PeerSockets.CONNECT_MS, client.settings().answerMs());
-        return new Introduction(route.broker(), client.settings().self(), client.clusterId(), client.secret(), route.pin(),
+        return new Introduction(route.broker(), client.settings().self(), client.clusterId(), client.secrets(), route.pin(),
                 System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs));
     }
 
@@ -82,10 +83,9 @@ record Introduction(int called, int self, String clusterId, byte[] secret, Strin
                     + answer.clusterId() + ". Check advertised.listeners there");
         }
         Meeting meeting = new Meeting(clusterId, self, called, challenge, answer.challenge(), pin);
-        if (answer.proof() == null || !meeting.isProved(Side.CALLED, secret, answer.proof())) {
-            throw new ClusterAuthorizationException("what listens at its address could not prove to be it. "
-                    + "Both brokers must use the same metadata database");
-        }
+        byte[] secret = secrets.stream().filter(each -> answer.proof() != null && meeting.isProved(Side.CALLED, each, answer.proof())).findAny()
+                .orElseThrow(() -> new ClusterAuthorizationException("what listens at its address could not prove to be it. "
+                        + "Both brokers must use the same metadata database"));
         return meeting.proof(side, secret);
     }
 }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -70,7 +71,7 @@ public final class PeerClient implements Peers, PeerLinks, AutoCloseable {
     private final EventLoops loops;
     private final Executor lookups;
     private final Supplier<MetadataImage> image;
-    private final byte[] secret;
+    private final List<byte[]> secrets;
     private final InterBrokerTls tls;
     private final PeerListener listener;
     private final PooledByteBufAllocator allocator = new PooledByteBufAllocator(true);
@@ -80,16 +81,16 @@ public final class PeerClient implements Peers, PeerLinks, AutoCloseable {
     /**
      * @param lookups finds the addresses of hosts, and may block; asked only for hosts that have names
      * @param image   the current one
-     * @param secret  see {@link org.milena.broker.cluster.MemberStore#secret}
+     * @param secrets see {@link org.milena.broker.cluster.MemberStore#secrets}
      * @param tls     is closed with this client
      */
-    public PeerClient(Settings settings, EventLoops loops, Executor lookups, Supplier<MetadataImage> image, byte[] secret, InterBrokerTls tls,
+    public PeerClient(Settings settings, EventLoops loops, Executor lookups, Supplier<MetadataImage> image, List<byte[]> secrets, InterBrokerTls tls,
                       PeerListener listener) {
         this.settings = settings;
         this.loops = loops;
         this.lookups = lookups;
         this.image = image;
-        this.secret = secret.clone();
+        this.secrets = secrets.stream().map(byte[]::clone).toList();
         this.tls = tls;
         this.listener = listener;
     }
@@ -213,8 +214,8 @@ public final class PeerClient implements Peers, PeerLinks, AutoCloseable {
         return tls;
     }
 
-    byte[] secret() {
-        return secret;
+    List<byte[]> secrets() {
+        return secrets;
     }
 
     PeerListener listener() {

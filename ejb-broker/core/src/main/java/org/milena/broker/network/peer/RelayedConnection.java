@@ -213,9 +213,9 @@ final class RelayedConnection implements Function<ByteBuffer, CompletionStage<By
         }
     }
 
-    /** Has no cause, because an exception of the broker's classes would keep its class loader alive in the application. */
     private IOException failure(Throwable cause) {
-        return new IOException("The connection to broker " + peer.id() + " through the broker in this server is closed: " + cause.getMessage());
+        return new IOException("The connection to broker " + peer.id() + " through the broker in this server is closed: " + cause.getMessage(),
+                cause);
     }
 
     private void failUnsent() {

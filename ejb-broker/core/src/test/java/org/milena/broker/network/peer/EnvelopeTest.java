@@ -80,7 +80,7 @@ class EnvelopeTest {
         server.start();
         MetadataImage image = new MetadataImage(1, CLUSTER, RECEIVER, List.of(new BrokerImage(RECEIVER, "127.0.0.1", port(), null)),
                 Map.of(), Map.of(), Map.of(), Map.of());
-        peers = new PeerClient(new PeerClient.Settings(1, "PLAINTEXT", false, 1 << 20), loops, Runnable::run, () -> image, SECRET,
+        peers = new PeerClient(new PeerClient.Settings(1, "PLAINTEXT", false, 1 << 20), loops, Runnable::run, () -> image, List.of(SECRET),
                 new InterBrokerTls(TlsProvider.JDK), new PeerListener() {
             @Override
             public void refused(int broker) {

@@ -128,6 +128,17 @@ class InterBrokerTlsTest {
     }
 
     @Test
+    void duringARotationTheCallerUsesTheSecretThatTheOtherBrokerHas() throws Exception {
+        byte[] other = Meeting.newChallenge();
+        try (TwoBrokers brokers = new TwoBrokers(TlsProvider.JDK, List.of(other, TwoBrokers.SECRET))) {
+            assertThat(exchange(brokers).member()).isEqualTo(CALLER);
+        }
+        try (TwoBrokers brokers = new TwoBrokers(TlsProvider.JDK, List.of(other))) {
+            assertThatThrownBy(send(brokers)::get).hasMessageContaining("could not prove");
+        }
+    }
+
+    @Test
     void aBrokerThatRequiresTlsRefusesAProofInPlaintext() throws Exception {
         try (TwoBrokers brokers = new TwoBrokers(TlsProvider.JDK)) {
             brokers.acceptsPlaintext = false;

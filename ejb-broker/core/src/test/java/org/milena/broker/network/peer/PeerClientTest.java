@@ -176,8 +176,8 @@ class PeerClientTest {
     private PeerClient client(byte[] secret, long answerMs) {
         PeerClient client = new PeerClient(new PeerClient.Settings(SELF, "PLAINTEXT", false, MAX_REQUEST, answerMs), loops, Runnable::run,
                 () -> new MetadataImage(1, CLUSTER, OTHER, List.of(new BrokerImage(OTHER, "127.0.0.1", port, null)), Map.of(), Map.of(), Map.of(),
-                        Map.of()), secret,
-                new InterBrokerTls(TlsProvider.JDK), new PeerListener() {
+                        Map.of()),
+                List.of(secret), new InterBrokerTls(TlsProvider.JDK), new PeerListener() {
                             @Override
                             public void refused(int broker) {
                                 heard.add("refused " + broker);

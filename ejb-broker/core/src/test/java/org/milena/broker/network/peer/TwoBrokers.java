@@ -52,6 +52,10 @@ final class TwoBrokers implements AutoCloseable {
 
     /** Broker 2 has the listeners PLAIN and TLS, and is registered with the second. */
     TwoBrokers(TlsProvider provider) throws IOException {
+        this(provider, List.of(SECRET));
+    }
+
+    TwoBrokers(TlsProvider provider, List<byte[]> callerSecrets) throws IOException {
         calledTls = new InterBrokerTls(provider);
         ApiRegistry registry = new ApiRegistry(Authorizer.ALLOW_ALL, new AuditLog());
         registry.register(new Members(CALLED, () -> CLUSTER, SECRET, calledTls.fingerprint(), caller -> acceptsPlaintext, BrokerClock.SYSTEM).api())
@@ -67,7 +71,7 @@ final class TwoBrokers implements AutoCloseable {
                 new ConnectionPolicies(this::encrypt, open.authentication(), open.throttler()), RequestListener.NONE, () -> true);
         server.start();
         register(tlsPort(), security(true));
-        peers = new PeerClient(new PeerClient.Settings(CALLER, "INTERNAL", false, MAX_REQUEST), loops, Runnable::run, () -> image, SECRET,
+        peers = new PeerClient(new PeerClient.Settings(CALLER, "INTERNAL", false, MAX_REQUEST), loops, Runnable::run, () -> image, callerSecrets,
                 new InterBrokerTls(provider), broker -> { });
     }
 

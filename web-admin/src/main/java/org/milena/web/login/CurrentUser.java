@@ -1,5 +1,6 @@
 package org.milena.web.login;
 
+import jakarta.ejb.EJB;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -9,6 +10,7 @@ import org.milena.broker.api.access.Role;
 import org.milena.broker.api.access.User;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.NameLimits;
+import org.milena.broker.api.security.AclOperations;
 
 /** Who makes this request: {@code #{me}} in pages, and the caller of every operation. */
 @Named("me")
@@ -20,6 +22,8 @@ public class CurrentUser {
 
     @Inject
     private HttpServletRequest request;
+    @EJB
+    private AclOperations acls;
 
     public User getUser() {
         return (User) request.getAttribute(UserRequest.ATTRIBUTE);
@@ -50,7 +54,7 @@ public class CurrentUser {
 
     /** What lists leave out. */
     public NameLimits limits() {
-        return getUser().isLimited() ? new NameLimits(getUser()::mayUseTopic, getUser()::mayUseGroup) : NameLimits.NONE;
+        return acls.visibleNames(caller());
     }
 
     /** After a new password, which ends the sessions of before: this one begins anew. */

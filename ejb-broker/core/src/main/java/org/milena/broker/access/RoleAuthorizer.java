@@ -3,47 +3,59 @@ package org.milena.broker.access;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.resource.ResourceType;
 import org.milena.broker.api.access.Role;
 import org.milena.broker.api.access.User;
-import org.milena.broker.authorizer.Authorizer;
 import org.milena.broker.authorizer.Decision;
 import org.milena.broker.authorizer.Operation;
 import org.milena.broker.authorizer.Principal;
-import org.milena.broker.authorizer.Principal.Origin;
 import org.milena.broker.authorizer.Resource;
+import org.milena.broker.authorizer.Roles;
 
 /**
- * Authorizes users of the console and the REST API: the role decides on the operation, and the user's prefixes decide on the resource. Kafka clients
- * and applications in the server may do everything.
+ * The rights of roles: the role decides on the operation, and the user's prefixes decide on the resource. The same table serves the console, the REST
+ * API and Kafka clients that have logged in as a stored user. It knows no ACLs; {@link org.milena.broker.authorizer.AclAuthorizer} adds them.
  *
  * <p>Thread-safe. The user is looked up for each decision, so a changed role applies at once. A missing role is reported as
  * CLUSTER_AUTHORIZATION_FAILED, whatever the resource.
  */
-public final class RoleAuthorizer implements Authorizer {
+public final class RoleAuthorizer implements Roles {
 
-    private final Function<String, Optional<User>> users;
+    private final Function<Principal, Optional<User>> users;
+    private final LongSupplier version;
 
-    /** @param users finds a user by name, in memory */
-    public RoleAuthorizer(Function<String, Optional<User>> users) {
+    /** @param users finds the user whose role applies to a principal, in memory */
+    public RoleAuthorizer(Function<Principal, Optional<User>> users, LongSupplier version) {
         this.users = users;
+        this.version = version;
     }
 
     @Override
-    public boolean allowsEverything(Principal principal) {
-        return principal.origin() == Origin.CLIENT || principal.origin() == Origin.APPLICATION;
+    public User userOf(Principal principal) {
+        return principal.isAnonymous() ? null : principal.user() != null ? principal.user() : users.apply(principal).orElse(null);
+    }
+
+    @Override
+    public long version() {
+        return version.getAsLong();
+    }
+
+    /** On the Kafka port a reader also joins groups and commits their offsets. No role writes to internal topics, which the console cannot either. */
+    @Override
+    public boolean grants(User user, Operation operation, Resource resource) {
+        if (operation == Operation.WRITE && resource.type() == ResourceType.TOPIC && resource.name() != null && Topic.isInternal(resource.name())) {
+            return false;
+        }
+        boolean consumes = operation == Operation.ALTER_OFFSETS || operation == Operation.READ && resource.type() == ResourceType.GROUP;
+        return user.role().includes(consumes ? Role.READER : requiredRole(operation, resource.type()))
+                && authorizeByLimits(user, operation, resource).isAllowed();
     }
 
     @Override
     public Decision authorize(Principal principal, Operation operation, Resource resource) {
-        if (operation.changesSecurity() && principal.origin() == Origin.CLIENT) {
-            if (principal.isAnonymous() || principal.source() != Principal.Source.STORED_USER) {
-                return Decision.denied(Resource.CLUSTER, "Only an administrator may change security settings");
-            }
-        } else if (allowsEverything(principal)) {
-            return Decision.ALLOWED;
-        }
-        User user = user(principal);
+        User user = userOf(principal);
         if (user == null) {
             return Decision.denied(Resource.CLUSTER, Refusals.unknown(principal.name()));
         }
@@ -51,6 +63,10 @@ public final class RoleAuthorizer implements Authorizer {
         if (!user.role().includes(required)) {
             return Decision.denied(Resource.CLUSTER, Refusals.needs(user, required));
         }
+        return authorizeByLimits(user, operation, resource);
+    }
+
+    private static Decision authorizeByLimits(User user, Operation operation, Resource resource) {
         if (!user.isLimited()) {
             return Decision.ALLOWED;
         }
@@ -64,11 +80,7 @@ public final class RoleAuthorizer implements Authorizer {
     /** Brokers read changed users from the database about once a second, so the receiver may not know this user or role yet. */
     @Override
     public Principal forForwarding(Principal principal) {
-        return allowsEverything(principal) ? principal : principal.withUser(user(principal));
-    }
-
-    private User user(Principal principal) {
-        return principal.user() != null ? principal.user() : users.apply(principal.name()).orElse(null);
+        return principal.withUser(userOf(principal));
     }
 
     private static Role requiredRole(Operation operation, ResourceType type) {

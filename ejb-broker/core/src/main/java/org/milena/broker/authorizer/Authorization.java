@@ -6,6 +6,15 @@ import org.milena.broker.api.operation.NameLimits;
 /** An authorizer bound to the principal of a connection or request. */
 public record Authorization(Authorizer authorizer, Principal principal) {
 
+    public Authorization {
+        authorizer = authorizer.forPrincipal(principal);
+    }
+
+    /** See {@link Authorizer#isEnforced}. */
+    public boolean isEnforced() {
+        return authorizer.isEnforced(principal);
+    }
+
     /** See {@link Authorizer#allowsEverything}. */
     public boolean allowsEverything() {
         return authorizer.allowsEverything(principal);
@@ -27,6 +36,11 @@ public record Authorization(Authorizer authorizer, Principal principal) {
     /** See {@link Authorizer#allows}. */
     public boolean allows(Operation operation, Resource resource) {
         return authorizer.allows(principal, operation, resource);
+    }
+
+    /** See {@link Authorizer#wouldAllow}. */
+    public boolean wouldAllow(Operation operation, Resource resource) {
+        return authorizer.wouldAllow(principal, operation, resource);
     }
 
     /** The topics and groups that the principal may see in a list; {@link NameLimits#NONE} if it may describe all. */

@@ -31,6 +31,21 @@ public interface Authorizer {
         return authorize(principal, operation, resource).isAllowed();
     }
 
+    /** The decision under enforcement, whatever the mode, and without a record. For the first of two alternative permissions. */
+    default boolean wouldAllow(Principal principal, Operation operation, Resource resource) {
+        return allows(principal, operation, resource);
+    }
+
+    /** False while the principal's denials are at most recorded. Its responses must then be the same as without an authorizer. */
+    default boolean isEnforced(Principal principal) {
+        return true;
+    }
+
+    /** An equivalent authorizer for repeated decisions about one principal, which may cache them. */
+    default Authorizer forPrincipal(Principal principal) {
+        return this;
+    }
+
     /**
      * True only if no operation is denied to the principal, except those that {@linkplain Operation#changesSecurity change security}. Called for
      * every produce and fetch request, so it must not allocate.

@@ -42,11 +42,14 @@ public final class TopicAuthorization {
     /**
      * For a topic that the request identifies by its id.
      *
-     * @param resolvedName null if the id is unknown, which fails with UNKNOWN_TOPIC_ID
+     * @param resolvedName null if the id is unknown, which fails with UNKNOWN_TOPIC_ID if ACLs are enforced
      * @throws org.apache.kafka.common.errors.AuthorizationException without a reason, which could reveal the topic's name
      */
     public void requireById(String resolvedName) {
         if (resolvedName == null) {
+            if (!authorization.isEnforced()) {
+                return;
+            }
             throw new UnknownTopicIdException("This server does not host this topic id.");
         }
         Decision decision = decide(resolvedName);

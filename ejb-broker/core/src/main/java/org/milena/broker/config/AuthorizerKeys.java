@@ -1,11 +1,59 @@
 package org.milena.broker.config;
 
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.ConfigDef.Type;
+import org.apache.kafka.common.config.ConfigException;
+import org.milena.broker.api.security.AclMode;
+
 /** The broker keys for ACLs and super users. */
-final class AuthorizerKeys {
+public final class AuthorizerKeys {
+
+    public static final String MODE = "milena.acl.mode";
+    public static final String ALLOW_EVERYONE = "allow.everyone.if.no.acl.found";
+    private static final String CLASS_NAME = "authorizer.class.name";
+    private static final String SUPER_USERS = "super.users";
 
     private AuthorizerKeys() {
     }
 
     static void define(ConfigKeys keys) {
+        keys.securityKey(MODE, Type.STRING, null).oneOf("off", "shadow", "enforce").clusterWide().high()
+                .add("What ACLs do to Kafka clients: off serves every request, shadow also records what would be denied, and enforce denies it. "
+                        + "If it is not set, the mode is enforce with authorizer.class.name, and otherwise off.");
+        keys.securityKey(CLASS_NAME, Type.STRING, "")
+                .oneOf("", "org.apache.kafka.metadata.authorizer.StandardAuthorizer", "kafka.security.authorizer.AclAuthorizer").low()
+                .add("Either of Kafka's authorizers makes enforce the default of " + MODE + ". No class is loaded.");
+        keys.securityKey(SUPER_USERS, Type.STRING, "").check(ConfigDef.LambdaValidator.with(AuthorizerKeys::checkPrincipals,
+                        () -> "principals such as User:name, separated by semicolons"))
+                .add("The principals that may do everything on the Kafka port, whatever the ACLs say. Users with the administrator role may, too.");
+        keys.securityKey(ALLOW_EVERYONE, Type.BOOLEAN, "false")
+                .add("Whether every principal may use a resource that no ACL of any principal matches.");
+    }
+
+    private static void checkPrincipals(String key, Object value) {
+        for (String principal : principals((String) value)) {
+            if (principal.indexOf(':') < 1) {
+                throw new ConfigException(key, value, principal + " has no type. Write it as User:" + principal);
+            }
+        }
+    }
+
+    private static List<String> principals(String text) {
+        return Stream.of(text.split(";")).map(String::trim).filter(principal -> !principal.isEmpty()).toList();
+    }
+
+    public static AclMode mode(BrokerConfig config) {
+        String mode = config.text(MODE);
+        if (mode != null) {
+            return AclMode.valueOf(mode.toUpperCase(Locale.ROOT));
+        }
+        return config.text(CLASS_NAME).isEmpty() ? AclMode.OFF : AclMode.ENFORCE;
+    }
+
+    public static List<String> superUsers(BrokerConfig config) {
+        return principals(config.text(SUPER_USERS));
     }
 }

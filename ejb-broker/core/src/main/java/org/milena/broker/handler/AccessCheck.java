@@ -37,11 +37,13 @@ public final class AccessCheck<R> {
 
     private final Authorization authorization;
     private final short version;
+    private final boolean forwarded;
     private final List<Consumer<R>> refusals = new ArrayList<>();
     private Function<ApiException, R> errorResponse;
 
-    AccessCheck(Authorization authorization, short version) {
+    AccessCheck(Authorization authorization, short version, boolean forwarded) {
         this.authorization = authorization;
+        this.forwarded = forwarded;
         this.version = version;
     }
 
@@ -61,22 +63,34 @@ public final class AccessCheck<R> {
         return authorization.principal().origin() != Principal.Origin.CLIENT;
     }
 
-    /** For the first of two alternative permissions, whose absence is not a denial. */
-    public boolean allows(Operation operation, Resource resource) {
-        return authorization.allows(operation, resource);
+    /** See {@link Authorization#isEnforced}. */
+    public boolean isEnforced() {
+        return authorization.isEnforced();
     }
 
+    /** For the first of two alternative permissions, whose absence is not a denial. It is decided as if ACLs were enforced. */
+    public boolean allows(Operation operation, Resource resource) {
+        return authorization.wouldAllow(operation, resource);
+    }
+
+    /** In shadow mode, only the first broker of a forwarded request records a denial. */
     public Decision authorize(Operation operation, Resource resource) {
-        return authorization.authorize(operation, resource);
+        return forwarded && authorization.allows(operation, resource) ? Decision.ALLOWED : authorization.authorize(operation, resource);
     }
 
     /** @param name null for a topic id that this broker does not know. That is refused here, because the id might be known by the time it is used */
     public Decision authorizeTopic(Operation operation, String name) {
-        return name == null && !isAllOrNothing() ? UNKNOWN_TOPIC_ID : authorize(operation, Resource.topic(name));
+        if (name == null && !isAllOrNothing()) {
+            return isEnforced() ? UNKNOWN_TOPIC_ID : Decision.ALLOWED;
+        }
+        return authorize(operation, Resource.topic(name));
     }
 
     public void require(Operation operation, Resource resource) {
-        authorization.require(operation, resource);
+        Decision decision = authorize(operation, resource);
+        if (!decision.isAllowed()) {
+            throw decision.exception();
+        }
     }
 
     /** Without any name, the operation must be allowed on some topic. */

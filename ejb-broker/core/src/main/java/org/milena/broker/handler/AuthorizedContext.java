@@ -22,7 +22,7 @@ final class AuthorizedContext<Q extends ApiMessage, R extends ApiMessage> extend
         super(context);
         this.api = api;
         this.request = request;
-        this.check = new AccessCheck<>(context.authorization(), context.apiVersion());
+        this.check = new AccessCheck<>(context.authorization(), context.apiVersion(), context.member() >= 0);
     }
 
     /** Removes the denied entries from the request. Returns false if the whole request is denied; the response has then been sent. */
@@ -44,7 +44,7 @@ final class AuthorizedContext<Q extends ApiMessage, R extends ApiMessage> extend
     @Override
     @SuppressWarnings("unchecked")
     public void reply(ApiMessage response) {
-        send(() -> api.filter().apply((R) response, new Redactor(authorization())));
+        send(() -> check.isEnforced() ? api.filter().apply((R) response, new Redactor(authorization())) : (R) response);
     }
 
     /** The error applies to the entries that the handler was given; the denied ones keep their own. */

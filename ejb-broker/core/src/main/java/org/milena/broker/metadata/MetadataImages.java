@@ -32,10 +32,10 @@ public final class MetadataImages {
         for (MetadataKind kind : MetadataKinds.all()) {
             next = kind.apply(next, changes);
         }
-        return withBrokers(next, controllerId, brokers);
+        return withBrokers(AclMetadata.apply(next, next.version(), changes.acls()), controllerId, brokers);
     }
 
-    /** The image from which a standalone broker starts: all resources of the snapshot, and no topics until they are reconciled with the logs. */
+    /** The image from which a broker starts: all resources of the snapshot, and no topics until they are reconciled with the logs. */
     public static MetadataImage withoutTopics(Snapshot snapshot, long version, String clusterId, int controllerId, List<BrokerImage> brokers) {
         Resources resources = Resources.decode(snapshot.configs());
         return new MetadataImage(version, clusterId, controllerId, List.copyOf(brokers), Map.of(), Map.of(), Underway.NOTHING, resources);

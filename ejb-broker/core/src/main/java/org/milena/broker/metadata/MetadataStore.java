@@ -137,10 +137,17 @@ public interface MetadataStore {
      * @param whole    this is all there is, and what is not named is gone; so it is for 0, and may be for whoever has missed very many changes
      * @param topics   were made or changed since: each whole, with all its partitions and settings
      * @param gone     topics that were deleted since
-     * @param settings all that are not topics' (type → name → key → value) if any of them changed since, else null
+     * @param settings all that are not topics' (type → name → key → value) if any of them changed since, else null. A store may
+     *                 report a change of ACLs in {@code acls} instead
      * @param deleted  ids of all topics that are gone, while their logs may not be
+     * @param acls     the entries of {@link AclMetadata} that changed since, with null for a deleted one; empty if there are {@code settings}
      */
     record Changes(long changes, boolean whole, List<TopicRow> topics, Set<Uuid> gone, Map<String, Map<String, Map<String, String>>> settings,
-                   Set<Uuid> deleted) {
+                   Set<Uuid> deleted, Map<String, String> acls) {
+
+        public Changes(long changes, boolean whole, List<TopicRow> topics, Set<Uuid> gone, Map<String, Map<String, Map<String, String>>> settings,
+                       Set<Uuid> deleted) {
+            this(changes, whole, topics, gone, settings, deleted, Map.of());
+        }
     }
 }

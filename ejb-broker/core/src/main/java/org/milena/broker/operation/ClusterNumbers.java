@@ -66,7 +66,8 @@ final class ClusterNumbers {
                 .thenApply(answers -> answers.stream().flatMap(answer -> StalledMessages.followers(answer).stream()).toList());
     }
 
-    private CompletableFuture<List<Struct>> ask(PrivateApiKey key) {
+    /** The responses of the brokers that have sent one in time. */
+    CompletableFuture<List<Struct>> ask(PrivateApiKey key) {
         List<CompletableFuture<Struct>> asked = metadata.get().brokers().stream().filter(broker -> broker.id() != self).map(broker ->
                 peers.send(broker.id(), key, new Struct(StatisticsSchemas.REQUEST)).exceptionally(unreachable -> null)).toList();
         if (asked.isEmpty()) {

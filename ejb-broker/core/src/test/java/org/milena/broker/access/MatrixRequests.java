@@ -40,10 +40,12 @@ import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 import org.milena.broker.group.OffsetReset;
 import org.milena.broker.handler.group.OffsetResetMessages;
 import org.milena.broker.handler.offsets.BacklogMessages;
+import org.milena.broker.handler.transaction.BranchMessages;
 import org.milena.broker.handler.transaction.OperatorMessages;
 import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.StructMessage;
 import org.milena.protocol.schema.XaAdminSchemas;
+import org.milena.protocol.schema.XaBranchSchemas;
 
 /** The requests of {@link RoleMatrixTest}, by the name of their row. Only resources named "own" are within the prefixes of the limited users. */
 final class MatrixRequests {
@@ -168,6 +170,7 @@ final class MatrixRequests {
         addBoth("transaction", name -> findCoordinator(CoordinatorType.TRANSACTION, name));
         addBoth("transaction", name -> new DescribeTransactionsRequestData().setTransactionalIds(List.of(name)));
         addBoth("transaction", name -> new InitProducerIdRequestData().setTransactionalId(name));
+        requests.put("XaBranches", new StructMessage(PrivateApiKey.XA_BRANCHES, BranchMessages.request(XaBranchSchemas.Action.RECOVER, OWN)));
         add("idempotent", new InitProducerIdRequestData().setTransactionalId(null));
         addBoth("topic", name -> new WriteTxnMarkersRequestData().setMarkers(List.of(new WriteTxnMarkersRequestData.WritableTxnMarker()
                 .setTopics(List.of(new WriteTxnMarkersRequestData.WritableTxnMarkerTopic().setName(name))))));

@@ -24,7 +24,7 @@ class StoredAuditTest {
 
     private final InMemoryAccessStore store = new InMemoryAccessStore();
     private final List<Runnable> later = new ArrayList<>();
-    private final StoredAudit audit = new StoredAudit(store, new RoleAuthorizer(StoredAuditTest::user), later::add);
+    private final StoredAudit audit = new StoredAudit(store, new RoleAuthorizer(principal -> user(principal.name()), () -> 0), later::add);
 
     private static Optional<User> user(String name) {
         return switch (name) {

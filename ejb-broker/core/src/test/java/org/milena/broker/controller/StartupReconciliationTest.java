@@ -25,6 +25,7 @@ import org.milena.broker.controller.recovery.StartupReconciliation;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.testing.Logged;
+import org.milena.broker.testing.TestAuthorizers;
 
 class StartupReconciliationTest {
 
@@ -156,7 +157,7 @@ class StartupReconciliationTest {
         resource.configs().add(new IncrementalAlterConfigsRequestData.AlterableConfig().setName(key).setValue(value));
         IncrementalAlterConfigsRequestData request = new IncrementalAlterConfigsRequestData();
         request.resources().add(resource);
-        assertThat(broker.admin.incrementalAlterConfigs(request).join().responses().get(0).errorMessage()).isNull();
+        assertThat(broker.admin.incrementalAlterConfigs(request, TestAuthorizers.UNRESTRICTED).join().responses().get(0).errorMessage()).isNull();
     }
 
     @Test

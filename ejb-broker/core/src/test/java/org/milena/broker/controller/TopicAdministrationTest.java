@@ -40,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.config.ConfigChange.OpType;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.OutcomeUnknownException;
+import org.milena.broker.testing.TestAuthorizers;
 
 @Timeout(60)
 class TopicAdministrationTest {
@@ -273,7 +274,8 @@ class TopicAdministrationTest {
         AlterConfigsResource topic = new AlterConfigsResource().setResourceType(ConfigResource.Type.TOPIC.id()).setResourceName("t");
         topic.configs().add(new AlterableConfig().setName("retention.ms").setConfigOperation(OpType.DELETE.id()));
         back.resources().add(topic);
-        assertThat(broker.admin.incrementalAlterConfigs(back).join().responses()).allMatch(response -> response.errorCode() == 0);
+        assertThat(broker.admin.incrementalAlterConfigs(back, TestAuthorizers.UNRESTRICTED).join().responses())
+                .allMatch(response -> response.errorCode() == 0);
         assertThat(broker.store.load().topics()).singleElement().satisfies(row -> assertThat(row.configs()).isEmpty());
     }
 

@@ -21,6 +21,7 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.NotControllerException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicIdException;
+import org.milena.broker.metadata.AclMetadata;
 import org.milena.broker.metadata.MetadataStore;
 import org.milena.broker.metadata.OutcomeUnknownException;
 import org.milena.persistence.ClusterRepository;
@@ -230,6 +231,8 @@ public final class DatabaseMetadataStore implements MetadataStore {
             new ConfigRepository(turn.entities()).alter(type, name, changes);
             if (type.equals(TOPIC)) {
                 new TopicRepository(turn.entities()).named(name).ifPresent(topic -> turn.changed(topic.getId()));
+            } else if (type.equals(AclMetadata.TYPE)) { // logged by id like topics, so that followers read only these rows
+                changes.keySet().forEach(key -> turn.changed(UUID.fromString(key)));
             } else {
                 turn.changedSettings();
             }

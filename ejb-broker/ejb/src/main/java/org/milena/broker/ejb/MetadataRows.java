@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.Uuid;
+import org.milena.broker.metadata.AclMetadata;
 import org.milena.broker.metadata.MetadataStore.Changes;
 import org.milena.broker.metadata.MetadataStore.PartitionRow;
 import org.milena.broker.metadata.MetadataStore.Snapshot;
@@ -49,7 +50,19 @@ record MetadataRows(EntityManager entities) {
         List<TopicRow> topics = changed.isEmpty() ? List.of() : topics(changed);
         Set<Uuid> gone = changed.stream().map(MetadataRows::kafka).collect(Collectors.toCollection(HashSet::new));
         topics.forEach(topic -> gone.remove(topic.id()));
-        return new Changes(now.getChanges(), false, topics, gone, changes.stream().anyMatch(Change::isSettings) ? settings() : null, deleted());
+        boolean settings = changes.stream().anyMatch(Change::isSettings);
+        return new Changes(now.getChanges(), false, topics, gone, settings ? settings() : null, deleted(), settings ? Map.of() : acls(gone));
+    }
+
+    /**
+     * The change log does not say whether an id is a topic's or an ACL's. Each id that names no topic is reported as both a deleted topic and a
+     * changed ACL, and a follower ignores the deletion of something that it does not have.
+     */
+    private Map<String, String> acls(Set<Uuid> ids) {
+        ConfigRepository configs = new ConfigRepository(entities);
+        Map<String, String> entries = new HashMap<>();
+        ids.stream().map(id -> java(id).toString()).forEach(key -> entries.put(key, configs.value(AclMetadata.TYPE, AclMetadata.NAME, key)));
+        return entries;
     }
 
     private Changes whole(long changes) {

@@ -4,11 +4,12 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.ListQuery;
+import org.milena.broker.api.operation.NameLimits;
 import org.milena.broker.api.operation.Page;
 
 /**
- * ACLs, their mode and their denials. Every operation needs the administrator role, and works in every mode. No method blocks or throws: a stage
- * fails with an {@link org.milena.broker.api.operation.OperationException}.
+ * ACLs, their mode and their denials. Every operation but {@link #visibleNames} needs the administrator role, and all work in every mode. No
+ * method blocks or throws: a stage fails with an {@link org.milena.broker.api.operation.OperationException}.
  */
 public interface AclOperations {
 
@@ -35,4 +36,7 @@ public interface AclOperations {
      * that user's role applies.
      */
     CompletionStage<Verdict> check(Caller caller, Access access);
+
+    /** The topics and groups that a user of any role may see in lists: those within the user's prefixes that no enforced DENY hides. */
+    NameLimits visibleNames(Caller caller);
 }

@@ -7,9 +7,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
+import org.milena.broker.config.ConfigChange;
 import org.milena.broker.controller.context.AdminContext;
 import org.milena.broker.log.LogDirectory;
+import org.milena.broker.metadata.AclMetadata;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataKinds;
 import org.milena.broker.metadata.MetadataStore.Snapshot;
@@ -19,7 +23,7 @@ import org.milena.broker.metadata.ResourceKind.Backup;
 /**
  * Keeps a copy of every kind of metadata that is declared with {@link Backup#LOG_DIRS}, such as dynamic broker configs, in each log directory,
  * together with the incarnation that wrote it. A database that is new or older than the logs is restored from this copy at startup: stale retention
- * configs, for example, would delete records.
+ * configs, for example, would delete records. Every broker renews its copy whenever ACLs or security configs change ({@link SecurityBackup}).
  */
 public final class SettingsBesideLogs {
 
@@ -34,12 +38,14 @@ public final class SettingsBesideLogs {
     private static final int UNSEEN = 1_000;
 
     private final AdminContext context;
+    private final Set<LogDirectory> pending = ConcurrentHashMap.newKeySet();
     private volatile long incarnation;
     private volatile boolean member;
     private volatile long changes;
     private long lastStart;
     private long lastChanges;
     private boolean databaseIsOlder;
+    private boolean securityWasOlder;
 
     public SettingsBesideLogs(AdminContext context) {
         this.context = context;
@@ -60,6 +66,11 @@ public final class SettingsBesideLogs {
         member = asMember;
         long above = lastStart + (asMember && databaseIsOlder ? UNSEEN : 0);
         incarnation = context.store().newIncarnation(context.config().get().nodeId(), above);
+        context.cache().addListener((before, after) -> {
+            if (AclMetadata.mayHaveChanged(before, after)) {
+                save();
+            }
+        });
         save();
         return incarnation;
     }
@@ -73,20 +84,35 @@ public final class SettingsBesideLogs {
                 || lastChanges > 0 && context.store().changesSince(lastChanges).changes() < lastChanges;
         Snapshot known = context.store().load();
         boolean isNew = known.equals(NOTHING);
-        if (!isNew && !databaseIsOlder) {
-            return known;
-        }
         Map<String, Map<String, Map<String, String>>> saved = new HashMap<>(context.logs().savedSettings());
         saved.remove(INCARNATION);
-        if (!isNew) {
+        securityWasOlder = SecurityBackup.revision(known.configs()) < SecurityBackup.revision(saved);
+        if (!isNew && !databaseIsOlder && !securityWasOlder) {
+            return known;
+        }
+        Map<String, Map<String, Map<String, String>>> restored =
+                SecurityBackup.merge(isNew || databaseIsOlder ? saved : known.configs(), securityWasOlder ? saved : known.configs());
+        saved.remove(AclMetadata.TYPE); // too many for a log line
+        if (!isNew && databaseIsOlder) {
             LOG.log(ERROR, "The database is older than the log directories: it has not seen their last start, or what followed. Settings "
                     + "that were saved in the log directories count, and topics that were deleted meanwhile are back without records: {0}", saved);
-            remove(known.configs());
-        } else if (!saved.isEmpty()) {
+        } else if (isNew && !saved.isEmpty()) {
             LOG.log(WARNING, "The database knows nothing yet: it takes the dynamic settings that were saved in the log directories: {0}", saved);
         }
-        saved.forEach((type, byName) -> byName.forEach((name, settings) -> context.store().alterConfigs(type, name, settings)));
+        if (securityWasOlder) {
+            LOG.log(WARNING, "The database lacks the latest ACLs or security configs, so they are restored from the log directories. Start all "
+                    + "brokers, since another may have a later copy, and then review the ACLs");
+        }
+        copiedKinds().forEach(kind -> replace(kind.type(), known.configs().getOrDefault(kind.type(), Map.of()),
+                restored.getOrDefault(kind.type(), Map.of())));
         return context.store().load();
+    }
+
+    /** Called after {@link #load} in a cluster. If it has restored ACLs, the controller's epoch ends, so that running brokers reload them. */
+    public void announceRestoredSecurity() {
+        if (securityWasOlder) {
+            context.store().countAbove(0, 0);
+        }
     }
 
     /** A member of a cluster stops; the next start knows by this number whether the database is older. */
@@ -113,32 +139,45 @@ public final class SettingsBesideLogs {
         return MetadataKinds.resources().stream().filter(kind -> kind.backup() == Backup.LOG_DIRS).toList();
     }
 
-    /** Those of topics are beside each topic's logs, and not here. */
-    private void remove(Map<String, Map<String, Map<String, String>>> configs) {
-        for (ResourceKind<?, ?> kind : copiedKinds()) {
-            configs.getOrDefault(kind.type(), Map.of()).forEach((name, settings) -> {
-                Map<String, String> none = new HashMap<>();
-                settings.keySet().forEach(key -> none.put(key, null));
-                context.store().alterConfigs(kind.type(), name, none);
-            });
+    /** Writes only the differences, so that a running broker never finds an unchanged entry missing. */
+    private void replace(String type, Map<String, Map<String, String>> stored, Map<String, Map<String, String>> wanted) {
+        Set<String> names = new TreeSet<>(stored.keySet());
+        names.addAll(wanted.keySet());
+        for (String name : names) {
+            Map<String, String> difference = ConfigChange.difference(stored.getOrDefault(name, Map.of()), wanted.getOrDefault(name, Map.of()));
+            if (!difference.isEmpty()) {
+                context.store().alterConfigs(type, name, difference);
+            }
         }
     }
 
-    /** Writes the image's into each directory, in its own time: the database has the truth, so nobody waits, nor fails with it. */
+    /**
+     * Writes the image's into each directory, in its own time: the database has the truth, so nobody waits, nor fails with it. All calls that are
+     * made while a directory's write is waiting share that write.
+     */
     void save() {
+        for (LogDirectory directory : context.logs().directories()) {
+            try {
+                if (pending.add(directory)) {
+                    context.disks().apply(directory).execute(() -> {
+                        pending.remove(directory);
+                        save(directory, copy());
+                    });
+                }
+            } catch (RejectedExecutionException e) {
+                LOG.log(WARNING, "The broker is stopping: dynamic settings are not saved in " + directory.path());
+            }
+        }
+    }
+
+    private Map<String, Map<String, Map<String, String>>> copy() {
         Map<String, Map<String, Map<String, String>>> settings = new HashMap<>();
         MetadataImage image = context.image();
         copiedKinds().forEach(kind -> settings.put(kind.type(), kind.encode(image)));
         settings.put(INCARNATION, Map.of("", member
                 ? Map.of(INCARNATION, String.valueOf(incarnation), MEMBER, "true", CHANGES, String.valueOf(changes))
                 : Map.of(INCARNATION, String.valueOf(incarnation))));
-        for (LogDirectory directory : context.logs().directories()) {
-            try {
-                context.disks().apply(directory).execute(() -> save(directory, settings));
-            } catch (RejectedExecutionException e) {
-                LOG.log(WARNING, "The broker is stopping: dynamic settings are not saved in " + directory.path());
-            }
-        }
+        return settings;
     }
 
     private void save(LogDirectory directory, Map<String, Map<String, Map<String, String>>> settings) {

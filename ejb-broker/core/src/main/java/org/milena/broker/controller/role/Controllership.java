@@ -31,6 +31,7 @@ import org.milena.broker.controller.partition.StateChangeLog;
 import org.milena.broker.controller.partition.UncleanElections;
 import org.milena.broker.controller.placement.BrokerSizes;
 import org.milena.broker.controller.role.ControllerState.Recovering;
+import org.milena.broker.metadata.AclMetadata;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.replication.InSyncChange;
 import org.milena.broker.replication.PartitionReports;
@@ -274,9 +275,10 @@ public final class Controllership implements Membership.Part, InSyncChange.Propo
         channel.propose(change);
     }
 
-    /** The controller notifies the other brokers of each change to topics, so that they need not wait for their next heartbeat. */
+    /** The controller notifies the other brokers of each change to topics or ACLs, so that they need not wait for their next heartbeat. */
     public void onImagePublished(MetadataImage before, MetadataImage after) {
-        if (after.controllerId() == start.brokerId() && (before.topicsById() != after.topicsById() || before.underway() != after.underway())) {
+        if (after.controllerId() == start.brokerId() && (before.topicsById() != after.topicsById() || before.underway() != after.underway()
+                || AclMetadata.mayHaveChanged(before, after))) {
             notifyBrokers(after);
         }
     }

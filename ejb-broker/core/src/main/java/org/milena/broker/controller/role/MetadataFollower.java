@@ -51,7 +51,7 @@ final class MetadataFollower {
         }
         highestChange = stored.changes();
         Changes visible = new Changes(stored.changes(), stored.whole(), stored.topics().stream().map(formerRoles::without).toList(), stored.gone(),
-                stored.settings(), stored.deleted());
+                stored.settings(), stored.deleted(), stored.acls());
         Set<Uuid> newlyDeleted = new HashSet<>(stored.deleted());
         newlyDeleted.removeAll(deletedTopics);
         context.broker().removeUnseen(newlyDeleted);

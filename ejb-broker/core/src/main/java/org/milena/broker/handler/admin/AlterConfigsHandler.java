@@ -68,6 +68,6 @@ final class AlterConfigsHandler implements RequestHandler<AlterConfigsRequestDat
 
     @Override
     public void handle(RequestContext context, AlterConfigsRequestData request) {
-        Replies.reply(context, administration.alterConfigs(request));
+        Replies.reply(context, administration.alterConfigs(request, context.authorization()));
     }
 }

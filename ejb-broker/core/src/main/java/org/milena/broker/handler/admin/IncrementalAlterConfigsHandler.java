@@ -80,6 +80,6 @@ final class IncrementalAlterConfigsHandler implements RequestHandler<Incremental
 
     @Override
     public void handle(RequestContext context, IncrementalAlterConfigsRequestData request) {
-        Replies.reply(context, administration.incrementalAlterConfigs(request));
+        Replies.reply(context, administration.incrementalAlterConfigs(request, context.authorization()));
     }
 }

@@ -11,6 +11,7 @@ import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData.OffsetFo
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.authorizer.Operation;
+import org.milena.broker.authorizer.Resource;
 import org.milena.broker.handler.AccessCheck;
 import org.milena.broker.handler.AccessRule;
 import org.milena.broker.handler.Api;
@@ -50,6 +51,9 @@ public final class OffsetForLeaderEpochHandler implements RequestHandler<OffsetF
     }
 
     private static void authorize(OffsetForLeaderEpochRequestData request, AccessCheck<OffsetForLeaderEpochResponseData> check) {
+        if (check.allows(Operation.CLUSTER_ACTION, Resource.CLUSTER)) {
+            return;
+        }
         check.retainTopics(Operation.DESCRIBE, request.topics(), OffsetForLeaderTopic::topic, (response, topic, denial) -> response.topics().add(
                 new OffsetForLeaderTopicResult().setTopic(topic.topic()).setPartitions(topic.partitions().stream().map(partition ->
                         new EpochEndOffset().setPartition(partition.partition()).setErrorCode(denial.error().code())).toList())));

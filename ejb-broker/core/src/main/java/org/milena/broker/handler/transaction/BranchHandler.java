@@ -3,8 +3,8 @@ package org.milena.broker.handler.transaction;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.types.Struct;
-import org.apache.kafka.common.resource.ResourceType;
 import org.milena.broker.authorizer.Authorization;
 import org.milena.broker.authorizer.Operation;
 import org.milena.broker.authorizer.Resource;
@@ -17,11 +17,12 @@ import org.milena.broker.handler.RequestHandler;
 import org.milena.broker.handler.ResponseFilter;
 import org.milena.broker.handler.Routing;
 import org.milena.broker.handler.Throttling;
+import org.milena.broker.handler.TopicIds;
 import org.milena.broker.handler.audit.Audit;
+import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.transaction.BranchContent;
 import org.milena.broker.transaction.BranchCoordinator;
 import org.milena.broker.transaction.BranchRequest;
-import org.milena.broker.transaction.RecoveredBranch;
 import org.milena.broker.transaction.XaAnswer;
 import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.StructMessage;
@@ -36,8 +37,10 @@ public final class BranchHandler implements RequestHandler<StructMessage> {
     private final BranchCoordinator branches;
     private final BranchReplies replies;
     private final NameClaims names;
+    private final Supplier<MetadataImage> metadata;
 
-    BranchHandler(BranchCoordinator branches, NameClaims names, BranchListener metrics) {
+    BranchHandler(BranchCoordinator branches, NameClaims names, Supplier<MetadataImage> metadata, BranchListener metrics) {
+        this.metadata = metadata;
         this.branches = branches;
         this.names = names;
         this.replies = new BranchReplies(PrivateApiKey.XA_BRANCHES, BranchMessages::response, metrics);
@@ -46,7 +49,7 @@ public final class BranchHandler implements RequestHandler<StructMessage> {
     Api<StructMessage, StructMessage> api() {
         return new Api<>(ApiSpec.of(PrivateApiKey.XA_BRANCHES),
                 Routing.transactionCoordinator(BranchHandler::firstTransactionalId),
-                AccessRule.forClients(BranchHandler::authorize),
+                AccessRule.forClients(this::authorize),
                 ResponseFilter.none(),
                 Audit.none(),
                 Throttling.REQUEST,
@@ -58,21 +61,36 @@ public final class BranchHandler implements RequestHandler<StructMessage> {
     }
 
     /**
-     * The handler authorizes WRITE on the transactional id of each branch, and recovers only such branches. A refusal is reported as XAER_RMFAIL,
-     * because after any other error the transaction manager would give up a branch that is still in doubt.
+     * A request needs WRITE on the resource manager's name as a transactional id, and a vote also needs the topics and groups of its branches. A
+     * decision does not, and no branch remembers a principal, so a prepared branch stays recoverable whatever changes afterwards. A refusal is
+     * reported as XAER_RMFAIL, because after any other error the transaction manager would give up a branch that is still in doubt.
      */
-    private static void authorize(StructMessage request, AccessCheck<StructMessage> check) {
+    private void authorize(StructMessage request, AccessCheck<StructMessage> check) {
         check.refuseWith(refusal -> new StructMessage(request.api(), BranchMessages.response(XaAnswer.UNAVAILABLE)));
-        check.require(Operation.WRITE, Resource.any(ResourceType.TRANSACTIONAL_ID));
+        check.require(Operation.WRITE, Resource.transactionalId(BranchMessages.resourceManager(request.struct())));
+        Action action = BranchMessages.action(request.struct());
+        if (action == Action.PREPARE || action == Action.COMMIT_ONE_PHASE) {
+            BranchMessages.acknowledged(request.struct()).forEach(content -> authorize(content, check));
+        }
     }
 
+    private void authorize(BranchContent content, AccessCheck<StructMessage> check) {
+        if (content instanceof BranchContent.Offset offset) {
+            check.require(Operation.READ, Resource.group(offset.groupId()));
+            check.require(Operation.ALTER_OFFSETS, Resource.topic(offset.partition().topic()));
+        } else if (content instanceof BranchContent.Records records) {
+            String topic = TopicIds.nameOf(metadata.get(), records.topicId());
+            if (topic != null) { // the coordinator votes on a deleted topic
+                check.require(Operation.WRITE, Resource.topic(topic));
+            }
+        }
+    }
+
+    /** The connector names its transactional ids after the resource manager. Any other id needs a permission of its own. */
     private static boolean mayComplete(RequestContext context, BranchRequest branch) {
         Authorization caller = context.authorization();
-        return caller.allowsEverything() || caller.authorize(Operation.WRITE, Resource.transactionalId(branch.transactionalId())).isAllowed();
-    }
-
-    private static List<RecoveredBranch> recoverable(Authorization caller, List<RecoveredBranch> found) {
-        return found.stream().filter(branch -> caller.allows(Operation.WRITE, Resource.transactionalId(branch.request().transactionalId()))).toList();
+        return caller.allowsEverything() || branch.transactionalId().startsWith(branch.resourceManager() + "#")
+                || caller.authorize(Operation.WRITE, Resource.transactionalId(branch.transactionalId())).isAllowed();
     }
 
     @Override
@@ -107,8 +125,7 @@ public final class BranchHandler implements RequestHandler<StructMessage> {
     private void answer(RequestContext context, Action action, String resourceManager, boolean taken) {
         String request = BranchReplies.name("", action);
         if (action == Action.RECOVER && taken) {
-            replies.reply(context, request, branches.recover(resourceManager),
-                    found -> BranchMessages.response(recoverable(context.authorization(), found)));
+            replies.reply(context, request, branches.recover(resourceManager), BranchMessages::response);
         } else {
             replies.reply(context, request, taken ? XaAnswer.OK : XaAnswer.NAME_TAKEN);
         }

@@ -30,6 +30,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.types.Field;
@@ -82,6 +83,11 @@ public final class BranchMessages {
 
     static String process(Struct request) {
         return request.getString(PROCESS.name);
+    }
+
+    /** What was acknowledged of all the request's branches. */
+    static List<BranchContent> acknowledged(Struct request) {
+        return IntStream.range(0, request.getArray(BRANCHES.name).length).boxed().flatMap(branch -> acknowledged(request, branch).stream()).toList();
     }
 
     /** What was acknowledged of one of the request's branches. */

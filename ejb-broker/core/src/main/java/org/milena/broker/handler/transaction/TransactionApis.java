@@ -28,7 +28,7 @@ public final class TransactionApis {
                 .register(new WriteTxnMarkersHandler(coordinator, markers).api())
                 .register(new DescribeTransactionsHandler(coordinator).api())
                 .register(new ListTransactionsHandler(coordinator).api())
-                .register(new BranchHandler(coordinator.branches(), names, metrics).api())
+                .register(new BranchHandler(coordinator.branches(), names, metadata, metrics).api())
                 .register(new OperatorHandler(coordinator.branches(), clock, metrics).api());
     }
 }

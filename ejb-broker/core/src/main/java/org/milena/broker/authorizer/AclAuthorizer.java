@@ -1,0 +1,216 @@
+package org.milena.broker.authorizer;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.apache.kafka.common.resource.ResourceType;
+import org.milena.broker.acl.AclBindings;
+import org.milena.broker.acl.AclSet.Query;
+import org.milena.broker.api.access.Role;
+import org.milena.broker.api.access.User;
+import org.milena.broker.api.security.Access;
+import org.milena.broker.api.security.Acl;
+import org.milena.broker.api.security.AclMode;
+import org.milena.broker.api.security.Denial;
+import org.milena.broker.api.security.Verdict;
+import org.milena.broker.api.security.Verdict.Rule;
+import org.milena.broker.authorizer.DenialLog.Attempt;
+import org.milena.broker.authorizer.Principal.Origin;
+import org.milena.broker.time.BrokerClock;
+
+/**
+ * The authorizer of a broker. It combines super users, ACLs and roles, depending on where a request comes from:
+ *
+ * <ul>
+ * <li>A Kafka client is decided by the rules of {@link Rule}, in their order.
+ * <li>A user of the console or the REST API has exactly the rights of a role, less what a DENY takes away.
+ * <li>An application in the server may do everything.
+ * </ul>
+ *
+ * <p>The mode decides whether a denial by ACLs is ignored, recorded or enforced. Operations that {@linkplain Operation#changesSecurity change
+ * security} are enforced in every mode. Thread-safe: each decision reads one immutable {@link AclPolicy}.
+ */
+public final class AclAuthorizer implements Authorizer {
+
+    private static final Logger LOG = System.getLogger(DenialLog.CATEGORY);
+    private static final Verdict NEEDS_NO_ACL = new Verdict(Rule.NO_ACL_FOUND, null, null);
+    private static final Verdict BY_ROLE = new Verdict(Rule.ROLE, null, null);
+
+    private final Roles roles;
+    private final DenialLog denials;
+    private volatile AclPolicy policy;
+
+    public AclAuthorizer(Roles roles, AclPolicy policy, BrokerClock clock) {
+        this.roles = roles;
+        this.policy = policy;
+        this.denials = new DenialLog(clock);
+        logMode(AclMode.OFF);
+    }
+
+    /** Applies a policy to all further decisions. It is read under a lock, so that an older one never replaces a newer one. */
+    public synchronized void update(Supplier<AclPolicy> current) {
+        AclPolicy next = current.get();
+        AclMode before = policy.mode();
+        if (next.mode() != before || next.acls() != policy.acls()) { // the other components are static
+            policy = next;
+            logMode(before);
+        }
+    }
+
+    private void logMode(AclMode before) {
+        if (policy.mode() != before) {
+            LOG.log(Level.INFO, "The ACL mode is now {0}", policy.mode().name().toLowerCase(Locale.ROOT));
+        }
+    }
+
+    public AclPolicy policy() {
+        return policy;
+    }
+
+    public DenialLog denials() {
+        return denials;
+    }
+
+    long userVersion() {
+        return roles.version();
+    }
+
+    @Override
+    public Authorizer forPrincipal(Principal principal) {
+        return principal.origin() == Origin.CLIENT ? new CachingAuthorizer(this, principal) : this;
+    }
+
+    @Override
+    public boolean allowsEverything(Principal principal) {
+        return principal.origin() == Origin.APPLICATION
+                || principal.origin() == Origin.CLIENT && (policy.mode() == AclMode.OFF || asSuperUser(policy, principal) != null);
+    }
+
+    @Override
+    public boolean isEnforced(Principal principal) {
+        return principal.origin() != Origin.CLIENT || policy.mode() == AclMode.ENFORCE;
+    }
+
+    @Override
+    public Decision authorize(Principal principal, Operation operation, Resource resource) {
+        AclPolicy now = policy;
+        Decision byRole = byConsoleRole(principal, operation, resource);
+        if (!byRole.isAllowed() || modeOf(now, operation) == AclMode.OFF) {
+            return byRole;
+        }
+        return apply(now, verdict(now, principal, operation, resource), principal, operation, resource);
+    }
+
+    @Override
+    public boolean allows(Principal principal, Operation operation, Resource resource) {
+        return modeOf(policy, operation) == AclMode.ENFORCE ? wouldAllow(principal, operation, resource)
+                : byConsoleRole(principal, operation, resource).isAllowed();
+    }
+
+    @Override
+    public boolean wouldAllow(Principal principal, Operation operation, Resource resource) {
+        return byConsoleRole(principal, operation, resource).isAllowed() && verdict(policy, principal, operation, resource).isAllowed();
+    }
+
+    @Override
+    public Principal forForwarding(Principal principal) {
+        return roles.forForwarding(principal);
+    }
+
+    private Decision byConsoleRole(Principal principal, Operation operation, Resource resource) {
+        return isConsole(principal) ? roles.authorize(principal, operation, resource) : Decision.ALLOWED;
+    }
+
+    private static boolean isConsole(Principal principal) {
+        return principal.origin() == Origin.CONSOLE || principal.origin() == Origin.REST;
+    }
+
+    private static AclMode modeOf(AclPolicy policy, Operation operation) {
+        return operation.changesSecurity() ? AclMode.ENFORCE : policy.mode();
+    }
+
+    /** The decision under enforcement. For the console it presumes that the role allows the operation. */
+    Verdict verdict(AclPolicy now, Principal principal, Operation operation, Resource resource) {
+        Operation.Acl needed = operation.acl(resource).orElse(null);
+        if (needed == null || principal.origin() == Origin.APPLICATION) {
+            return NEEDS_NO_ACL;
+        }
+        if (operation.changesSecurity() && principal.isAnonymous()) {
+            return new Verdict(Rule.ANONYMOUS, null, null);
+        }
+        Rule superUser = asSuperUser(now, principal);
+        if (superUser != null) {
+            return new Verdict(superUser, null, null);
+        }
+        Query query = query(principal, needed);
+        Verdict verdict = isConsole(principal) ? now.findDeny(query, needed.resource()).orElse(BY_ROLE)
+                : now.decide(query, needed.resource(), () -> grantedByRole(principal, operation, resource));
+        // A role allows per topic what Kafka allows on the cluster, such as elections, so a DENY on the topic overrides it too.
+        return verdict.rule() == Rule.ROLE && !resource.equals(needed.resource())
+                ? now.findDeny(query(principal, new Operation.Acl(needed.operation(), resource)), resource).orElse(verdict) : verdict;
+    }
+
+    /** Null if the principal is no super user. */
+    Rule asSuperUser(AclPolicy now, Principal principal) {
+        if (now.superUsers().contains(principal.identity().toString())) {
+            return Rule.SUPER_USER;
+        }
+        User user = roles.userOf(principal);
+        return user != null && user.role() == Role.ADMINISTRATOR ? Rule.ADMINISTRATOR : null;
+    }
+
+    private boolean grantedByRole(Principal principal, Operation operation, Resource resource) {
+        User user = roles.userOf(principal);
+        return user != null && roles.grants(user, operation, resource);
+    }
+
+    private static Query query(Principal principal, Operation.Acl needed) {
+        return new Query(principal.identity().toString(), principal.host(), AclBindings.convert(needed.operation(), Acl.Operation.class),
+                AclBindings.convert(needed.resource().type(), Acl.ResourceType.class));
+    }
+
+    /** Records a denial, and enforces it if the mode says so. The reason does not reveal the deciding ACL. */
+    Decision apply(AclPolicy now, Verdict verdict, Principal principal, Operation operation, Resource resource) {
+        AclMode mode = modeOf(now, operation);
+        if (verdict.isAllowed() || mode == AclMode.OFF) {
+            return Decision.ALLOWED;
+        }
+        Operation.Acl needed = operation.acl(resource).orElseThrow();
+        Query query = query(principal, needed);
+        String name = needed.resource().scope() == Resource.Scope.NAMED ? shorten(needed.resource().name()) : Acl.WILDCARD;
+        Access access = new Access(shorten(query.principal()), principal.host().getHostAddress(), query.operation(), query.type(), name);
+        Resource kept = resource.name() == null ? resource : new Resource(resource.type(), resource.scope(), shorten(resource.name()));
+        denials.record(new Attempt(principal, operation, kept), access, verdict, mode == AclMode.ENFORCE);
+        if (mode == AclMode.SHADOW) {
+            return Decision.ALLOWED;
+        }
+        return Decision.denied(needed.resource(), verdict.rule() == Rule.ANONYMOUS ? verdict.explanation() + ". Log in as an administrator"
+                : access.principal() + " is not authorized for " + access.operation() + " on " + access.resourceType() + " " + name);
+    }
+
+    private static String shorten(String name) {
+        return name.length() <= AclBindings.MAX_FIELD_LENGTH ? name : name.substring(0, AclBindings.MAX_FIELD_LENGTH);
+    }
+
+    /** This broker's recent denials, without those that the current ACLs and roles would allow. */
+    public List<Denial> openDenials() {
+        return denials.recent(attempt -> !explain(attempt.principal(), attempt.operation(), attempt.resource()).isAllowed());
+    }
+
+    /** The decision under enforcement, including the permissions that Kafka accepts instead, such as CREATE on the cluster for a topic. */
+    public Verdict explain(Principal principal, Operation operation, Resource resource) {
+        AclPolicy now = policy;
+        Optional<Verdict> alternative = Optional.empty();
+        if (isConsole(principal)) {
+            return verdict(now, principal, operation, resource);
+        } else if (resource.type() == ResourceType.TOPIC && (operation == Operation.CREATE || operation == Operation.DELETE)) {
+            alternative = Optional.of(verdict(now, principal, operation, Resource.CLUSTER));
+        } else if (operation == Operation.IDEMPOTENT_WRITE) {
+            alternative = Optional.of(verdict(now, principal, Operation.WRITE, Resource.any(ResourceType.TOPIC)));
+        }
+        return alternative.filter(Verdict::isAllowed).orElseGet(() -> verdict(now, principal, operation, resource));
+    }
+}

@@ -51,7 +51,8 @@ final class CachingAuthorizer implements Authorizer {
 
     @Override
     public Decision authorize(Principal principal, Operation operation, Resource resource) {
-        if (principal != owner || authorizer.policy().mode() == AclMode.OFF || resource.name() != null && resource.name().length() > MAX_NAME_LENGTH) {
+        boolean isCacheable = principal == owner && (resource.name() == null || resource.name().length() <= MAX_NAME_LENGTH);
+        if (!isCacheable || authorizer.policy().mode() == AclMode.OFF) {
             return authorizer.authorize(principal, operation, resource);
         }
         Cache now = current();

@@ -11,8 +11,6 @@ import org.milena.broker.api.security.Acl.Permission;
 import org.milena.broker.api.security.AclMode;
 import org.milena.broker.api.security.Verdict;
 import org.milena.broker.api.security.Verdict.Rule;
-import org.milena.broker.config.AuthorizerKeys;
-import org.milena.broker.config.BrokerConfig;
 
 /**
  * The ACLs and the configs of authorization at one moment, and Kafka's rules for applying them: a DENY refuses, else an ALLOW permits, else the
@@ -24,11 +22,6 @@ public record AclPolicy(AclMode mode, AclSet acls, Set<String> superUsers, boole
 
     private static final Verdict BY_ROLE = new Verdict(Rule.ROLE, null, null);
     private static final Verdict UNPROTECTED = new Verdict(Rule.NO_ACL_FOUND, null, null);
-
-    public static AclPolicy of(BrokerConfig config, AclSet acls) {
-        return new AclPolicy(AuthorizerKeys.mode(config), acls, Set.copyOf(AuthorizerKeys.superUsers(config)),
-                config.flag(AuthorizerKeys.ALLOW_EVERYONE));
-    }
 
     /**
      * Decides for a principal that is no super user.

@@ -2,17 +2,20 @@ package org.milena.broker.config;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Type;
 import org.apache.kafka.common.config.ConfigException;
+import org.milena.broker.acl.AclSet;
 import org.milena.broker.api.security.AclMode;
+import org.milena.broker.authorizer.AclPolicy;
 
 /** The broker keys for ACLs and super users. */
 public final class AuthorizerKeys {
 
     public static final String MODE = "milena.acl.mode";
-    public static final String ALLOW_EVERYONE = "allow.everyone.if.no.acl.found";
+    private static final String ALLOW_EVERYONE = "allow.everyone.if.no.acl.found";
     private static final String CLASS_NAME = "authorizer.class.name";
     private static final String SUPER_USERS = "super.users";
 
@@ -45,15 +48,15 @@ public final class AuthorizerKeys {
         return Stream.of(text.split(";")).map(String::trim).filter(principal -> !principal.isEmpty()).toList();
     }
 
-    public static AclMode mode(BrokerConfig config) {
+    public static AclPolicy policy(BrokerConfig config, AclSet acls) {
+        return new AclPolicy(mode(config), acls, Set.copyOf(principals(config.text(SUPER_USERS))), config.flag(ALLOW_EVERYONE));
+    }
+
+    private static AclMode mode(BrokerConfig config) {
         String mode = config.text(MODE);
         if (mode != null) {
             return AclMode.valueOf(mode.toUpperCase(Locale.ROOT));
         }
         return config.text(CLASS_NAME).isEmpty() ? AclMode.OFF : AclMode.ENFORCE;
-    }
-
-    public static List<String> superUsers(BrokerConfig config) {
-        return principals(config.text(SUPER_USERS));
     }
 }

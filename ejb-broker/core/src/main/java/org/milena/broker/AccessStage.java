@@ -5,8 +5,11 @@ import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.milena.broker.access.AccessControl;
 import org.milena.broker.access.AccessStore;
+import org.milena.broker.authorizer.AclAuthorizer;
+import org.milena.broker.config.AuthorizerKeys;
 import org.milena.broker.group.RequestInfo;
 import org.milena.broker.handler.audit.FormerState;
+import org.milena.broker.metadata.AclMetadata;
 import org.milena.broker.replication.ReplicaManager;
 
 /** The sixth stage: users, their permissions, and the audit. */
@@ -18,9 +21,19 @@ record AccessStage(AccessControl control) {
                 partition -> logStartOffset(partitions.replicas(), partition));
         AccessControl control = context.resources().add(new AccessControl(store, context.config().get(), context.clock(),
                 context.threads().factory("access"), former, consolePath, partitions.topics().securityLevel()));
+        enforceAcls(context, control.authorizer());
         control.start();
         partitions.topology().followUsers(control);
         return new AccessStage(control);
+    }
+
+    /** The image has the stored ACLs by now, and the listeners open later, so no client is served without them. */
+    private static void enforceAcls(BrokerContext context, AclAuthorizer authorizer) {
+        context.observe((before, after) ->
+                authorizer.update(() -> AuthorizerKeys.policy(context.config().get(), AclMetadata.of(context.metadata().image()))));
+        context.metrics().counter("milena_authorization_denials", "Operations that were denied by ACLs", authorizer.denials()::enforcedCount);
+        context.metrics().counter("milena_authorization_shadow_denials", "Operations that ACLs in shadow mode would have denied",
+                authorizer.denials()::shadowCount);
     }
 
     /** Null if this broker does not lead the partition. */

@@ -7,6 +7,7 @@ import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.group.GroupCoordinator;
 import org.milena.broker.group.OffsetsTopic;
 import org.milena.broker.handler.ApiRegistry;
+import org.milena.broker.handler.acl.AclApis;
 import org.milena.broker.handler.admin.AdminHandlers;
 import org.milena.broker.handler.admin.SaslApis;
 import org.milena.broker.handler.admin.UnregisterBrokerHandler;
@@ -48,6 +49,7 @@ final class Apis {
         records(registry);
         SaslApis.register(registry);
         AdminHandlers.register(registry, context.metadata(), context.config(), partitions.topics());
+        AclApis.register(registry, context.metadata(), partitions.topics());
         registry.register(new UnregisterBrokerHandler(topology::members, topology::unregister, partitions.metadataThread()).api());
         registry.register(new FindCoordinatorHandler(Map.of(
                 FindCoordinatorHandler.GROUP, kind(OffsetsTopic.NAME, groups::partitionFor),

@@ -46,7 +46,8 @@ record ListenerStage(ApiRegistry apis, Operations operations, Server server, Bro
         housekeeping.tasks().everySecond(rates::tick);
         LocalNumbers numbers = new LocalNumbers(partitions.replicas(), groups.coordinator(), rates, topology::members, logs::cacheUse);
         Operations operations = context.resources().add(new Operations(apis, context.metadata()::image, access.control()::limits, context.config(),
-                logs.network()::controlExecutor, responses, logs.network().timer(), context.clock(), numbers, topology.peers()));
+                logs.network()::controlExecutor, responses, logs.network().timer(), context.clock(), numbers, topology.peers(),
+                access.control().authorizer()));
         topology.registerInterBrokerApis(apis, operations, transactions);
 
         List<DirectoryExecutor> directories = logs.manager().directories().stream().map(LogDirectory::executor).toList();

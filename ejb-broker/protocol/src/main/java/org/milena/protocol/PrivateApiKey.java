@@ -17,6 +17,7 @@ import org.milena.protocol.schema.BrokerProofSchemas;
 import org.milena.protocol.schema.CacheSchemas;
 import org.milena.protocol.schema.ControllerSchemas;
 import org.milena.protocol.schema.CoordinatorSchemas;
+import org.milena.protocol.schema.DenialSchemas;
 import org.milena.protocol.schema.EnvelopeSchemas;
 import org.milena.protocol.schema.OffsetResetSchemas;
 import org.milena.protocol.schema.PartitionSchemas;
@@ -72,6 +73,8 @@ public enum PrivateApiKey {
     FIND_RESOURCE_MANAGER(30_101, "FindResourceManager", BROKER, new Version(ResourceManagerSchemas.REQUEST, ResourceManagerSchemas.RESPONSE)),
     /** Checks that a broker responds. */
     PING(30_102, "PingBroker", BROKER, new Version(ControllerSchemas.SENDER_REQUEST, ControllerSchemas.RESPONSE)),
+    /** Lists the accesses that a broker has recently denied. */
+    LIST_DENIALS(30_110, "ListDenials", BROKER, new Version(StatisticsSchemas.REQUEST, DenialSchemas.RESPONSE)),
     /** Lists a broker's followers that make no progress. */
     LIST_STALLED_FOLLOWERS(30_120, "ListStalledFollowers", BROKER, new Version(StatisticsSchemas.REQUEST, StalledFollowerSchemas.RESPONSE));
 
@@ -81,7 +84,7 @@ public enum PrivateApiKey {
 
     private static final short FIRST_ID = 30_000;
     private static final short FIRST_DIRECT_ID = 30_100;
-    private static final Set<PrivateApiKey> OPTIONAL = EnumSet.of(CACHE_PACKET, CACHE_STATISTICS, ENVELOPE, LIST_STALLED_FOLLOWERS);
+    private static final Set<PrivateApiKey> OPTIONAL = EnumSet.of(CACHE_PACKET, CACHE_STATISTICS, ENVELOPE, LIST_DENIALS, LIST_STALLED_FOLLOWERS);
     private static final PrivateApiKey[] BY_ID = indexById();
 
     private record Version(Schema request, Schema response) {

@@ -9,15 +9,17 @@ import java.util.Optional;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import org.milena.broker.acl.AclSet;
 import org.milena.broker.api.access.AuditTrail;
 import org.milena.broker.api.access.User;
 import org.milena.broker.api.access.Users;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.NameLimits;
+import org.milena.broker.authorizer.AclAuthorizer;
 import org.milena.broker.authorizer.Authorization;
-import org.milena.broker.authorizer.Authorizer;
 import org.milena.broker.authorizer.Principal;
 import org.milena.broker.cluster.SecurityLevel;
+import org.milena.broker.config.AuthorizerKeys;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.handler.audit.AuditLog;
 import org.milena.broker.handler.audit.FormerState;
@@ -44,7 +46,7 @@ public final class AccessControl implements AutoCloseable {
     private final StoredAudit trail;
     private final AuditLog audit;
     private final UserDirectory users;
-    private final Authorizer authorizer;
+    private final AclAuthorizer authorizer;
     private final Map<String, Instant> keptUse = new HashMap<>();
     private int looks;
     private int looksAtOthers;
@@ -66,7 +68,7 @@ public final class AccessControl implements AutoCloseable {
         CompanyLogin company = CompanyLogin.of(config);
         administrator = new AdministratorPassword(config.dataDir(), config.password(ADMIN_PASSWORD), consolePath);
         thread = new ScheduledThreadPoolExecutor(1, threads);
-        authorizer = new RoleAuthorizer(name -> users().find(name));
+        authorizer = new AclAuthorizer(new RoleAuthorizer(this::userOf, this::version), AuthorizerKeys.policy(config, AclSet.EMPTY), clock);
         trail = new StoredAudit(store, authorizer, thread);
         audit = new AuditLog(former, trail::add);
         users = new UserDirectory(store, clock, audit, company, new Passwords(), level, administrator::changed);
@@ -139,7 +141,7 @@ public final class AccessControl implements AutoCloseable {
         return trail;
     }
 
-    public Authorizer authorizer() {
+    public AclAuthorizer authorizer() {
         return authorizer;
     }
 

@@ -42,11 +42,13 @@ import org.apache.kafka.common.message.ListPartitionReassignmentsResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
+import org.milena.broker.authorizer.Authorization;
 import org.milena.broker.cluster.Member;
 import org.milena.broker.cluster.Peers;
 import org.milena.broker.cluster.SecurityLevel;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.ConfigChange.OpType;
+import org.milena.broker.controller.acl.AclAdministration;
 import org.milena.broker.controller.channel.ControllerForwarder;
 import org.milena.broker.controller.channel.ControllerRequests;
 import org.milena.broker.controller.config.ConfigAlteration;
@@ -109,6 +111,7 @@ public final class TopicAdministration {
     private final PartitionCreation partitionCreation;
     private final TopicDeletion deletion;
     private final SettingsBesideLogs settings;
+    private final AclAdministration acls;
     private final ConfigAlteration configs;
     private final RecordDeletion records;
     private final LogDirs logDirs;
@@ -133,7 +136,8 @@ public final class TopicAdministration {
         partitionCreation = new PartitionCreation(context, changes, partitions);
         deletion = new TopicDeletion(context, changes, partitions);
         settings = new SettingsBesideLogs(context);
-        configs = new ConfigAlteration(context, settings, registered);
+        acls = new AclAdministration(context, clock);
+        configs = new ConfigAlteration(context, settings, registered, acls);
         mode = new StandaloneMode(context, changes, partitions);
         records = new RecordDeletion(context);
         logDirs = new LogDirs(context);
@@ -182,6 +186,7 @@ public final class TopicAdministration {
         registered.join();
         LogDirsOfLastStart directories = new LogDirsOfLastStart(context);
         Snapshot snapshot = settings.load();
+        settings.announceRestoredSecurity();
         directories.check(snapshot);
         if (joined.isEmpty() && !settings.isOfMember()) {
             reconciliation(snapshot).run(snapshot, clusterId, List.of());
@@ -196,7 +201,7 @@ public final class TopicAdministration {
         int self = context.config().get().nodeId();
         FormerRoles former = new FormerRoles(self, context.logs());
         context.logs().deleteLeftovers(snapshot.deleted());
-        context.cache().publish(MetadataImages.empty(clusterId));
+        context.cache().publish(MetadataImages.withoutTopics(snapshot, 0, clusterId, -1, List.of())); // ACLs apply before the first heartbeat
         RestoredLogs restored = new RestoredLogs(context, lastStop.incarnations(), joined);
         restored.check();
         restored.warnOfMissing(snapshot.topics());
@@ -247,6 +252,10 @@ public final class TopicAdministration {
     /** The incarnation of this start, which is larger than all earlier ones. */
     public long incarnation() {
         return incarnation;
+    }
+
+    public AclAdministration acls() {
+        return acls;
     }
 
     public SecurityLevel securityLevel() {
@@ -355,13 +364,14 @@ public final class TopicAdministration {
         return begin(request.timeoutMs(), inTime -> partitionCreation.create(request, inTime));
     }
 
-    public CompletableFuture<AlterConfigsResponseData> alterConfigs(AlterConfigsRequestData request) {
+    /** @param sender needs ALTER_SECURITY_CONFIGS for a security key; all else must have been authorized */
+    public CompletableFuture<AlterConfigsResponseData> alterConfigs(AlterConfigsRequestData request, Authorization sender) {
         return context.submit(() -> {
             List<Alteration> alterations = new ArrayList<>();
             request.resources().forEach(r -> alterations.add(new Alteration(resource(r.resourceType(), r.resourceName()),
                     ConfigAlteration.operations(r.configs(), c -> c.name(), c -> OpType.SET.id(), c -> c.value()), true)));
             AlterConfigsResponseData response = new AlterConfigsResponseData();
-            List<ApiError> errors = configs.alter(alterations, request.validateOnly());
+            List<ApiError> errors = configs.alter(alterations, request.validateOnly(), sender);
             int i = 0;
             for (var r : request.resources()) {
                 ApiError error = errors.get(i++);
@@ -372,13 +382,14 @@ public final class TopicAdministration {
         });
     }
 
-    public CompletableFuture<IncrementalAlterConfigsResponseData> incrementalAlterConfigs(IncrementalAlterConfigsRequestData request) {
+    public CompletableFuture<IncrementalAlterConfigsResponseData> incrementalAlterConfigs(IncrementalAlterConfigsRequestData request,
+            Authorization sender) {
         return context.submit(() -> {
             List<Alteration> alterations = new ArrayList<>();
             request.resources().forEach(r -> alterations.add(new Alteration(resource(r.resourceType(), r.resourceName()),
                     ConfigAlteration.operations(r.configs(), c -> c.name(), c -> c.configOperation(), c -> c.value()), false)));
             IncrementalAlterConfigsResponseData response = new IncrementalAlterConfigsResponseData();
-            List<ApiError> errors = configs.alter(alterations, request.validateOnly());
+            List<ApiError> errors = configs.alter(alterations, request.validateOnly(), sender);
             int i = 0;
             for (var r : request.resources()) {
                 ApiError error = errors.get(i++);

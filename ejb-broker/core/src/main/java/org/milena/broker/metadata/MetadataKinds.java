@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import org.milena.broker.acl.AclSet;
 import org.milena.broker.metadata.ResourceKind.Backup;
 import org.milena.broker.metadata.ResourceKind.Codec;
 
@@ -27,6 +28,10 @@ public final class MetadataKinds {
     /** Dynamic group configs by group id. */
     public static final ResourceKind<String, Map<String, String>> GROUP_CONFIGS =
             declare(new ResourceKind<>("group", Codec.identity(), Codec.identity(), Backup.LOG_DIRS));
+
+    /** All ACLs, as one resource; see {@link AclMetadata}. Declared after the broker configs, because its revision covers the security configs. */
+    public static final ResourceKind<String, AclSet> ACLS =
+            declare(new ResourceKind<>(AclMetadata.TYPE, Codec.identity(), new Codec<>(AclSet::encode, AclSet.EMPTY::with), Backup.LOG_DIRS));
 
     private MetadataKinds() {
     }

@@ -12,6 +12,8 @@ import org.milena.broker.api.operation.NameLimits;
 import org.milena.broker.api.operation.RecordOperations;
 import org.milena.broker.api.operation.TopicOperations;
 import org.milena.broker.api.operation.TransactionOperations;
+import org.milena.broker.api.security.AclOperations;
+import org.milena.broker.authorizer.AclAuthorizer;
 import org.milena.broker.cluster.Peers;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.handler.Api;
@@ -33,6 +35,8 @@ public final class Operations implements AutoCloseable {
     private final TransactionOperations transactions;
     private final GroupOperations groups;
     private final RecordOperations records;
+    private final AclAuthorizer authorizer;
+    private final AclOperations acls;
     private final LocalNumbers numbers;
     private final Executor answers;
     private final TopicReaders readers;
@@ -48,7 +52,8 @@ public final class Operations implements AutoCloseable {
      */
     public Operations(ApiRegistry registry, Supplier<MetadataImage> metadata, Function<Caller, NameLimits> limits,
                       Supplier<BrokerConfig> config,
-                      Supplier<Executor> loops, Executor answers, Timer timer, BrokerClock clock, LocalNumbers numbers, Peers peers) {
+                      Supplier<Executor> loops, Executor answers, Timer timer, BrokerClock clock, LocalNumbers numbers, Peers peers,
+                      AclAuthorizer authorizer) {
         this.nodeId = config.get().nodeId();
         this.here = new LocalNode(registry, loops, answers, timer);
         Addresses addresses = new Addresses(registry, metadata, limits, nodeId, here, id -> new OtherNode(id, here, peers));
@@ -64,6 +69,8 @@ public final class Operations implements AutoCloseable {
         this.transactions = new TransactionRequests(addresses, coordinators);
         this.groups = new GroupRequests(addresses, coordinators, overviews);
         this.records = new RecordRequests(addresses, clock);
+        this.authorizer = authorizer;
+        this.acls = new AclRequests(addresses, nodeId, authorizer, others);
     }
 
     /** Tells other brokers what their consoles show of this one. */
@@ -73,6 +80,8 @@ public final class Operations implements AutoCloseable {
         registry.register(api(PrivateApiKey.GROUP_STATISTICS, () -> readers.ownGroups().thenApply(NumberMessages::groups)));
         registry.register(api(PrivateApiKey.CACHE_STATISTICS, () ->
                 CompletableFuture.completedFuture(CacheMessages.answer(nodeId, numbers.cache().get()))));
+        registry.register(api(PrivateApiKey.LIST_DENIALS, () ->
+                CompletableFuture.supplyAsync(() -> DenialMessages.response(nodeId, authorizer.openDenials()), answers)));
         registry.register(api(PrivateApiKey.LIST_STALLED_FOLLOWERS, () ->
                 CompletableFuture.supplyAsync(() -> StalledMessages.response(StalledMessages.local(numbers.replicas())), answers)));
     }
@@ -85,6 +94,10 @@ public final class Operations implements AutoCloseable {
                 context.fail(error);
             }
         }));
+    }
+
+    public AclOperations acls() {
+        return acls;
     }
 
     public TopicOperations topics() {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -18,16 +19,22 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.milena.broker.acl.AclSet;
 import org.milena.broker.api.access.Role;
 import org.milena.broker.api.access.User;
 import org.milena.broker.api.operation.Caller;
+import org.milena.broker.api.security.AclMode;
+import org.milena.broker.authorizer.AclAuthorizer;
+import org.milena.broker.authorizer.AclPolicy;
 import org.milena.broker.authorizer.Authorization;
+import org.milena.broker.authorizer.Authorizer;
 import org.milena.broker.authorizer.Principal;
 import org.milena.broker.handler.ApiSpec;
 import org.milena.broker.handler.RequestProcessor;
 import org.milena.broker.handler.TestRequest;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.broker.time.BrokerClock;
 
 /**
  * What each role may request, and with which error and message it is refused. The decisions in role-matrix.txt are released behaviour: the REST API
@@ -48,6 +55,10 @@ class RoleMatrixTest {
             new User("admin*", Role.ADMINISTRATOR, OWN, OWN, false),
             new User("topics*", Role.OPERATOR, OWN, ALL, false),
             new User("groups*", Role.OPERATOR, ALL, OWN, false));
+
+    /** Neither enforcement, nor super.users, nor allow.everyone.if.no.acl.found changes what a role may do. */
+    private static final Authorizer ENFORCING = new AclAuthorizer(new RoleAuthorizer(principal -> user(principal.name()), () -> 0),
+            new AclPolicy(AclMode.ENFORCE, AclSet.EMPTY, Set.of("User:viewer"), true), BrokerClock.SYSTEM);
 
     private static EmbeddedBroker broker;
 
@@ -100,7 +111,7 @@ class RoleMatrixTest {
     /** Returns the refusal, or null if the request would be served. */
     private ApiException decide(Caller caller, ApiMessage request) {
         ApiSpec api = broker.broker().apis().of(request).spec();
-        Authorization authorization = new Authorization(new RoleAuthorizer(RoleMatrixTest::user), Principal.of(caller));
+        Authorization authorization = new Authorization(ENFORCING, Principal.of(caller));
         // Sent as if another broker had forwarded it, so that only the role decides on requests between brokers, too.
         TestRequest context = new TestRequest(api, api.versionOf(request), authorization, 2);
         new RequestProcessor(broker.broker().apis()).process(context, request, (served, authorized) -> served.noReply());

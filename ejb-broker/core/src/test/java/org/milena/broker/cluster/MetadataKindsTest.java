@@ -10,6 +10,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.DeleteTopicsRequestData;
@@ -20,9 +21,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.milena.broker.api.security.Acl;
 import org.milena.broker.config.ConfigChange.OpType;
 import org.milena.broker.controller.AdminFixture;
 import org.milena.broker.controller.TopicAdministration;
+import org.milena.broker.metadata.AclMetadata;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImages;
@@ -30,6 +33,7 @@ import org.milena.broker.metadata.MetadataKind;
 import org.milena.broker.metadata.MetadataKinds;
 import org.milena.broker.metadata.ResourceKind;
 import org.milena.broker.metadata.ResourceKind.Backup;
+import org.milena.broker.testing.TestAuthorizers;
 
 /** Takes every declared kind of metadata through writes, followers, restarts and database rollbacks. A new kind fails until it has a sample. */
 class MetadataKindsTest {
@@ -49,6 +53,8 @@ class MetadataKindsTest {
     private static final Map<MetadataKind, Sample> SAMPLES = Map.of(
             MetadataKinds.TOPICS, new Sample(MetadataKindsTest::setTopic,
                     image -> image.topic("orders") == null ? null : image.topic("orders").configs().getOrDefault("retention.ms", "none")),
+            MetadataKinds.ACLS, new Sample(MetadataKindsTest::setAcl, image -> AclMetadata.of(image).filter(AclBindingFilter.ANY).stream()
+                    .map(stored -> stored.acl().resourceName()).reduce(String::concat).orElse(null)),
             MetadataKinds.BROKER_CONFIGS, configSample(MetadataKinds.BROKER_CONFIGS, ConfigResource.Type.BROKER, "", "log.retention.ms"),
             MetadataKinds.GROUP_CONFIGS, configSample(MetadataKinds.GROUP_CONFIGS, ConfigResource.Type.GROUP, "g", "consumer.session.timeout.ms"));
 
@@ -180,6 +186,12 @@ class MetadataKindsTest {
         return admin.createTopics(request);
     }
 
+    private static CompletableFuture<?> setAcl(TopicAdministration admin, String topic) {
+        CompletableFuture<?> deleted = admin.acls().delete(List.of(AclBindingFilter.ANY));
+        return topic == null ? deleted
+                : admin.acls().create(List.of(Acl.allow("User:app", Acl.Operation.READ, Acl.ResourceType.TOPIC, Acl.PatternType.LITERAL, topic)));
+    }
+
     private static Sample configSample(ResourceKind<String, Map<String, String>> kind, ConfigResource.Type type, String name, String key) {
         return new Sample((admin, value) -> setConfig(admin, type, name, key, value),
                 image -> image.get(kind).containsKey(name) ? image.get(kind).get(name).getOrDefault(key, "none") : null);
@@ -191,6 +203,6 @@ class MetadataKindsTest {
                 .setConfigOperation((value == null ? OpType.DELETE : OpType.SET).id()));
         IncrementalAlterConfigsRequestData request = new IncrementalAlterConfigsRequestData();
         request.resources().add(resource);
-        return admin.incrementalAlterConfigs(request);
+        return admin.incrementalAlterConfigs(request, TestAuthorizers.UNRESTRICTED);
     }
 }

@@ -87,7 +87,8 @@ class ApiRegistryTest {
     /** On the cluster, it allows only what is not an alternative to a permission on a topic or group. */
     private static final Authorizer ALL_BUT_SECRET = (principal, operation, resource) -> {
         boolean denied = resource.equals(Resource.CLUSTER)
-                ? Set.of(Operation.CREATE, Operation.DELETE, Operation.DESCRIBE, Operation.DESCRIBE_CONFIGS).contains(operation)
+                ? Set.of(Operation.CREATE, Operation.DELETE, Operation.DESCRIBE, Operation.DESCRIBE_CONFIGS, Operation.CLUSTER_ACTION)
+                        .contains(operation)
                 : resource.scope() == Resource.Scope.ALL || resource.scope() == Resource.Scope.NAMED && resource.name().startsWith("secret");
         return denied ? Decision.denied(resource, "Denied: " + resource.name()) : Decision.ALLOWED;
     };

@@ -36,6 +36,8 @@ public final class InMemoryMetadataStore implements MetadataStore, MemberStore {
         private final TreeMap<Integer, Member> members = new TreeMap<>();
         /** By topic, gone ones too: the number of its last change. */
         private final Map<Uuid, Long> changed = new HashMap<>();
+        /** By key of an ACL, deleted ones too: the number of its last change. */
+        private final Map<String, Long> changedAcls = new HashMap<>();
         private String clusterId;
         private long nextProducerId;
         private long changes;
@@ -57,6 +59,7 @@ public final class InMemoryMetadataStore implements MetadataStore, MemberStore {
             replace(incarnations, other.incarnations);
             replace(members, other.members);
             replace(changed, other.changed);
+            replace(changedAcls, other.changedAcls);
             clusterId = other.clusterId;
             nextProducerId = other.nextProducerId;
             changes = other.changes;
@@ -242,8 +245,14 @@ public final class InMemoryMetadataStore implements MetadataStore, MemberStore {
                     gone.add(id);
                 }
             });
-            return new Changes(data.changes, whole, topics, gone, whole || data.settingsChanged > changes ? settings() : null,
-                    Set.copyOf(data.deleted));
+            boolean settings = whole || data.settingsChanged > changes;
+            Map<String, String> acls = new HashMap<>();
+            data.changedAcls.forEach((key, change) -> {
+                if (!settings && change > changes) {
+                    acls.put(key, data.configs.get(AclMetadata.TYPE).get(AclMetadata.NAME).get(key));
+                }
+            });
+            return new Changes(data.changes, whole, topics, gone, settings ? settings() : null, Set.copyOf(data.deleted), acls);
         }
     }
 
@@ -393,7 +402,12 @@ public final class InMemoryMetadataStore implements MetadataStore, MemberStore {
                 return;
             }
             data.configs.computeIfAbsent(type, t -> new HashMap<>()).compute(name, (n, old) -> changed(old == null ? Map.of() : old, changes));
-            data.settingsChanged = count();
+            long change = count();
+            if (type.equals(AclMetadata.TYPE)) {
+                changes.keySet().forEach(key -> data.changedAcls.put(key, change));
+            } else {
+                data.settingsChanged = change;
+            }
         }
     }
 

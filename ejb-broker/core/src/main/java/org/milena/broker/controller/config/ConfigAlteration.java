@@ -13,6 +13,7 @@ import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.requests.ApiError;
+import org.milena.broker.authorizer.Authorization;
 import org.milena.broker.config.BrokerKeys;
 import org.milena.broker.config.ConfigChange;
 import org.milena.broker.config.ConfigChange.OpType;
@@ -22,6 +23,7 @@ import org.milena.broker.config.ConfigValidation;
 import org.milena.broker.config.CurrentBrokerConfig;
 import org.milena.broker.config.GroupKeys;
 import org.milena.broker.config.TopicKeys;
+import org.milena.broker.controller.acl.AclAdministration;
 import org.milena.broker.controller.context.AdminContext;
 import org.milena.broker.controller.context.RegisteredBrokers;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
@@ -45,15 +47,17 @@ public final class ConfigAlteration {
     private final AdminContext context;
     private final SettingsBesideLogs besideLogs;
     private final RegisteredBrokers registered;
+    private final AclAdministration acls;
 
-    public ConfigAlteration(AdminContext context, SettingsBesideLogs besideLogs, RegisteredBrokers registered) {
+    public ConfigAlteration(AdminContext context, SettingsBesideLogs besideLogs, RegisteredBrokers registered, AclAdministration acls) {
+        this.acls = acls;
         this.context = context;
         this.besideLogs = besideLogs;
         this.registered = registered;
     }
 
     /** One result for each alteration, in order. */
-    public List<ApiError> alter(List<Alteration> alterations, boolean validateOnly) {
+    public List<ApiError> alter(List<Alteration> alterations, boolean validateOnly, Authorization sender) {
         Map<ConfigResource, Integer> occurrences = new HashMap<>();
         alterations.forEach(a -> occurrences.merge(a.resource(), 1, Integer::sum));
         List<ApiError> results = new ArrayList<>();
@@ -62,7 +66,7 @@ public final class ConfigAlteration {
                 if (occurrences.get(alteration.resource()) > 1) {
                     throw new InvalidRequestException("Each resource must appear at most once.");
                 }
-                alter(alteration, validateOnly);
+                alter(alteration, validateOnly, sender);
                 results.add(ApiError.NONE);
             } catch (RuntimeException e) {
                 results.add(ApiError.fromThrowable(e));
@@ -74,10 +78,10 @@ public final class ConfigAlteration {
         return results;
     }
 
-    private void alter(Alteration alteration, boolean validateOnly) {
+    private void alter(Alteration alteration, boolean validateOnly, Authorization sender) {
         switch (alteration.resource().type()) {
             case TOPIC -> alterTopic(alteration, validateOnly);
-            case BROKER -> alterBroker(alteration, validateOnly);
+            case BROKER -> alterBroker(alteration, validateOnly, sender);
             case GROUP -> alterGroup(alteration, validateOnly);
             default -> throw new InvalidRequestException("Unknown resource type " + alteration.resource().type().id());
         }
@@ -125,11 +129,13 @@ public final class ConfigAlteration {
         LOG.log(INFO, "Settings of topic {0} are now {1}", topic.name(), next);
     }
 
-    private void alterBroker(Alteration alteration, boolean validateOnly) {
+    private void alterBroker(Alteration alteration, boolean validateOnly, Authorization sender) {
         String name = alteration.resource().name();
         checkBroker(name);
         Map<String, String> current = context.image().brokerConfigs().getOrDefault(name, Map.of());
         Map<String, String> next = next(alteration, BrokerKeys.KEYS, current);
+        boolean changesSecurity = SecurityConfigGuard.check(name,
+                alteration.replace() ? ConfigChange.difference(current, next) : changes(alteration, current, next), sender, registered);
         ConfigValidation.broker(name, next, context.config().get());
         if (context.config() instanceof CurrentBrokerConfig own && name.equals(String.valueOf(own.get().nodeId()))) {
             ConfigValidation.ownBroker(next, alteration.operations().stream().map(Operation::key).toList(), own);
@@ -139,6 +145,9 @@ public final class ConfigAlteration {
             return;
         }
         write(MetadataKinds.BROKER_CONFIGS, alteration, next);
+        if (changesSecurity) {
+            acls.raiseRevision();
+        }
         LOG.log(INFO, "Dynamic settings of {0} are now {1}", name.isEmpty() ? "all brokers" : "broker " + name, next);
     }
 

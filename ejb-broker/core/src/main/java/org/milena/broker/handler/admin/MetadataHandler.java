@@ -183,7 +183,7 @@ final class MetadataHandler implements RequestHandler<MetadataRequestData> {
     }
 
     private static boolean mayCreate(Authorization caller, String topic) {
-        return caller.allows(Operation.CREATE, Resource.CLUSTER) || caller.authorize(Operation.CREATE, Resource.topic(topic)).isAllowed();
+        return caller.wouldAllow(Operation.CREATE, Resource.CLUSTER) || caller.authorize(Operation.CREATE, Resource.topic(topic)).isAllowed();
     }
 
     private static MetadataResponseTopic refused(String name) {

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
@@ -20,9 +21,13 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.access.RoleAuthorizer;
+import org.milena.broker.acl.AclSet;
 import org.milena.broker.api.access.Role;
 import org.milena.broker.api.access.User;
 import org.milena.broker.api.operation.Caller;
+import org.milena.broker.api.security.AclMode;
+import org.milena.broker.authorizer.AclAuthorizer;
+import org.milena.broker.authorizer.AclPolicy;
 import org.milena.broker.authorizer.Authorizer;
 import org.milena.broker.authorizer.Operation;
 import org.milena.broker.authorizer.Principal;
@@ -128,9 +133,11 @@ class EnvelopeTest {
 
     @Test
     void aUserWhomTheReceiverHasNotReadYetHasTheRightsKnownToTheSender() throws Exception {
-        start(new RoleAuthorizer(name -> Optional.empty()), true);
+        start(new AclAuthorizer(new RoleAuthorizer(principal -> Optional.empty(), () -> 0), new AclPolicy(AclMode.OFF, AclSet.EMPTY, Set.of(), false),
+                BrokerClock.SYSTEM), true);
         User user = new User("anna", Role.OPERATOR, List.of("open"), List.of("shop"), true);
-        Principal anna = new RoleAuthorizer(name -> Optional.of(user)).forForwarding(Principal.of(new Caller("anna", Caller.Origin.REST, null)));
+        Principal anna = new RoleAuthorizer(principal -> Optional.of(user), () -> 0)
+                .forForwarding(Principal.of(new Caller("anna", Caller.Origin.REST, null)));
         assertThat(delete(peers.onBehalfOf(anna), "open")).isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION);
         assertThat(delete(peers.onBehalfOf(anna), "secret")).isEqualTo(Errors.TOPIC_AUTHORIZATION_FAILED);
         assertThat(received.get(0).authorization().principal().user()).isEqualTo(user);

@@ -8,7 +8,7 @@ public enum Throttling {
     REQUEST,
     /** Also {@code producer_byte_rate}, by the size of the request. */
     PRODUCE,
-    /** Also {@code consumer_byte_rate}, by the size of the response. */
+    /** Also {@code consumer_byte_rate}, by the size of the records in the response. */
     FETCH,
     /** Also {@code controller_mutation_rate}, by the partitions created or deleted. */
     CONTROLLER_MUTATION

@@ -3,11 +3,12 @@ package org.milena.broker.operation;
 import java.util.List;
 import java.util.function.Supplier;
 import org.milena.broker.api.operation.BrokerOperations.CacheUse;
+import org.milena.broker.api.security.QuotaOperations.ThrottledClient;
 import org.milena.broker.cluster.Membership.Seen;
 import org.milena.broker.group.GroupCoordinator;
 import org.milena.broker.replication.ReplicaManager;
 
-/** Where the numbers in lists come from: this broker's partitions and groups, the members that it sees, and its segment cache. */
+/** Where the numbers in lists come from: this broker's partitions and groups, the members that it sees, its segment cache and quotas. */
 public record LocalNumbers(ReplicaManager replicas, GroupCoordinator groups, TopicRates rates, Supplier<List<Seen>> members,
-                           Supplier<CacheUse> cache) {
+                           Supplier<CacheUse> cache, Supplier<List<ThrottledClient>> throttled) {
 }

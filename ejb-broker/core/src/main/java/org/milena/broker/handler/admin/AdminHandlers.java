@@ -26,6 +26,8 @@ public final class AdminHandlers {
                 .register(new DescribeConfigsHandler(cache, config).api())
                 .register(new AlterConfigsHandler(administration).api())
                 .register(new IncrementalAlterConfigsHandler(administration).api())
+                .register(new DescribeClientQuotasHandler(cache).api())
+                .register(new AlterClientQuotasHandler(administration).api())
                 .register(new ListConfigResourcesHandler(cache).api())
                 .register(new DescribeLogDirsHandler(administration).api())
                 .register(new AlterReplicaLogDirsHandler(administration).api())

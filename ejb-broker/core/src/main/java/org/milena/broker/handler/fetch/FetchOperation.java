@@ -27,7 +27,7 @@ final class FetchOperation {
 
     /** @param session null when the client is served without one */
     FetchOperation(RequestContext context, FetchRequestData request, PartitionLookup lookup, TopicMetrics metrics, BrokerClock clock,
-                   FetchSession session, boolean full, List<FetchPartition> wanted, int maxBytes, CopyBudget budget,
+                   FetchSessionCache sessions, FetchSession session, boolean full, List<FetchPartition> wanted, int maxBytes, CopyBudget budget,
                    PartitionReader reader) {
         this.context = context;
         this.request = request;
@@ -36,7 +36,7 @@ final class FetchOperation {
         // Chance comes from the clock, so that a simulation can repeat it.
         int first = session != null || wanted.size() < 2 ? 0 : new SplittableRandom(clock.nanoTime()).nextInt(wanted.size());
         this.reads = new PartitionReads(wanted, first, maxBytes, lookup, reader, wait);
-        this.answer = new FetchAnswer(session, full, context, metrics, lookup.replicas()::metadata);
+        this.answer = new FetchAnswer(sessions, session, full, context, metrics, lookup.replicas()::metadata);
     }
 
     void start() {
@@ -62,7 +62,7 @@ final class FetchOperation {
     private void decide() {
         if (wait.expired() || reads.suffice(request.minBytes())) {
             end();
-            context.reply(answer.of(reads));
+            context.reply(context.quota().admitFetch(reads.bytes()) ? answer.of(reads) : answer.throttled(reads));
             return;
         }
         reads.release();

@@ -130,7 +130,7 @@ final class PartitionReads {
         return bytes() == 0;
     }
 
-    private int bytes() {
+    int bytes() {
         int bytes = 0;
         for (PartitionResult result : results) {
             bytes += result == null ? 0 : result.bytes();

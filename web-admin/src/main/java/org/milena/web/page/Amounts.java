@@ -3,6 +3,7 @@ package org.milena.web.page;
 import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -35,6 +36,11 @@ public final class Amounts {
      */
     public static long size(String text) {
         return amount(text, SIZES, "size");
+    }
+
+    /** The bytes of a unit in lower case, such as {@code mib}. */
+    static Optional<Long> sizeUnit(String unit) {
+        return Optional.ofNullable(SIZES.get(unit));
     }
 
     private static long amount(String text, Map<String, Long> units, String kind) {

@@ -19,6 +19,7 @@
     <resource-bundle><base-name>org.milena.web.text.Health</base-name><var>healthText</var></resource-bundle>
     <resource-bundle><base-name>org.milena.web.text.Security</base-name><var>securityText</var></resource-bundle>
     <resource-bundle><base-name>org.milena.web.text.Users</base-name><var>usersText</var></resource-bundle>
+    <resource-bundle><base-name>org.milena.web.text.Quotas</base-name><var>quotasText</var></resource-bundle>
     <resource-bundle><base-name>org.milena.web.text.Audit</base-name><var>auditText</var></resource-bundle>
     <resource-bundle><base-name>org.milena.web.text.Api</base-name><var>apiText</var></resource-bundle>
   </application>

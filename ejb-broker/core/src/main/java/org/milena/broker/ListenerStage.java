@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.Endpoint;
+import org.milena.broker.config.InterBrokerConfig;
 import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.log.DirectoryExecutor;
 import org.milena.broker.log.LogDirectory;
@@ -16,13 +17,13 @@ import org.milena.broker.metrics.prometheus.BrokerMetrics;
 import org.milena.broker.network.Authentication;
 import org.milena.broker.network.ConnectionPolicies;
 import org.milena.broker.network.Server;
-import org.milena.broker.network.Throttler;
 import org.milena.broker.network.peer.PeerLinks;
 import org.milena.broker.network.tls.InterBrokerAcceptor;
 import org.milena.broker.network.tls.TlsListeners;
 import org.milena.broker.operation.LocalNumbers;
 import org.milena.broker.operation.Operations;
 import org.milena.broker.operation.TopicRates;
+import org.milena.broker.quota.QuotaManager;
 
 /**
  * The last stage: the listeners are open, and the broker serves clients.
@@ -44,7 +45,9 @@ record ListenerStage(ApiRegistry apis, Operations operations, Server server, Bro
         Executor responses = context.pool("operations", OPERATION_THREADS);
         TopicRates rates = new TopicRates(partitions.replicas()::traffic, context.clock());
         housekeeping.tasks().everySecond(rates::tick);
-        LocalNumbers numbers = new LocalNumbers(partitions.replicas(), groups.coordinator(), rates, topology::members, logs::cacheUse);
+        QuotaManager quotas = startQuotas(context, partitions, housekeeping, apis);
+        LocalNumbers numbers = new LocalNumbers(partitions.replicas(), groups.coordinator(), rates, topology::members, logs::cacheUse,
+                quotas::throttled);
         Operations operations = context.resources().add(new Operations(apis, context.metadata()::image, access.control()::limits, context.config(),
                 logs.network()::controlExecutor, responses, logs.network().timer(), context.clock(), numbers, topology.peers(),
                 access.control().authorizer()));
@@ -59,9 +62,7 @@ record ListenerStage(ApiRegistry apis, Operations operations, Server server, Bro
 
         Authentication authentication = new SaslMechanisms(context, access.control()).authentication();
 
-        Throttler throttler = Throttler.NONE;
-
-        ConnectionPolicies policies = new ConnectionPolicies(encryption, authentication, throttler);
+        ConnectionPolicies policies = new ConnectionPolicies(encryption, authentication, quotas);
         Server server = logs.network().newServer(config, directories, apis, policies, metrics, logs.descriptors());
         server.start();
         context.observe((before, after) -> server.limitConnections(context.config().get().intValue("max.connections"),
@@ -76,5 +77,16 @@ record ListenerStage(ApiRegistry apis, Operations operations, Server server, Bro
                 logs.diskSpace(), logs.descriptors(), metrics.latestRequests(), server, encryption::certificates), context.clock());
         housekeeping.tasks().everySecond(monitoring::tick);
         return new ListenerStage(apis, operations, server, self, monitoring);
+    }
+
+    private static QuotaManager startQuotas(BrokerContext context, PartitionStage partitions, HousekeepingStage housekeeping, ApiRegistry apis) {
+        BrokerConfig config = context.config().get();
+        List<String> ofBrokers = partitions.topology() instanceof Clustered // Earlier releases connect to the first listener.
+                ? List.of(InterBrokerConfig.of(config).listener(), config.listeners().get(0).name()) : List.of();
+        QuotaManager quotas = new QuotaManager(context.config(), request -> apis.of(request).throttling(), ofBrokers::contains, context.clock());
+        context.observe(quotas);
+        context.metrics().observe(quotas);
+        housekeeping.tasks().everySecond(quotas::removeExpired);
+        return quotas;
     }
 }

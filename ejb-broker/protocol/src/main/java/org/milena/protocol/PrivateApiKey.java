@@ -24,6 +24,7 @@ import org.milena.protocol.schema.PartitionSchemas;
 import org.milena.protocol.schema.ResourceManagerSchemas;
 import org.milena.protocol.schema.StalledFollowerSchemas;
 import org.milena.protocol.schema.StatisticsSchemas;
+import org.milena.protocol.schema.ThrottledClientSchemas;
 import org.milena.protocol.schema.XaAdminSchemas;
 import org.milena.protocol.schema.XaBranchSchemas;
 
@@ -75,6 +76,8 @@ public enum PrivateApiKey {
     PING(30_102, "PingBroker", BROKER, new Version(ControllerSchemas.SENDER_REQUEST, ControllerSchemas.RESPONSE)),
     /** Lists the accesses that a broker has recently denied. */
     LIST_DENIALS(30_110, "ListDenials", BROKER, new Version(StatisticsSchemas.REQUEST, DenialSchemas.RESPONSE)),
+    /** Lists the clients that a broker has throttled recently. */
+    LIST_THROTTLED_CLIENTS(30_119, "ListThrottledClients", BROKER, new Version(StatisticsSchemas.REQUEST, ThrottledClientSchemas.RESPONSE)),
     /** Lists a broker's followers that make no progress. */
     LIST_STALLED_FOLLOWERS(30_120, "ListStalledFollowers", BROKER, new Version(StatisticsSchemas.REQUEST, StalledFollowerSchemas.RESPONSE));
 
@@ -84,7 +87,8 @@ public enum PrivateApiKey {
 
     private static final short FIRST_ID = 30_000;
     private static final short FIRST_DIRECT_ID = 30_100;
-    private static final Set<PrivateApiKey> OPTIONAL = EnumSet.of(CACHE_PACKET, CACHE_STATISTICS, ENVELOPE, LIST_DENIALS, LIST_STALLED_FOLLOWERS);
+    private static final Set<PrivateApiKey> OPTIONAL =
+            EnumSet.of(CACHE_PACKET, CACHE_STATISTICS, ENVELOPE, LIST_DENIALS, LIST_THROTTLED_CLIENTS, LIST_STALLED_FOLLOWERS);
     private static final PrivateApiKey[] BY_ID = indexById();
 
     private record Version(Schema request, Schema response) {

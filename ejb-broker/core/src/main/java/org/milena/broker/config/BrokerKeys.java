@@ -152,7 +152,7 @@ public final class BrokerKeys {
         integer("socket.receive.buffer.bytes", "102400").atLeast(-1).in(BYTES).high()
                 .add("SO_RCVBUF of client connections; -1 leaves the system's default.");
         integer("socket.listen.backlog.size", "50").atLeast(1).in(COUNT).add("Connections that may wait to be accepted on a listener.");
-        integer("max.connections", MAX_INT).atLeast(0).in(COUNT).clusterWide()
+        integer("max.connections", MAX_INT).atLeast(0).in(COUNT).clusterWide().perListener()
                 .add("The most connections at a time; more are closed at once. Lowering it closes those that were idle the longest.");
         integer("max.connections.per.ip", MAX_INT).atLeast(0).in(COUNT).clusterWide()
                 .add("The most connections at a time from one address; more are closed at once. Lowering it closes none that is open.");

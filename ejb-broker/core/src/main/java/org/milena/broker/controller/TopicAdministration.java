@@ -16,6 +16,8 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.message.AlterClientQuotasRequestData;
+import org.apache.kafka.common.message.AlterClientQuotasResponseData;
 import org.apache.kafka.common.message.AlterConfigsRequestData;
 import org.apache.kafka.common.message.AlterConfigsResponseData;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
@@ -53,6 +55,7 @@ import org.milena.broker.controller.channel.ControllerForwarder;
 import org.milena.broker.controller.channel.ControllerRequests;
 import org.milena.broker.controller.config.ConfigAlteration;
 import org.milena.broker.controller.config.ConfigAlteration.Alteration;
+import org.milena.broker.controller.config.QuotaAlteration;
 import org.milena.broker.controller.config.SettingsBesideLogs;
 import org.milena.broker.controller.context.AdminContext;
 import org.milena.broker.controller.context.RegisteredBrokers;
@@ -399,6 +402,10 @@ public final class TopicAdministration {
             }
             return response;
         });
+    }
+
+    public CompletableFuture<AlterClientQuotasResponseData> alterClientQuotas(AlterClientQuotasRequestData request) {
+        return context.submit(() -> new QuotaAlteration(context, settings, registered).alter(request));
     }
 
     private static ConfigResource resource(byte type, String name) {

@@ -108,6 +108,11 @@ public abstract class ForwardingContext implements RequestContext {
     }
 
     @Override
+    public RequestQuota quota() {
+        return context.quota();
+    }
+
+    @Override
     public String connectionId() {
         return context.connectionId();
     }

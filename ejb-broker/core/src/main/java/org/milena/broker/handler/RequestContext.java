@@ -68,6 +68,11 @@ public interface RequestContext {
         return false;
     }
 
+    /** The quotas of the sender. */
+    default RequestQuota quota() {
+        return RequestQuota.UNLIMITED;
+    }
+
     /** Identifies the connection: a unique string as in Kafka's {@code connectionId}. */
     String connectionId();
 

@@ -50,10 +50,12 @@ public final class RequestProcessor {
                 }
                 context = authorized;
             }
-            if (substitute == null) {
-                api.routing().dispatch(context, request, api.handler());
-            } else {
+            if (substitute != null) {
                 substitute.handle(context, request);
+            } else if (api.throttling() == Throttling.CONTROLLER_MUTATION) {
+                context.quota().admitMutations(context, request, (charged, admitted) -> api.routing().dispatch(charged, admitted, api.handler()));
+            } else {
+                api.routing().dispatch(context, request, api.handler());
             }
         } catch (ApiException e) {
             context.fail(e);

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.milena.broker.acl.AclSet;
+import org.milena.broker.api.security.QuotaOperations.Quota;
 import org.milena.broker.metadata.ResourceKind.Backup;
 import org.milena.broker.metadata.ResourceKind.Codec;
 
@@ -24,6 +25,10 @@ public final class MetadataKinds {
     /** Dynamic broker configs by broker id; the cluster-wide defaults have the key "". */
     public static final ResourceKind<String, Map<String, String>> BROKER_CONFIGS =
             declare(new ResourceKind<>("broker", Codec.identity(), Codec.identity(), Backup.LOG_DIRS));
+
+    /** Client quotas by {@link StoredQuotas#key}. */
+    public static final ResourceKind<String, Quota> CLIENT_QUOTAS =
+            declare(new ResourceKind<>("quota", Codec.identity(), new Codec<>(StoredQuotas::encode, StoredQuotas::decode), Backup.LOG_DIRS));
 
     /** Dynamic group configs by group id. */
     public static final ResourceKind<String, Map<String, String>> GROUP_CONFIGS =

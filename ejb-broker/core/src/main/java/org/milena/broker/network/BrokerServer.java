@@ -69,7 +69,7 @@ public final class BrokerServer implements Server {
         this.loops = loops;
         this.metrics = metrics;
         this.memory = new RequestMemory(Math.min(config.queuedRequestBytes(), PlatformDependent.maxDirectMemory() / 3));
-        this.limits = new ConnectionLimits(config.maxConnections(), config.maxConnectionsPerIp(), descriptorsLeft);
+        this.limits = new ConnectionLimits(config.maxConnections(), config.maxConnectionsPerIp(), descriptorsLeft, policies.throttler());
         this.allocator = new PooledByteBufAllocator(true);
         List<EventLoops.DataLoops> data = directories.stream().map(EventLoops.DataLoops.class::cast).toList();
         // With several directories nobody knows which of them a connection will touch next, and one that lived with a directory
@@ -305,7 +305,7 @@ public final class BrokerServer implements Server {
 
     /** False when the connection is to be closed. */
     boolean admit(Connection connection, InetAddress address) {
-        String refused = limits.admit(address);
+        String refused = limits.admit(connection, address);
         if (refused != null) {
             metrics.connectionRejected(refused);
             LOG.log(Level.DEBUG, () -> "Refused connection " + connection.id() + ": " + refused);
@@ -318,7 +318,7 @@ public final class BrokerServer implements Server {
 
     void closed(Connection connection, InetAddress address) {
         if (connections.remove(connection)) {
-            limits.left(address);
+            limits.left(connection, address);
             metrics.connectionClosed();
         }
     }

@@ -41,6 +41,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private final Map<Request, Runnable> closeActions = new HashMap<>();
     private final ClientInformation client = new ClientInformation();
 
+    private final ConnectionThrottle throttle;
     private ChannelHandlerContext ctx;
     private String id;
     private InetAddress address;
@@ -67,6 +68,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         this.server = server;
         this.listenerName = listenerName;
         this.decoder = decoder;
+        this.throttle = new ConnectionThrottle(this, server, this::resume);
     }
 
     // ---- what others may ask, from any thread
@@ -107,6 +109,10 @@ final class Connection extends ChannelInboundHandlerAdapter {
     ConnectedClient client() {
         return new ConnectedClient(client.clientId(), address, authorization().principal().name(), listenerName(), client.software(),
                 client.version(), client.versions());
+    }
+
+    ConnectionThrottle throttle() {
+        return throttle;
     }
 
     Channel channel() {
@@ -193,7 +199,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
             return;
         }
         long left = toSend();
-        if (left != unsent) {
+        if (left != unsent || throttle.isPaused()) {
             unsent = left;
             lastActivityNanos = System.nanoTime();
         }
@@ -292,7 +298,10 @@ final class Connection extends ChannelInboundHandlerAdapter {
         ConnectionState before = state;
         state = before.to(next);
         switch (next) {
-            case ON_CONTROL_LOOP -> ctx.read();
+            case ON_CONTROL_LOOP -> {
+                ctx.read();
+                adjustReading();
+            }
             case MOVING -> ctx.channel().config().setAutoRead(false);
             case ON_DATA_LOOP -> {
                 if (before == ConnectionState.MOVING) {
@@ -386,7 +395,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         processing = true;
         try {
             while (state.serves() && !received.isEmpty() && inOrder.size() < server.config().maxPipelinedRequests()
-                    && ctx.channel().isWritable() && login.isReadyForFrame(inOrder.isEmpty())) {
+                    && ctx.channel().isWritable() && login.isReadyForFrame(inOrder.isEmpty()) && throttle.admits(received.peek())) {
                 if (state == ConnectionState.ON_CONTROL_LOOP && login.isAdmitted() && moveFor(received.peek())) {
                     break;
                 }
@@ -421,7 +430,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         client.saw(request);
         inOrder.add(request);
         if (!login.intercept(request)) {
-            server.dispatcher().dispatch(request);
+            server.dispatcher().dispatch(request, throttle);
         }
         if (!request.done() && !request.keepsBuffer()) {
             request.releaseFrame();
@@ -521,7 +530,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         if (held != heldUpByClient) {
             heldUpByClient = held;
         }
-        boolean read = received.isEmpty() && state.serves() && !decoder.waitsForMemory();
+        boolean read = throttle.allowsReading(received, decoder.partialBytes()) && state.serves() && !decoder.waitsForMemory();
         if (ctx.channel().config().isAutoRead() != read) {
             ctx.channel().config().setAutoRead(read);
         }

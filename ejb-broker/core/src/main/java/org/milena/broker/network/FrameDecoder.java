@@ -214,6 +214,11 @@ final class FrameDecoder extends ChannelInboundHandlerAdapter {
         });
     }
 
+    /** The bytes received of a frame that is not complete yet. */
+    int partialBytes() {
+        return partial == null ? 0 : partial.readableBytes();
+    }
+
     /** True while the connection must not read because the memory for its frame is missing. */
     boolean waitsForMemory() {
         return waiting;

@@ -99,11 +99,11 @@ final class RequestDispatcher {
                 null, forwarded, frame);
     }
 
-    void dispatch(Request request) {
+    void dispatch(Request request, ConnectionThrottle throttle) {
         if (request.body() instanceof ApiVersionsRequest apiVersions && apiVersions.hasUnsupportedRequestVersion()) {
             request.reply(apiVersions.getErrorResponse(0, Errors.UNSUPPORTED_VERSION.exception()).data(), (short) 0);
         } else {
-            processor.process(request, request.data());
+            throttle.serve(request, processor);
         }
     }
 }

@@ -13,6 +13,7 @@ import org.milena.broker.api.operation.RecordOperations;
 import org.milena.broker.api.operation.TopicOperations;
 import org.milena.broker.api.operation.TransactionOperations;
 import org.milena.broker.api.security.AclOperations;
+import org.milena.broker.api.security.QuotaOperations;
 import org.milena.broker.authorizer.AclAuthorizer;
 import org.milena.broker.cluster.Peers;
 import org.milena.broker.config.BrokerConfig;
@@ -37,6 +38,7 @@ public final class Operations implements AutoCloseable {
     private final RecordOperations records;
     private final AclAuthorizer authorizer;
     private final AclOperations acls;
+    private final QuotaRequests quotas;
     private final LocalNumbers numbers;
     private final Executor answers;
     private final TopicReaders readers;
@@ -68,6 +70,7 @@ public final class Operations implements AutoCloseable {
         Coordinators coordinators = new Coordinators(addresses, here::pause);
         this.transactions = new TransactionRequests(addresses, coordinators);
         this.groups = new GroupRequests(addresses, coordinators, overviews);
+        this.quotas = new QuotaRequests(addresses, numbers.throttled(), others);
         this.records = new RecordRequests(addresses, clock);
         this.authorizer = authorizer;
         this.acls = new AclRequests(addresses, nodeId, authorizer, others);
@@ -82,6 +85,7 @@ public final class Operations implements AutoCloseable {
                 CompletableFuture.completedFuture(CacheMessages.answer(nodeId, numbers.cache().get()))));
         registry.register(api(PrivateApiKey.LIST_DENIALS, () ->
                 CompletableFuture.supplyAsync(() -> DenialMessages.response(nodeId, authorizer.openDenials()), answers)));
+        registry.register(api(PrivateApiKey.LIST_THROTTLED_CLIENTS, () -> CompletableFuture.supplyAsync(quotas::localResponse, answers)));
         registry.register(api(PrivateApiKey.LIST_STALLED_FOLLOWERS, () ->
                 CompletableFuture.supplyAsync(() -> StalledMessages.response(StalledMessages.local(numbers.replicas())), answers)));
     }
@@ -106,6 +110,10 @@ public final class Operations implements AutoCloseable {
 
     public RecordOperations records() {
         return records;
+    }
+
+    public QuotaOperations quotas() {
+        return quotas;
     }
 
     public GroupOperations groups() {

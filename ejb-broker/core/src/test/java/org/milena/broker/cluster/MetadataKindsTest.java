@@ -12,6 +12,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.message.AlterClientQuotasRequestData;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.DeleteTopicsRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.milena.broker.api.security.Acl;
+import org.milena.broker.api.security.QuotaType;
 import org.milena.broker.config.ConfigChange.OpType;
 import org.milena.broker.controller.AdminFixture;
 import org.milena.broker.controller.TopicAdministration;
@@ -55,6 +57,8 @@ class MetadataKindsTest {
                     image -> image.topic("orders") == null ? null : image.topic("orders").configs().getOrDefault("retention.ms", "none")),
             MetadataKinds.ACLS, new Sample(MetadataKindsTest::setAcl, image -> AclMetadata.of(image).filter(AclBindingFilter.ANY).stream()
                     .map(stored -> stored.acl().resourceName()).reduce(String::concat).orElse(null)),
+            MetadataKinds.CLIENT_QUOTAS, new Sample(MetadataKindsTest::setQuota, image -> image.get(MetadataKinds.CLIENT_QUOTAS).values().stream()
+                    .map(quota -> String.valueOf(quota.limits().get(QuotaType.PRODUCER_BYTE_RATE).longValue())).findAny().orElse(null)),
             MetadataKinds.BROKER_CONFIGS, configSample(MetadataKinds.BROKER_CONFIGS, ConfigResource.Type.BROKER, "", "log.retention.ms"),
             MetadataKinds.GROUP_CONFIGS, configSample(MetadataKinds.GROUP_CONFIGS, ConfigResource.Type.GROUP, "g", "consumer.session.timeout.ms"));
 
@@ -190,6 +194,14 @@ class MetadataKindsTest {
         CompletableFuture<?> deleted = admin.acls().delete(List.of(AclBindingFilter.ANY));
         return topic == null ? deleted
                 : admin.acls().create(List.of(Acl.allow("User:app", Acl.Operation.READ, Acl.ResourceType.TOPIC, Acl.PatternType.LITERAL, topic)));
+    }
+
+    private static CompletableFuture<?> setQuota(TopicAdministration admin, String rate) {
+        AlterClientQuotasRequestData.EntryData entry = new AlterClientQuotasRequestData.EntryData();
+        entry.entity().add(new AlterClientQuotasRequestData.EntityData().setEntityType("user").setEntityName("CN=a/b"));
+        entry.ops().add(new AlterClientQuotasRequestData.OpData().setKey("producer_byte_rate").setRemove(rate == null)
+                .setValue(rate == null ? 0 : Double.parseDouble(rate)));
+        return admin.alterClientQuotas(new AlterClientQuotasRequestData().setEntries(List.of(entry)));
     }
 
     private static Sample configSample(ResourceKind<String, Map<String, String>> kind, ConfigResource.Type type, String name, String key) {

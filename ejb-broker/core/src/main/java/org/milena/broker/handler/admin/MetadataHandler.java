@@ -171,7 +171,7 @@ final class MetadataHandler implements RequestHandler<MetadataRequestData> {
                 continue;
             }
             boolean valid = Topic.isValid(name);
-            if (valid && create) {
+            if (valid && create && context.quota().admitAutoCreation()) {
                 toCreate.add(name);
             }
             response.topics().add(new MetadataResponseTopic().setName(name).setIsInternal(Topic.isInternal(name)).setErrorCode(

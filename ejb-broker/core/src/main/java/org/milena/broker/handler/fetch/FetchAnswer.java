@@ -18,7 +18,8 @@ import org.milena.broker.replication.TopicMetrics;
  * @param context of the request
  * @param metadata to find new leaders by
  */
-record FetchAnswer(FetchSession session, boolean full, RequestContext context, TopicMetrics metrics, Supplier<MetadataImage> metadata) {
+record FetchAnswer(FetchSessionCache sessions, FetchSession session, boolean full, RequestContext context, TopicMetrics metrics,
+                   Supplier<MetadataImage> metadata) {
 
     private static final short NEW_LEADERS_SINCE = 16;
 
@@ -57,6 +58,18 @@ record FetchAnswer(FetchSession session, boolean full, RequestContext context, T
                     .add(new FetchResponseData.NodeEndpoint().setNodeId(broker).setHost(host).setPort(port).setRack(rack)));
         }
         return response;
+    }
+
+    /**
+     * Releases the results, and returns an empty response. The session counts nothing as sent. A session that this request has opened is closed,
+     * because the client starts over with a full request.
+     */
+    FetchResponseData throttled(PartitionReads reads) {
+        reads.release();
+        if (session != null && full) {
+            sessions.close(session.id());
+        }
+        return new FetchResponseData().setSessionId(session == null || full ? 0 : session.id());
     }
 
     private boolean isLedElsewhere(Errors error) {

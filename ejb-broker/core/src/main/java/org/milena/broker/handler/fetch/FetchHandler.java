@@ -93,11 +93,11 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
     }
 
     private void start(RequestContext context, FetchRequestData request, FetchSession session, boolean full, List<FetchPartition> partitions) {
-        int limit = Math.min(request.maxBytes(), maxBytes);
+        int limit = Math.min(Math.min(request.maxBytes(), maxBytes), context.quota().maxFetchBytes());
         PartitionReader reader = reader(context, request);
         PartitionLookup lookup = new PartitionLookup(replicas, context, reader.follows() ? "" : request.rackId(), redirects,
                 TopicAuthorization.of(context.authorization(), Operation.READ));
-        new FetchOperation(context, request, lookup, metrics, clock, session, full, partitions, limit, budget, reader).start();
+        new FetchOperation(context, request, lookup, metrics, clock, sessions, session, full, partitions, limit, budget, reader).start();
     }
 
     /** Only a broker of this cluster counts as a replica: a high watermark must not move by a stranger's word. */

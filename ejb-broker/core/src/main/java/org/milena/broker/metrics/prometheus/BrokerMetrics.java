@@ -29,6 +29,7 @@ import org.milena.broker.network.EventLoops;
 import org.milena.broker.network.RequestListener;
 import org.milena.broker.network.Server;
 import org.milena.broker.network.tls.TlsListeners;
+import org.milena.broker.quota.QuotaManager;
 import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.replication.TopicCounters;
 import org.milena.broker.replication.TopicMetrics;
@@ -123,6 +124,10 @@ public final class BrokerMetrics implements RequestListener, TopicMetrics, Flush
 
     public void observe(SegmentCache cache) {
         registry.register(new CacheMetrics(cache));
+    }
+
+    public void observe(QuotaManager quotas) {
+        registry.register(new QuotaMetrics(quotas));
     }
 
     public void observe(GroupSource groups) {

@@ -144,7 +144,7 @@ public final class BrokerServer implements Server {
     }
 
     /**
-     * A connection of a client in this VM: like one by a socket of the first listener in everything but the socket.
+     * A connection of a client in this VM: it belongs to no listener, and has the principal of applications.
      *
      * @param closed run on an event loop, once, when the connection is closed by whichever side
      * @throws IOException the server is stopped
@@ -154,7 +154,7 @@ public final class BrokerServer implements Server {
             FrameChannel channel = new FrameChannel(config.maxRequestBytes());
             FrameDecoder decoder = new FrameDecoder(config.maxRequestBytes(), memory, System::nanoTime);
             channel.config().setAllocator(allocator);
-            channel.pipeline().addLast(decoder, new Connection(this, config.listeners().get(0).name(), decoder));
+            channel.pipeline().addLast(decoder, new Connection(this, InVmAccess.LISTENER, decoder));
             channel.closeFuture().addListener(done -> closed.run());
             if (!stopped && loops.control().register(channel).awaitUninterruptibly().isSuccess()) {
                 return channel;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -40,8 +41,10 @@ import org.milena.broker.testing.Logged;
 import org.milena.broker.testing.Wiretap;
 import org.milena.testing.CertificateAuthority;
 import org.milena.testing.Ports;
+import org.milena.testing.SecondTier;
 
-/** Beans in the server of broker 1, in a cluster that has only SASL_SSL listeners and enforces ACLs, of which there are none. */
+/** Beans in the server of broker 1, in a cluster whose listeners require a client certificate, and which enforces ACLs. */
+@SecondTier
 class ClosedClusterTest {
 
     private static final CertificateAuthority AUTHORITY = new CertificateAuthority();
@@ -49,20 +52,23 @@ class ClosedClusterTest {
 
     @TempDir
     static Path dir;
+    private static String truststore;
     private static Brokers brokers;
 
     @BeforeAll
     static void start() {
         Path keystore = CertificateAuthority.writePemKeystore(AUTHORITY.issue("CN=broker"), dir.resolve("keystore.pem"));
+        truststore = AUTHORITY.writePemTruststore(dir.resolve("truststore.pem")).toString();
         brokers = new Brokers(dir, id -> {
             int port = Ports.reserve();
             Wiretap tap = new Wiretap(port);
             TAPS.add(tap);
-            return Map.of("listeners", "SASL_SSL://127.0.0.1:" + port, "advertised.listeners", "SASL_SSL://127.0.0.1:" + tap.port(),
-                    "ssl.keystore.type", "PEM", "ssl.keystore.location", keystore.toString(), "sasl.enabled.mechanisms", "PLAIN",
-                    "listener.name.sasl_ssl.plain.sasl.jaas.config",
-                    "org.apache.kafka.common.security.plain.PlainLoginModule required user_eve=\"eve-secret\";",
-                    "milena.acl.mode", "enforce", "num.partitions", "3");
+            Map<String, String> configs = new HashMap<>(Map.of("ssl.keystore.type", "PEM", "ssl.keystore.location", keystore.toString(),
+                    "ssl.client.auth", "required", "ssl.truststore.type", "PEM", "ssl.truststore.location", truststore,
+                    "ssl.principal.mapping.rules", "RULE:^CN=(.*)$/$1/", "milena.acl.mode", "enforce"));
+            configs.putAll(Map.of("listeners", "SSL://127.0.0.1:" + port, "advertised.listeners", "SSL://127.0.0.1:" + tap.port(),
+                    "num.partitions", "3", "milena.segment.cache.bytes", "0"));
+            return configs;
         }, new NioDisk());
     }
 
@@ -104,10 +110,10 @@ class ClosedClusterTest {
     }
 
     @Test
-    void aClientWithoutAclsIsRefused() {
-        try (Admin admin = Admin.create(brokers.properties("security.protocol", "SASL_SSL", "sasl.mechanism", "PLAIN", "sasl.jaas.config",
-                "org.apache.kafka.common.security.plain.PlainLoginModule required username=\"eve\" password=\"eve-secret\";",
-                "ssl.truststore.type", "PEM", "ssl.truststore.location", AUTHORITY.writePemTruststore(dir.resolve("truststore.pem")).toString()))) {
+    void aClientWithTheNameOfApplicationsIsRefused() {
+        Path keystore = CertificateAuthority.writePemKeystore(AUTHORITY.issue("CN=(application)"), dir.resolve("client.pem"));
+        try (Admin admin = Admin.create(brokers.properties("security.protocol", "SSL", "ssl.keystore.type", "PEM",
+                "ssl.keystore.location", keystore.toString(), "ssl.truststore.type", "PEM", "ssl.truststore.location", truststore))) {
             assertThatThrownBy(admin.createTopics(List.of(new NewTopic("denied", 1, (short) 1))).all()::get)
                     .hasCauseInstanceOf(TopicAuthorizationException.class);
         }

@@ -45,9 +45,11 @@ import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.testing.Wiretap;
 import org.milena.testing.CertificateAuthority;
 import org.milena.testing.Ports;
+import org.milena.testing.SecondTier;
 import org.milena.testing.Wait;
 
 /** Three brokers go from plaintext to TLS by rolling restarts. All traffic between them passes a wiretap, and that of plaintext clients does not. */
+@SecondTier
 class RollingEncryptionTest {
 
     private static final String TOPIC = "orders";
@@ -122,6 +124,7 @@ class RollingEncryptionTest {
         assertPlaintextClientsAreNotSentToBroker1();
         restart(2, Stage.CLOSED);
         produce(tls(1), "two-are-closed");
+        Wait.until("JGroups has formed one view", () -> IDS.stream().allMatch(id -> brokers.broker(id).broker().cacheMembers().containsValue(3)));
 
         try (Producer<String, String> producer = producer(tls(1))) {
             send(producer, "before-the-outage");

@@ -28,6 +28,12 @@
   </tag>
   <tag><description>The pages about brokers: shown.</description><tag-name>broker-tabs</tag-name><source>tags/broker-tabs.xhtml</source></tag>
   <tag><description>The pages about security: shown (the name of the page).</description><tag-name>security-tabs</tag-name><source>tags/security-tabs.xhtml</source></tag>
+  <tag><description>ACLs with their warnings: acls, deletable.</description><tag-name>acl-table</tag-name><source>tags/acl-table.xhtml</source></tag>
+  <tag>
+    <description>A field of a security form: name (of the parameter and its label), and either options or an example.</description>
+    <tag-name>acl-field</tag-name><source>tags/acl-field.xhtml</source>
+  </tag>
+  <tag><description>The rule that decided an access: verdict.</description><tag-name>verdict</tag-name><source>tags/verdict.xhtml</source></tag>
   <tag><description>Log directories with what lies there: disks.</description><tag-name>disks</tag-name><source>tags/disks.xhtml</source></tag>
   <tag>
     <description>How much of something is in use: used, of (a bar is shown when it is above 0), label, words.</description>

@@ -18,6 +18,7 @@ import org.milena.broker.api.access.LoginRefusedException;
 import org.milena.broker.api.access.User;
 import org.milena.broker.api.access.Users;
 import org.milena.broker.api.access.Users.Login;
+import org.milena.web.oidc.OidcClient;
 import org.omnifaces.util.Servlets;
 
 /**
@@ -36,7 +37,8 @@ public class LoginFilter extends HttpFilter {
 
     private static final String METRICS = "/metrics";
     private static final String METRICS_LOGIN = "milena.metrics.login";
-    private static final Set<String> OPEN = Set.of("/", "/login", METRICS, "/health", "/openapi.json", "/favicon.ico");
+    private static final Set<String> OPEN =
+            Set.of("/", "/login", OidcServlet.START, OidcClient.CALLBACK, METRICS, "/health", "/openapi.json", "/favicon.ico");
 
     @EJB
     private transient Users users;
@@ -114,7 +116,7 @@ public class LoginFilter extends HttpFilter {
             return Optional.empty();
         }
         Optional<User> user = login.isOver(users, request.getHeader(REFRESH) != null) ? Optional.empty()
-                : users.find(login.user()).filter(found -> !found.company());
+                : users.find(login.user()).filter(login::isValidFor);
         if (user.isEmpty()) {
             session.invalidate();
         }

@@ -5,10 +5,17 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import jakarta.servlet.http.HttpServletRequest;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+import java.util.Optional;
 import org.milena.broker.api.BrokerStatus;
 import org.milena.broker.api.BrokerStatus.Check;
 import org.milena.broker.api.NetworkListener;
 import org.milena.broker.api.access.LoginRefusedException;
+import org.milena.broker.api.access.SecurityConfiguration;
 import org.milena.broker.api.access.User;
 import org.milena.broker.api.access.Users;
 import org.omnifaces.util.Faces;
@@ -19,13 +26,14 @@ import org.omnifaces.util.Messages;
 @RequestScoped
 public class LoginPage {
 
-    private static final String HOME = "/overview";
-
     @EJB
     private Users users;
 
     @EJB
     private NetworkListener listener;
+
+    @EJB
+    private SecurityConfiguration security;
 
     @Inject
     private HttpServletRequest request;
@@ -45,25 +53,39 @@ public class LoginPage {
     public void login() {
         try {
             User user = users.login(name == null ? "" : name.strip(), password == null ? "" : password, request.getRemoteAddr());
-            if (request.getSession(false) != null) {
-                request.getSession().invalidate();
-            }
-            request.getSession(true).setAttribute(LoginSession.ATTRIBUTE, new LoginSession(user.name()));
+            new LoginSession(user.name()).start(request);
             Faces.redirect(request.getContextPath() + target());
         } catch (LoginRefusedException e) {
             Messages.addGlobalError("{0}", e.getMessage());
         }
     }
 
-    public void logout() {
-        Faces.invalidateSession();
-        Faces.redirect(request.getContextPath() + "/");
+    /** Where single sign-on starts; null if it is not configured. The external URL is used, so that the callback receives the login's cookie. */
+    public String getOidcUrl() {
+        return security.oidc().map(oidc -> Objects.requireNonNullElse(oidc.consoleUrl(), request.getContextPath()) + OidcServlet.START + "?from="
+                + URLEncoder.encode(target(), StandardCharsets.UTF_8)).orElse(null);
     }
 
-    /** Only into this application: the address came with the request. */
+    /** Why single sign-on has just failed; otherwise null. */
+    public String getOidcProblem() {
+        return (String) request.getAttribute(OidcServlet.PROBLEM);
+    }
+
+    /** After single sign-on, also ends the session at the identity provider. */
+    public void logout() throws IOException {
+        LoginSession login = Faces.getSessionAttribute(LoginSession.ATTRIBUTE);
+        Optional<URI> provider = Optional.ofNullable(login).flatMap(LoginSession::logoutUrl);
+        Faces.invalidateSession();
+        if (provider.isPresent()) {
+            OnwardPage.send(Faces.getResponse(), provider.get().toASCIIString());
+            Faces.responseComplete();
+        } else {
+            Faces.redirect(request.getContextPath() + "/");
+        }
+    }
+
     private String target() {
-        String from = Faces.getRequestParameter("from");
-        return from != null && from.matches("/[a-z][^\\\\\\s]*") && !from.startsWith("/login") ? from : HOME;
+        return ReturnPath.of(Faces.getRequestParameter("from"));
     }
 
     public String getName() {

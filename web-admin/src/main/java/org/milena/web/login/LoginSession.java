@@ -1,8 +1,12 @@
 package org.milena.web.login;
 
+import jakarta.servlet.http.HttpServletRequest;
 import java.io.Serializable;
+import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
+import org.milena.broker.api.access.User;
 import org.milena.broker.api.access.Users;
 
 /** That a user has logged in, kept in the session. Over after half an hour in which nobody did anything, and after twelve hours in any case. */
@@ -15,11 +19,42 @@ final class LoginSession implements Serializable {
     private static final Duration WHOLE = Duration.ofHours(12);
 
     private final String user;
+    private final boolean oidc;
+    private final URI logoutUrl;
     private final Instant began = Instant.now();
     private volatile Instant used = began;
 
+    /** Of a user who logged in with a password. */
     LoginSession(String user) {
+        this(user, false, null);
+    }
+
+    private LoginSession(String user, boolean oidc, URI logoutUrl) {
         this.user = user;
+        this.oidc = oidc;
+        this.logoutUrl = logoutUrl;
+    }
+
+    /** @param logoutUrl ends the session at the identity provider; may be null */
+    static LoginSession byOidc(String user, URI logoutUrl) {
+        return new LoginSession(user, true, logoutUrl);
+    }
+
+    /** Stores this login in a new HTTP session, so that a session id known before the login is worthless. */
+    void start(HttpServletRequest request) {
+        if (request.getSession(false) != null) {
+            request.getSession().invalidate();
+        }
+        request.getSession(true).setAttribute(ATTRIBUTE, this);
+    }
+
+    /** A local user and a provider's user of the same name never share a session. */
+    boolean isValidFor(User stored) {
+        return stored.company() == oidc;
+    }
+
+    Optional<URI> logoutUrl() {
+        return Optional.ofNullable(logoutUrl);
     }
 
     String user() {

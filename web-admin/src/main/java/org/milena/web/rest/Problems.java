@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.milena.broker.api.operation.OperationException;
 import org.milena.web.rest.json.InvalidBodyException;
 import org.milena.web.rest.json.InvalidFieldException;
+import org.milena.web.security.FieldException;
 
 /** Tells problems by what was thrown. */
 final class Problems {
@@ -34,6 +35,8 @@ final class Problems {
             int status = Statuses.of(refused);
             return Problem.of(status, refused.getMessage()).with(refused.error(), refused.retriable() && status != NOT_FOUND);
         } else if (cause instanceof InvalidFieldException invalid) {
+            return Problem.of(400, invalid.getMessage()).with(invalid.field());
+        } else if (cause instanceof FieldException invalid) {
             return Problem.of(400, invalid.getMessage()).with(invalid.field());
         } else if (cause instanceof InvalidBodyException) {
             return Problem.of(400, cause.getMessage());

@@ -8,9 +8,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.milena.testing.oidc.MockOidcProvider;
 import org.milena.testing.server.AppServer;
 import org.milena.tests.console.Console;
+import org.milena.tests.console.OidcPages;
 import org.milena.tests.console.PageTests;
 
 /** The console in a browser: everything on WildFly, a few steps on Payara. */
@@ -35,6 +38,16 @@ class ConsoleIT {
         if (console != null) {
             console.close();
         }
+    }
+
+    @Test
+    void singleSignOn() throws Exception {
+        try (MockOidcProvider provider = MockOidcProvider.start(Servers.OIDC_PORT)) {
+            OidcPages.logsInAndOut(console, OidcPages.MOCK_FORM);
+            OidcPages.refusesAUserWithoutARole(console, OidcPages.MOCK_FORM);
+            OidcPages.namesMissingClaims(console);
+        }
+        OidcPages.passwordsWorkWhileTheProviderIsDown(console);
     }
 
     @TestFactory

@@ -2,6 +2,8 @@ package org.milena.tests.server;
 
 import java.io.IOException;
 import java.util.Map;
+import org.milena.testing.Ports;
+import org.milena.testing.oidc.MockOidcProvider;
 import org.milena.testing.server.AppServer;
 import org.milena.testing.server.SharedServer;
 
@@ -9,6 +11,8 @@ import org.milena.testing.server.SharedServer;
 final class Servers {
 
     static final String ADMIN_PASSWORD = "Passwort für Tests 하늘";
+    /** The console contacts its identity provider only during a login, so just the tests that need it start one. */
+    static final int OIDC_PORT = Ports.reserve();
     static final SharedServer SHARED = new SharedServer(Servers::configure);
 
     private Servers() {
@@ -21,7 +25,11 @@ final class Servers {
                 "milena.login.user.header", "X-Test-User",
                 "milena.login.groups.header", "X-Test-Groups",
                 "milena.login.proxies", "127.0.0.1",
-                "milena.login.roles", "Prüfer-검사:reader"));
+                "milena.login.roles", "Prüfer-검사:reader,kafka-operators:operator",
+                "milena.login.oidc.issuer", MockOidcProvider.issuer(OIDC_PORT),
+                "milena.login.oidc.client.id", "milena-console",
+                "milena.login.oidc.client.secret", MockOidcProvider.CLIENT_SECRET,
+                "milena.login.oidc.groups.claim", "realm_access.roles"));
         if (AppServer.isWildFly()) { // none of its stock configurations has both EJB and MicroProfile Health
             server.editConfiguration("<extension ", "<extension module=\"org.wildfly.extension.microprofile.health-smallrye\"/>$0");
             server.editConfiguration("<subsystem ",

@@ -18,6 +18,7 @@ import org.milena.broker.housekeeping.Pulse;
 import org.milena.broker.log.LogManager;
 import org.milena.broker.log.PartitionLog;
 import org.milena.broker.metadata.MetadataCache;
+import org.milena.broker.metadata.MetadataImage.Address;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.metadata.SingleCopies;
@@ -121,8 +122,17 @@ public final class BrokerReport {
 
     /** What clients are told, as {@code host:port}, this broker first. */
     public List<String> advertised() {
+        return brokers().map(broker -> broker.addresses().get(0)).map(usual -> usual.host() + ":" + usual.port()).toList();
+    }
+
+    /** The advertised address of each broker that has this listener; this broker's comes first. */
+    public List<Address> addresses(String listener) {
+        return brokers().flatMap(broker -> broker.addresses().stream()).filter(address -> address.listener().equals(listener)).toList();
+    }
+
+    private Stream<BrokerImage> brokers() {
         Stream<BrokerImage> others = metadata.image().brokers().stream().filter(broker -> self.stream().noneMatch(me -> me.id() == broker.id()));
-        return Stream.concat(self.stream(), others).map(broker -> broker.addresses().get(0)).map(usual -> usual.host() + ":" + usual.port()).toList();
+        return Stream.concat(self.stream(), others);
     }
 
     /** Why heartbeats do not reach the metadata database; empty while they do, and on a standalone broker, which sends none. */

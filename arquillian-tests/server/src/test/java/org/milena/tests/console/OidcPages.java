@@ -1,0 +1,96 @@
+package org.milena.tests.console;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.Cookie;
+import com.microsoft.playwright.options.SameSiteAttribute;
+import java.util.function.BiConsumer;
+import org.assertj.core.api.Assertions;
+import org.milena.testing.oidc.MockOidcProvider;
+
+/** Single sign-on in a browser. The provider knows {@link #OPERATOR}, who has the realm role {@code kafka-operators}, and {@link #GUEST}. */
+public final class OidcPages {
+
+    public static final String OPERATOR = "sso-jürgen";
+    public static final String GUEST = "sso-guest";
+
+    /** Fills in the login form of {@link MockOidcProvider} for a user. */
+    public static final BiConsumer<Page, String> MOCK_FORM = (page, user) -> submitClaims(page,
+            "{\"preferred_username\":\"%s\",\"realm_access\":{\"roles\":[\"%s\"]}}".formatted(user, user.equals(OPERATOR) ? "kafka-operators" : "x"));
+
+    private OidcPages() {
+    }
+
+    /** @param form fills in and submits the provider's login form for a user */
+    public static void logsInAndOut(Console console, BiConsumer<Page, String> form) throws Exception {
+        Page page = console.admin();
+        Cookie before = sessionCookie(page, console);
+        page.navigate(console.url() + "/login?from=%2Ftopics%3Fq%3DK%25C3%25B6ln");
+        page.click("#oidc");
+        form.accept(page, OPERATOR);
+        page.waitForURL(console.url() + "/topics?q=K%C3%B6ln");
+        assertThat(page.locator("header")).containsText(OPERATOR);
+        Cookie after = sessionCookie(page, console);
+        Assertions.assertThat(after.value).isNotEqualTo(before.value);
+        Assertions.assertThat(after.sameSite).isEqualTo(SameSiteAttribute.STRICT);
+        Assertions.assertThat(page.context().cookies()).noneMatch(cookie -> cookie.name.equals("milena-oidc"));
+        RestClient admin = RestClient.byPassword(console, "admin", console.password());
+        Assertions.assertThat(admin.call("GET", "/users/" + OPERATOR, null, 200).get("role").getAsString()).isEqualTo("operator");
+
+        page.waitForRequest(request -> request.url().contains("id_token_hint="), () -> page.click("#leave a"));
+        page.waitForURL(console.url() + "/");
+        page.navigate(console.url() + "/topics");
+        assertThat(page.locator("#oidc")).isVisible();
+        page.context().close();
+        admin.call("DELETE", "/users/" + OPERATOR, null, 204);
+    }
+
+    public static void refusesAUserWithoutARole(Console console, BiConsumer<Page, String> form) {
+        Page page = start(console);
+        form.accept(page, GUEST);
+        assertThat(page.locator("[role=alert]")).containsText("milena.login.roles");
+        page.navigate(console.url() + "/topics");
+        assertThat(page.locator("#password")).isVisible();
+        page.context().close();
+    }
+
+    public static void namesMissingClaims(Console console) {
+        Page page = start(console);
+        submitClaims(page, "{}");
+        assertThat(page.locator("[role=alert]")).containsText("no user name in the claim preferred_username");
+        page.click("#oidc");
+        submitClaims(page, "{\"preferred_username\":\"<b>kim</b>\"}");
+        assertThat(page.locator("[role=alert]")).containsText("no claim realm_access.roles");
+        assertThat(page.locator("[role=alert]")).containsText("<b>kim</b>");
+        page.context().close();
+    }
+
+    public static void passwordsWorkWhileTheProviderIsDown(Console console) {
+        Page page = start(console);
+        assertThat(page.locator("[role=alert]")).containsText("Single sign-on is unavailable");
+        page.fill("#name", "admin");
+        page.fill("#password", console.password());
+        page.click("#enter");
+        page.waitForURL(console.url() + "/broker-settings?q=oidc");
+        assertThat(page.locator("main")).containsText("milena.login.oidc.client.secret");
+        Assertions.assertThat(page.content()).doesNotContain(MockOidcProvider.CLIENT_SECRET);
+        page.context().close();
+    }
+
+    private static Page start(Console console) {
+        Page page = console.stranger();
+        page.navigate(console.url() + "/broker-settings?q=oidc");
+        page.click("#oidc");
+        return page;
+    }
+
+    private static void submitClaims(Page page, String claims) {
+        page.fill("#claims", claims);
+        page.click("#login");
+    }
+
+    private static Cookie sessionCookie(Page page, Console console) {
+        return page.context().cookies(console.url() + "/").stream().filter(cookie -> cookie.name.equals("JSESSIONID")).findFirst().orElseThrow();
+    }
+}

@@ -1,0 +1,50 @@
+package org.milena.web.oidc;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** The claims about a user. A path with dots selects a nested claim; a claim's own name may contain dots too, as URLs do. */
+record Claims(Map<String, Object> values) {
+
+    boolean has(String path) {
+        return find(values, path) != null;
+    }
+
+    String name(String path) throws OidcException {
+        if (!(find(values, path) instanceof String name) || name.isBlank()) {
+            throw OidcException.refused("The identity provider sent no user name in the claim " + path + ". It sent these claims: "
+                    + String.join(", ", new TreeSet<>(values.keySet())) + ". Add the claim there, or set milena.login.oidc.name.claim.");
+        }
+        if (path.equals("email") && String.valueOf(values.get("email_verified")).equals("false")) {
+            throw OidcException.refused("The identity provider has not verified the address " + name + ". Verify it, then log in again.");
+        }
+        return name;
+    }
+
+    /** Empty if the claim is missing. */
+    Optional<Set<String>> groups(String path) throws OidcException {
+        Object value = find(values, path);
+        if (value == null) {
+            return Optional.empty();
+        }
+        List<?> groups = value instanceof List<?> list ? list : List.of(value);
+        if (!groups.stream().allMatch(String.class::isInstance)) {
+            throw OidcException.refused("The claim " + path + " is not a list of group names. Correct milena.login.oidc.groups.claim.");
+        }
+        return Optional.of(groups.stream().map(String.class::cast).collect(Collectors.toUnmodifiableSet()));
+    }
+
+    private static Object find(Map<?, ?> object, String path) {
+        Object found = object.get(path);
+        for (int dot = path.indexOf('.'); found == null && dot >= 0; dot = path.indexOf('.', dot + 1)) {
+            if (object.get(path.substring(0, dot)) instanceof Map<?, ?> nested) {
+                found = find(nested, path.substring(dot + 1));
+            }
+        }
+        return found;
+    }
+}

@@ -1,0 +1,12 @@
+package org.milena.web.rest.view;
+
+import org.milena.web.security.ClientConnections;
+
+/** The connections of one client to this broker. */
+public record ConnectionView(String listener, String principal, String address, String clientId, int count, boolean anonymous, boolean plaintext) {
+
+    public static ConnectionView of(ClientConnections client) {
+        return new ConnectionView(client.listener(), client.principal(), client.address(), client.clientId(), client.count(), client.anonymous(),
+                client.plaintext());
+    }
+}

@@ -1,0 +1,42 @@
+package org.milena.web.security;
+
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.milena.broker.api.access.Role;
+import org.milena.broker.api.access.Users;
+import org.milena.broker.api.operation.Caller;
+import org.milena.broker.api.security.Acl;
+import org.milena.broker.api.security.AclOperations;
+import org.milena.broker.api.security.AclStatus;
+import org.milena.broker.api.security.Denial;
+import org.milena.broker.api.security.RecentDenials;
+
+/**
+ * What would be refused if ACLs were enforced now.
+ *
+ * @param withoutRights  the principals that are connected to this broker and have no ALLOW ACL, no role and no super user status
+ * @param shadowDenials  the accesses that were served in shadow mode and are still not allowed
+ * @param missingBrokers the brokers whose denials are unknown
+ */
+public record EnforcementImpact(List<String> withoutRights, List<Denial> shadowDenials, List<Integer> missingBrokers) {
+
+    /** Needs the administrator role. */
+    public static CompletionStage<EnforcementImpact> assess(AclOperations acls, Caller caller, List<ClientConnections> connected, Users users) {
+        Set<String> withRole = users.list(caller).stream().filter(user -> user.role() != Role.NONE).map(user -> Typed.USER + user.name())
+                .collect(Collectors.toSet());
+        return acls.status(caller).thenCompose(status -> AllAcls.matching(acls, caller, "")
+                .thenCombine(acls.denials(caller), (all, denials) -> of(status, all, denials, connected, withRole)));
+    }
+
+    static EnforcementImpact of(AclStatus status, List<Acl> acls, RecentDenials denials, List<ClientConnections> connected, Set<String> withRole) {
+        Set<String> allowed = acls.stream().filter(acl -> acl.permission() == Acl.Permission.ALLOW).map(Acl::principal).collect(Collectors.toSet());
+        boolean everyone = status.allowEveryoneIfNoAclFound() || allowed.contains(Typed.USER + Acl.WILDCARD);
+        Predicate<String> hasRights = principal -> everyone || allowed.contains(principal) || withRole.contains(principal)
+                || status.superUsers().contains(principal);
+        return new EnforcementImpact(connected.stream().map(ClientConnections::principal).distinct().filter(hasRights.negate()).sorted().toList(),
+                denials.denials().stream().filter(denial -> !denial.enforced()).toList(), denials.missingBrokers());
+    }
+}

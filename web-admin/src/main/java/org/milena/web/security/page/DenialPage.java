@@ -1,0 +1,56 @@
+package org.milena.web.security.page;
+
+import jakarta.ejb.EJB;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.Comparator;
+import java.util.List;
+import org.milena.broker.api.operation.Page;
+import org.milena.broker.api.security.AclMode;
+import org.milena.broker.api.security.AclOperations;
+import org.milena.broker.api.security.Denial;
+import org.milena.broker.api.security.RecentDenials;
+import org.milena.web.login.CurrentUser;
+import org.milena.web.page.Answers;
+import org.milena.web.page.ListParameters;
+import org.milena.web.security.DenialSearch;
+
+/** The recent denials. They are ordered by their first occurrence, so that repeated ones do not move a Grant button under the pointer. */
+@Named
+@RequestScoped
+public class DenialPage {
+
+    @EJB
+    private AclOperations acls;
+
+    @Inject
+    private CurrentUser me;
+
+    @Inject
+    private ListParameters asked;
+
+    private boolean off;
+    private List<Integer> missingBrokers;
+    private Page<Denial> page;
+
+    public void load() {
+        off = Answers.of(acls.status(me.caller())).mode() == AclMode.OFF;
+        RecentDenials recent = Answers.of(acls.denials(me.caller()));
+        missingBrokers = recent.missingBrokers();
+        page = Pages.cut(DenialSearch.filter(recent.denials(), asked.getSearch()).stream()
+                .sorted(Comparator.comparing(Denial::first).reversed().thenComparing(denial -> denial.access().toString())).toList(), asked);
+    }
+
+    public boolean isOff() {
+        return off;
+    }
+
+    public List<Integer> getMissingBrokers() {
+        return missingBrokers;
+    }
+
+    public Page<Denial> getPage() {
+        return page;
+    }
+}

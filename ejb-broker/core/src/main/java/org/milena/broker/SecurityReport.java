@@ -12,6 +12,7 @@ import org.milena.broker.api.access.SecurityConfiguration;
 import org.milena.broker.config.ListenerConfig;
 import org.milena.broker.config.OidcKeys;
 import org.milena.broker.metadata.MetadataImage.Address;
+import org.milena.broker.network.ConnectedClient;
 
 /** Describes the listeners and the connected clients of a broker that is listening, for the console and the REST API. Thread-safe. */
 public final class SecurityReport implements SecurityConfiguration {
@@ -56,7 +57,7 @@ public final class SecurityReport implements SecurityConfiguration {
 
     @Override
     public List<Source> connections() {
-        return broker.server().clients().stream()
+        return broker.server().clients().stream().filter(client -> !client.user().equals(ConnectedClient.BROKER))
                 .map(client -> new Source(client.clientId(), client.address().getHostAddress(), client.user(), client.listener(), 1))
                 .collect(Collectors.groupingBy(source -> source, Collectors.counting())).entrySet().stream()
                 .map(group -> times(group.getKey(), group.getValue().intValue()))

@@ -73,7 +73,9 @@ public class AclResource {
                 Typed.keyword("permission", permission, Acl.Permission.ALLOW), Typed.keyword("operation", operation, Acl.Operation.class),
                 Typed.keyword("resourceType", resourceType, Acl.ResourceType.class),
                 Typed.keyword("patternType", patternType, Acl.PatternType.LITERAL), Objects.requireNonNullElse(resourceName, ""));
-        CompletionStage<Integer> deleted = acls.delete(caller, List.of(exact)).thenComposeAsync(count -> {
+        boolean storable = exact.principal().contains(":") && !exact.host().isEmpty() && !exact.resourceName().isEmpty();
+        CompletionStage<Integer> first = storable ? acls.delete(caller, List.of(exact)) : CompletableFuture.completedStage(0);
+        CompletionStage<Integer> deleted = first.thenComposeAsync(count -> {
             if (count > 0) {
                 return CompletableFuture.completedStage(count);
             }

@@ -13,7 +13,7 @@ public interface SecurityConfiguration {
     /** In the order of the config {@code listeners}. */
     List<Listener> listeners();
 
-    /** The network connections of clients to this broker, grouped and ordered by listener, user, address and client id. */
+    /** The connections to this broker, except those of other brokers, grouped and ordered by listener, user, address and client id. */
     List<Monitoring.Source> connections();
 
     /** The values of {@code ssl.client.auth}. */

@@ -4,9 +4,15 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executor;
 import org.apache.kafka.common.config.ConfigException;
 import org.milena.broker.access.AccessControl;
+import org.milena.broker.access.ServiceTokens;
+import org.milena.broker.authentication.BoundedExecutor;
 import org.milena.broker.authentication.Mechanism;
+import org.milena.broker.authentication.kerberos.GssapiMechanism;
+import org.milena.broker.authentication.oauth.OAuthBearerMechanism;
+import org.milena.broker.authentication.oauth.OAuthBearerMechanism.StoredTokens;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.ListenerConfig;
 import org.milena.broker.network.Authentication;
@@ -16,9 +22,13 @@ import org.milena.broker.network.LoginPolicy;
 final class SaslMechanisms {
 
     private static final String ENABLED = "sasl.enabled.mechanisms";
+    private static final int THREADS = 2;
+    private static final int MAX_WAITING_LOGINS = 512;
 
     private final BrokerContext context;
     private final AccessControl access;
+    /** Null until a mechanism needs it. */
+    private Executor pool;
 
     SaslMechanisms(BrokerContext context, AccessControl access) {
         this.context = context;
@@ -66,13 +76,27 @@ final class SaslMechanisms {
         if (listener.usesTls()) {
             names.add("PLAIN");
         }
+        if (GssapiMechanism.isConfigured(listener)) {
+            names.add("GSSAPI");
+        }
         return names;
     }
 
     /** @param config of this mechanism on its listener */
     private Mechanism mechanism(String name, ListenerConfig config) {
-        switch (name) {
+        return switch (name) {
+            case "OAUTHBEARER" -> OAuthBearerMechanism.start(config, new StoredTokens(ServiceTokens::isToken, access.serviceTokens()::lookUp), pool(),
+                    () -> context.resources().add("jwks", context.threads().scheduler("jwks")), context.clock());
+            case "GSSAPI" -> new GssapiMechanism(config, pool());
             default -> throw new ConfigException(config.decidingName(ENABLED), name, "This mechanism is not supported");
+        };
+    }
+
+    /** Verifies JWTs and Kerberos tickets. */
+    private Executor pool() {
+        if (pool == null) {
+            pool = new BoundedExecutor(context.pool("sasl", THREADS), MAX_WAITING_LOGINS);
         }
+        return pool;
     }
 }

@@ -107,7 +107,7 @@ public class BrokerPage {
     }
 
     private static boolean matches(Source source, String search) {
-        return has(search, source.clientId(), source.address(), source.user(), source.listener());
+        return has(search, source.clientId(), source.address(), source.user(), source.mechanism(), source.listener());
     }
 
     private static boolean has(String search, String... texts) {

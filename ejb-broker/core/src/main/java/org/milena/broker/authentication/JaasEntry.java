@@ -21,13 +21,14 @@ public record JaasEntry(String module, Map<String, String> options) {
     public static final String KEY = "sasl.jaas.config";
 
     private static final Set<String> FLAGS = Set.of("required", "requisite", "sufficient", "optional");
+    private static final Set<String> KAFKA_MODULES = Set.of("PlainLoginModule", "ScramLoginModule", "OAuthBearerLoginModule", "Krb5LoginModule");
 
     public JaasEntry {
         options = Map.copyOf(options);
     }
 
     /**
-     * The entry of one mechanism on a listener; empty if none is configured.
+     * The entry of one mechanism on a listener; empty if none is configured, or if an entry without a mechanism prefix is meant for another.
      *
      * @param modules the simple class names of the login modules whose behaviour the mechanism has
      * @throws ConfigException the entry is malformed, or names another module, whose checks would not be made
@@ -39,11 +40,15 @@ public record JaasEntry(String module, Map<String, String> options) {
         }
         String key = mechanism.decidingName(KEY);
         JaasEntry entry = parse(key, text);
-        if (!Set.of(modules).contains(entry.module.substring(entry.module.lastIndexOf('.') + 1))) {
-            throw new ConfigException(key + " must name " + String.join(" or ", modules) + ", because Milena loads no other login module. "
-                    + "An entry for one mechanism belongs in listener.name.<listener>.<mechanism>." + KEY);
+        String named = entry.module.substring(entry.module.lastIndexOf('.') + 1);
+        if (Set.of(modules).contains(named)) {
+            return Optional.of(entry);
         }
-        return Optional.of(entry);
+        boolean sharedByMechanisms = key.equals(mechanism.forMechanism(null).decidingName(KEY));
+        if (sharedByMechanisms && KAFKA_MODULES.contains(named)) {
+            return Optional.empty();
+        }
+        throw new ConfigException(key + " must name " + String.join(" or ", modules) + ", because Milena loads no other login module");
     }
 
     /**

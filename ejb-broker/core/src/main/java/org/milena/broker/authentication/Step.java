@@ -11,6 +11,10 @@ public sealed interface Step {
     record Success(byte[] token, Login login) implements Step {
     }
 
+    /** The authentication has failed, but the mechanism first sends an error as a challenge. The refusal follows the client's next token. */
+    record ErrorChallenge(byte[] token, Refusal refusal) implements Step {
+    }
+
     /**
      * The authentication has failed. Neither text contains a secret.
      *

@@ -1,6 +1,7 @@
 package org.milena.broker.config;
 
 import java.util.List;
+import java.util.regex.Pattern;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Type;
 import org.milena.broker.config.ConfigKey.Unit;
@@ -10,17 +11,73 @@ final class SaslKeys {
 
     static final List<String> MECHANISMS = List.of("PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512", "OAUTHBEARER", "GSSAPI");
 
+    private static final String KAFKA = "org.apache.kafka.common.security.";
+    /**
+     * With these keys a Kafka broker logs in to other brokers, which Milena's do not. The scope claim is only for custom authorizers, and issuer and
+     * audience are required whatever {@code allow.unverified} says.
+     */
+    private static final Pattern WITHOUT_EFFECT = Pattern.compile("(listener\\.name\\..+\\.)?sasl\\.(login\\..+|client\\.callback\\.handler\\.class"
+            + "|mechanism(\\.controller\\.protocol)?|kerberos\\.(kinit\\.cmd|ticket\\.renew\\..+|min\\.time\\.before\\.relogin)"
+            + "|oauthbearer\\.(token\\.endpoint\\.url|scope(\\.claim\\.name)?|jwt\\.retriever\\.class|header\\.urlencode"
+            + "|(client\\.credentials|assertion|allow\\.unverified)\\..+))");
+
     private SaslKeys() {
+    }
+
+    /** See {@link KeysWithoutEffect}. */
+    static boolean hasNoEffect(String name) {
+        return WITHOUT_EFFECT.matcher(name).matches();
     }
 
     static void define(ConfigKeys keys) {
         keys.securityKey("sasl.enabled.mechanisms", Type.LIST, null).perListener().high()
                 .check(ConfigDef.ValidList.in(MECHANISMS.toArray(String[]::new)))
                 .add("The SASL mechanisms that a listener accepts. If it is not set: SCRAM-SHA-512 and SCRAM-SHA-256, PLAIN with TLS, "
-                        + "and GSSAPI if a keytab is configured.");
+                        + "and GSSAPI if Kerberos is configured.");
         keys.securityKey("sasl.jaas.config", Type.PASSWORD, null).perMechanism()
                 .add("Options of a mechanism in JAAS syntax, as in Kafka. The login module that it names is never loaded.");
+        keys.securityKey("sasl.server.callback.handler.class", Type.STRING, null).perMechanism().low()
+                .oneOf(KAFKA + "plain.internals.PlainServerCallbackHandler", KAFKA + "scram.internals.ScramServerCallbackHandler",
+                        KAFKA + "oauthbearer.OAuthBearerValidatorCallbackHandler", KAFKA + "oauthbearer.secured.OAuthBearerValidatorCallbackHandler",
+                        KAFKA + "authenticator.SaslServerCallbackHandler")
+                .add("Only Kafka's own handlers are accepted, whose checks Milena makes itself. The class is never loaded.");
         limits(keys);
+        oauth(keys);
+        kerberos(keys);
+    }
+
+    private static void oauth(ConfigKeys keys) {
+        keys.securityKey("sasl.oauthbearer.jwks.endpoint.url", Type.STRING, null).perMechanism()
+                .add("The https, http or file URL of the OAuth provider's JSON Web Key Set. Without it, OAUTHBEARER accepts only Milena's tokens.");
+        keys.securityKey("sasl.oauthbearer.expected.issuer", Type.STRING, null).perMechanism()
+                .add("The iss claim that a JWT must have. Required with a JWKS.");
+        keys.securityKey("sasl.oauthbearer.expected.audience", Type.LIST, null).perMechanism()
+                .add("The aud claim of a JWT must contain one of these values. Required with a JWKS.");
+        keys.securityKey("sasl.oauthbearer.sub.claim.name", Type.STRING, "sub").perMechanism().check(new ConfigDef.NonEmptyString())
+                .add("The claim of a JWT that holds the user name.");
+        keys.securityKey("sasl.oauthbearer.clock.skew.seconds", Type.INT, "30").perMechanism().atLeast(0).low()
+                .add("The difference between the provider's clock and the broker's that is tolerated, in seconds.");
+        keys.securityKey("sasl.oauthbearer.jwks.endpoint.refresh.ms", Type.LONG, "3600000").perMechanism().atLeast(1).low().in(Unit.MILLISECONDS)
+                .add("How often the keys are read. A token with an unknown key causes an earlier refresh, at most every 10 seconds.");
+        keys.securityKey("sasl.oauthbearer.jwks.endpoint.retry.backoff.ms", Type.LONG, "100").perMechanism().atLeast(1).low().in(Unit.MILLISECONDS)
+                .add("The pause after the keys could not be read. It doubles with each failure.");
+        keys.securityKey("sasl.oauthbearer.jwks.endpoint.retry.backoff.max.ms", Type.LONG, "10000").perMechanism().atLeast(1).low()
+                .in(Unit.MILLISECONDS).add("The longest pause between two attempts to read the keys.");
+        keys.securityKey("sasl.oauthbearer.jwt.validator.class", Type.STRING, null).perMechanism().low()
+                .oneOf(KAFKA + "oauthbearer.DefaultJwtValidator", KAFKA + "oauthbearer.BrokerJwtValidator")
+                .add("Only Kafka's own validators are accepted, whose checks Milena makes itself. The class is never loaded.");
+    }
+
+    private static void kerberos(ConfigKeys keys) {
+        keys.securityKey("milena.kerberos.keytab", Type.STRING, null).perListener()
+                .add("The keytab file with the keys of milena.kerberos.principal. An alternative to the option keyTab in sasl.jaas.config.");
+        keys.securityKey("milena.kerberos.principal", Type.STRING, null).perListener()
+                .add("The broker's Kerberos principal, as service/host@REALM. An alternative to the option principal in sasl.jaas.config.");
+        keys.securityKey("sasl.kerberos.service.name", Type.STRING, null).perMechanism()
+                .add("The service name that clients use. If it is set, it must be the first component of the broker's principal.");
+        keys.securityKey("sasl.kerberos.principal.to.local.rules", Type.LIST, "DEFAULT").perMechanism()
+                .add("Rules that map a Kerberos principal to a user name, as in Kafka. The first rule that matches applies. DEFAULT maps a principal "
+                        + "of the broker's own realm to its first component.");
     }
 
     private static void limits(ConfigKeys keys) {

@@ -30,14 +30,14 @@ final class ConnectedClients {
     }
 
     /** What tells a client that doesn't say who it is from others: it may open several connections, and use each for some requests only. */
-    private record Origin(String clientId, String address, String user, String listener) {
+    private record Origin(String clientId, String address, String user, String mechanism, String listener) {
 
         static Origin of(ConnectedClient client) {
-            return new Origin(client.clientId(), client.address().getHostAddress(), client.user(), client.listener());
+            return new Origin(client.clientId(), client.address().getHostAddress(), client.user(), client.mechanism(), client.listener());
         }
 
         Source source(long connections) {
-            return new Source(clientId, address, user, listener, (int) connections);
+            return new Source(clientId, address, user, listener, (int) connections, mechanism);
         }
     }
 

@@ -7,11 +7,13 @@ import org.apache.kafka.common.protocol.ApiKeys;
  * The client of one connection.
  *
  * @param clientId of its first request, "" when it had none
+ * @param mechanism the SASL mechanism; "" if it uses none
  * @param software what the client calls itself, "" when it doesn't say
  * @param version  likewise
  * @param versions by API key, the highest version that it used before it said who it is, plus one; 0 for those it didn't use
  */
-public record ConnectedClient(String clientId, InetAddress address, String user, String listener, String software, String version, byte[] versions) {
+public record ConnectedClient(String clientId, InetAddress address, String user, String mechanism, String listener, String software, String version,
+                              byte[] versions) {
 
     /** The highest version that it used, or -1. */
     public int version(ApiKeys key) {

@@ -105,8 +105,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     ConnectedClient client() {
-        return new ConnectedClient(client.clientId(), address, authorization().principal().name(), listenerName(), client.software(),
-                client.version(), client.versions());
+        return new ConnectedClient(client.clientId(), address, authorization().principal().name(), login.mechanism(), listenerName(),
+                client.software(), client.version(), client.versions());
     }
 
     Channel channel() {

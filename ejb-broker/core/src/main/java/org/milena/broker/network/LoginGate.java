@@ -1,9 +1,8 @@
 package org.milena.broker.network;
 
 import io.netty.buffer.ByteBuf;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.message.SaslAuthenticateRequestData;
@@ -32,7 +31,6 @@ final class LoginGate {
 
     static final int MAX_PROOF_BYTES = 4 * 1024;
 
-    private static final Logger LOG = System.getLogger(LoginGate.class.getName());
     private static final long NEVER = Long.MAX_VALUE;
     private static final long MIN_REAUTH_INTERVAL_MS = 1_000;
     /** Kafka's Java client overflows when it converts a much longer lifetime to nanoseconds. */
@@ -53,6 +51,8 @@ final class LoginGate {
     private int requestsBeforeHandshake;
     private boolean versionsNegotiated;
     private Mechanism.Exchange exchange;
+    /** Set after a {@link Step.ErrorChallenge}: the response to the next token. */
+    private Step.Refusal announcedRefusal;
     /** After SaslHandshake v0, tokens are frames without a header. */
     private boolean bareTokens;
     private volatile String mechanism = "";
@@ -311,6 +311,10 @@ final class LoginGate {
     /** @param request null for a bare token */
     void onToken(Request request, byte[] token) {
         enter(LoginState.VERIFYING);
+        if (announcedRefusal != null) {
+            sendRefusal(request, announcedRefusal);
+            return;
+        }
         CompletionStage<Step> evaluation;
         try {
             evaluation = exchange.evaluate(token);
@@ -328,14 +332,18 @@ final class LoginGate {
         if (step instanceof Step.Challenge challenge) {
             enter(LoginState.AWAITING_TOKEN);
             respond(request, challenge.token(), 0);
+        } else if (step instanceof Step.ErrorChallenge error) {
+            recordFailure(error.refusal().reason()); // now, because some clients disconnect at this challenge
+            announcedRefusal = error.refusal();
+            enter(LoginState.AWAITING_TOKEN);
+            respond(request, error.token(), 0);
         } else if (step instanceof Step.Success success) {
             onSuccess(request, success);
         } else if (step instanceof Step.Refusal refusal) {
             refuse(request, refusal);
         } else {
             // Clients retry after a disconnect, whereas they take an error code for wrong credentials and give up.
-            LOG.log(Level.DEBUG, () -> "Mechanism " + mechanism + " failed on connection " + connection.id(), fault);
-            recordFailure("the broker could not check the credentials (" + fault + ")");
+            recordFailure("the broker could not check the credentials (" + (fault instanceof CompletionException ? fault.getCause() : fault) + ")");
             failAfterDelay(() -> connection.abort(null));
         }
     }
@@ -382,6 +390,10 @@ final class LoginGate {
 
     private void refuse(Request request, Step.Refusal refusal) {
         recordFailure(refusal.reason());
+        sendRefusal(request, refusal);
+    }
+
+    private void sendRefusal(Request request, Step.Refusal refusal) {
         failAfterDelay(request == null ? () -> connection.abort(null) : () -> request.reply(new SaslAuthenticateResponseData()
                 .setErrorCode(Errors.SASL_AUTHENTICATION_FAILED.code()).setErrorMessage(refusal.message())));
     }

@@ -39,7 +39,7 @@ class ConnectedClientsTest {
 
     private void connect(String clientId, int address, String software, String version, byte[] versions) {
         try {
-            connected.add(new ConnectedClient(clientId, InetAddress.getByAddress(new byte[] {10, 0, 0, (byte) address}), "ANONYMOUS", "PLAINTEXT",
+            connected.add(new ConnectedClient(clientId, InetAddress.getByAddress(new byte[] {10, 0, 0, (byte) address}), "ANONYMOUS", "", "PLAINTEXT",
                     software, version, versions));
         } catch (UnknownHostException e) {
             throw new AssertionError(e);

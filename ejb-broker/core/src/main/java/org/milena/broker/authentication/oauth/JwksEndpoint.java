@@ -1,0 +1,159 @@
+package org.milena.broker.authentication.oauth;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLSocketFactory;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
+import org.jose4j.jwk.JsonWebKey;
+import org.jose4j.jwk.JsonWebKeySet;
+import org.jose4j.jwk.PublicJsonWebKey;
+import org.jose4j.lang.JoseException;
+import org.milena.broker.config.UrlCredentials;
+import org.milena.broker.time.BrokerClock;
+
+/**
+ * Reads a JSON Web Key Set from an https, http or file URL, within limits on size and time. It uses {@link HttpURLConnection}, because the threads
+ * of Java 17's HTTP client cannot be stopped with the broker.
+ */
+final class JwksEndpoint implements SigningKeys.Source {
+
+    static final int MAX_BYTES = 1024 * 1024;
+
+    private static final int TIMEOUT_MS = 5_000;
+    private static final List<String> TLS_OPTIONS = List.of("ssl.truststore.", "ssl.keystore.", "ssl.key.password", "ssl.protocol");
+
+    private final URI uri;
+    /** Null for the JVM's default. */
+    private final SSLSocketFactory sockets;
+    private final BrokerClock clock;
+
+    /**
+     * @param key         names the config in an error message
+     * @param jaasOptions as in Kafka, its {@code ssl.*} options configure the HTTPS client
+     * @throws ConfigException the URL or an option is not supported
+     */
+    JwksEndpoint(String key, String url, Map<String, String> jaasOptions, BrokerClock clock) {
+        this.uri = parse(key, url);
+        this.sockets = sockets(jaasOptions);
+        this.clock = clock;
+    }
+
+    private static URI parse(String key, String url) {
+        String problem = key + " must be an https, http or file URL without a user, such as https://login.example.com/jwks or file:/etc/jwks.json";
+        try {
+            URI uri = new URI(url);
+            boolean valid = switch (String.valueOf(uri.getScheme()).toLowerCase(Locale.ROOT)) {
+                case "https", "http" -> uri.getRawAuthority() != null && !uri.getRawAuthority().contains("@");
+                case "file" -> !uri.isOpaque() && uri.getRawAuthority() == null;
+                default -> false;
+            };
+            if (!valid) {
+                throw new ConfigException(problem);
+            }
+            return uri;
+        } catch (URISyntaxException e) {
+            throw new ConfigException(problem);
+        }
+    }
+
+    private static SSLSocketFactory sockets(Map<String, String> jaasOptions) {
+        Map<String, String> options = new HashMap<>(jaasOptions);
+        options.keySet().removeIf(name -> !name.startsWith("ssl."));
+        if (options.isEmpty()) {
+            return null;
+        }
+        for (String name : options.keySet()) {
+            if (TLS_OPTIONS.stream().noneMatch(name::startsWith)) {
+                throw new ConfigException("The option " + name + " in sasl.jaas.config of OAUTHBEARER is not supported. Remove it");
+            }
+        }
+        try (DefaultSslEngineFactory factory = new DefaultSslEngineFactory()) {
+            factory.configure(new ConfigDef().withClientSslSupport().parse(options));
+            return factory.sslContext().getSocketFactory();
+        } catch (KafkaException e) {
+            throw new ConfigException("The ssl options in sasl.jaas.config of OAUTHBEARER cannot be used: " + e.getMessage());
+        }
+    }
+
+    boolean isFile() {
+        return uri.getScheme().equalsIgnoreCase("file");
+    }
+
+    @Override
+    public List<JsonWebKey> fetch() throws IOException {
+        List<JsonWebKey> keys;
+        try {
+            keys = new JsonWebKeySet(isFile() ? readFile() : download()).getJsonWebKeys();
+        } catch (JoseException | RuntimeException e) {
+            throw new IOException("the content is not a JSON Web Key Set", e);
+        }
+        List<JsonWebKey> usable = keys.stream().filter(PublicJsonWebKey.class::isInstance).toList();
+        if (usable.isEmpty()) {
+            throw new IOException("the key set has no public key");
+        }
+        return usable;
+    }
+
+    private String readFile() throws IOException {
+        try (InputStream in = Files.newInputStream(Path.of(uri))) {
+            return read(in);
+        }
+    }
+
+    private String download() throws IOException {
+        HttpURLConnection connection = (HttpURLConnection) uri.toURL().openConnection();
+        try {
+            if (sockets != null && connection instanceof HttpsURLConnection https) {
+                https.setSSLSocketFactory(sockets);
+            }
+            connection.setConnectTimeout(TIMEOUT_MS);
+            connection.setReadTimeout(TIMEOUT_MS);
+            connection.setInstanceFollowRedirects(false);
+            connection.setUseCaches(false);
+            connection.setRequestProperty("Accept", "application/jwk-set+json, application/json");
+            connection.setRequestProperty("Connection", "close"); // a cached connection would start a thread of the JDK
+            if (connection.getResponseCode() != HttpURLConnection.HTTP_OK) {
+                throw new IOException("HTTP status " + connection.getResponseCode());
+            }
+            return read(connection.getInputStream());
+        } finally {
+            connection.disconnect();
+        }
+    }
+
+    private String read(InputStream in) throws IOException {
+        long deadline = clock.monotonicMillis() + TIMEOUT_MS;
+        ByteArrayOutputStream content = new ByteArrayOutputStream();
+        byte[] buffer = new byte[8192];
+        for (int length = in.read(buffer); length >= 0; length = in.read(buffer)) {
+            content.write(buffer, 0, length);
+            if (content.size() > MAX_BYTES) {
+                throw new IOException("the content is larger than " + MAX_BYTES + " bytes");
+            }
+            if (!isFile() && clock.monotonicMillis() > deadline) {
+                throw new IOException("the response took more than " + TIMEOUT_MS + " ms");
+            }
+        }
+        return content.toString(StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public String toString() {
+        return UrlCredentials.mask(uri.toString());
+    }
+}

@@ -1,0 +1,39 @@
+package org.milena.broker.metrics.prometheus;
+
+import io.prometheus.metrics.model.registry.MultiCollector;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import java.util.List;
+import org.milena.broker.network.Authentication;
+import org.milena.broker.network.LoginEvent;
+
+/** The logins on each listener that uses TLS or SASL. Without such a listener there are no series. */
+record AuthenticationMetrics(Authentication authentication) implements MultiCollector {
+
+    private static final String KAFKA = "kafka_server_socket_server_metrics_";
+    private static final List<Counter> COUNTERS = List.of(
+            new Counter(LoginEvent.AUTHENTICATED, KAFKA + "successful_authentication", "Connections that have authenticated"),
+            new Counter(LoginEvent.AUTHENTICATED_WITHOUT_REAUTH, KAFKA + "successful_authentication_no_reauth",
+                    "Connections that have authenticated and whose client does not support re-authentication"),
+            new Counter(LoginEvent.FAILED, KAFKA + "failed_authentication", "Connections whose authentication has failed"),
+            new Counter(LoginEvent.REAUTHENTICATED, KAFKA + "successful_reauthentication", "Successful re-authentications"),
+            new Counter(LoginEvent.REAUTHENTICATION_FAILED, KAFKA + "failed_reauthentication", "Failed re-authentications"),
+            new Counter(LoginEvent.REVOKED, "milena_revoked_connections_closed", "Connections closed because their credential was revoked"));
+
+    private record Counter(LoginEvent event, String name, String help) {
+    }
+
+    @Override
+    public MetricSnapshots collect() {
+        Snapshots out = new Snapshots();
+        for (String listener : authentication.listeners()) {
+            COUNTERS.forEach(counter -> out.counter(counter.name, counter.help, authentication.count(listener, counter.event), "listener", listener));
+            // Kafka's name has no _total, which a counter would add.
+            out.gauge(KAFKA + "expired_connections_killed_count", "Connections closed because their session had expired",
+                    authentication.count(listener, LoginEvent.EXPIRED), "listener", listener);
+        }
+        if (!authentication.listeners().isEmpty()) {
+            out.gauge("milena_unauthenticated_connections", "Connections in their TLS handshake or SASL login", authentication.unauthenticatedCount());
+        }
+        return out.build();
+    }
+}

@@ -81,7 +81,8 @@ class AccessTest {
                 RequestListener.NONE, () -> true);
         server.start();
         operations = new Operations(registry, broker.broker().metadata()::image, caller -> NameLimits.NONE, () -> BrokerConfig.of(Map.of()),
-                loops::controlExecutor, answers, loops.timer(), BrokerClock.SYSTEM, new LocalNumbers(null, null, null, null, null), new NoPeers());
+                loops::controlExecutor, answers, loops.timer(), BrokerClock.SYSTEM, new LocalNumbers(null, null, null, null, null, null),
+                new NoPeers(), broker.broker().access().authorizer());
     }
 
     @AfterEach
@@ -121,8 +122,8 @@ class AccessTest {
         new ResponseHeaderData(answer, ApiKeys.DELETE_TOPICS.responseHeaderVersion(VERSION));
         assertThat(new DeleteTopicsResponseData(answer, VERSION).responses()).hasSize(1).allMatch(topic ->
                 topic.name().equals("orders") && topic.errorCode() == Errors.TOPIC_AUTHORIZATION_FAILED.code());
-        assertThat(audit.messages()).hasSize(1).first().asString().startsWith("DeleteTopics by User:ANONYMOUS from ")
-                .endsWith(" through PLAINTEXT, client \"eve\\n\": TOPIC_AUTHORIZATION_FAILED \"orders\"");
+        assertThat(audit.messages()).hasSize(1).first().asString().startsWith("DeleteTopics by User:(application) from ")
+                .endsWith(" through application, client \"eve\\n\": TOPIC_AUTHORIZATION_FAILED \"orders\"");
     }
 
     @Test

@@ -264,6 +264,7 @@ final class LoginGate {
             return true;
         }
         if (request.data() instanceof SaslAuthenticateRequestData authenticate && state == LoginState.AWAITING_TOKEN) {
+            request.releaseFrame(); // the token is a copy, and the request gets no response if the connection closes first
             onToken(request, authenticate.authBytes());
             return true;
         }

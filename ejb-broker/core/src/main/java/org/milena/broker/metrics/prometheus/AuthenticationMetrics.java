@@ -5,11 +5,13 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.List;
 import org.milena.broker.network.Authentication;
 import org.milena.broker.network.LoginEvent;
+import org.milena.broker.network.tls.TlsListeners;
 
 /** The logins on each listener that uses TLS or SASL. Without such a listener there are no series. */
-record AuthenticationMetrics(Authentication authentication) implements MultiCollector {
+record AuthenticationMetrics(Authentication authentication, TlsListeners tls) implements MultiCollector {
 
     private static final String KAFKA = "kafka_server_socket_server_metrics_";
+    private static final List<String> ABANDONED = List.of("timeout", "disconnected");
     private static final List<Counter> COUNTERS = List.of(
             new Counter(LoginEvent.AUTHENTICATED, KAFKA + "successful_authentication", "Connections that have authenticated"),
             new Counter(LoginEvent.AUTHENTICATED_WITHOUT_REAUTH, KAFKA + "successful_authentication_no_reauth",
@@ -26,7 +28,7 @@ record AuthenticationMetrics(Authentication authentication) implements MultiColl
     public MetricSnapshots collect() {
         Snapshots out = new Snapshots();
         for (String listener : authentication.listeners()) {
-            COUNTERS.forEach(counter -> out.counter(counter.name, counter.help, authentication.count(listener, counter.event), "listener", listener));
+            COUNTERS.forEach(counter -> out.counter(counter.name, counter.help, count(listener, counter.event), "listener", listener));
             // Kafka's name has no _total, which a counter would add.
             out.gauge(KAFKA + "expired_connections_killed_count", "Connections closed because their session had expired",
                     authentication.count(listener, LoginEvent.EXPIRED), "listener", listener);
@@ -35,5 +37,13 @@ record AuthenticationMetrics(Authentication authentication) implements MultiColl
             out.gauge("milena_unauthenticated_connections", "Connections in their TLS handshake or SASL login", authentication.unauthenticatedCount());
         }
         return out.build();
+    }
+
+    /** As in Kafka, a TLS handshake that was refused is a failed authentication. */
+    private long count(String listener, LoginEvent event) {
+        long refusedHandshakes = event != LoginEvent.FAILED ? 0 : tls.failures().stream()
+                .filter(failure -> failure.listener().equals(listener) && !ABANDONED.contains(failure.reason()))
+                .mapToLong(TlsListeners.FailureCount::count).sum();
+        return authentication.count(listener, event) + refusedHandshakes;
     }
 }

@@ -61,6 +61,7 @@ record ListenerStage(ApiRegistry apis, Operations operations, Server server, Bro
         }
 
         Authentication authentication = new SaslMechanisms(context, access.control()).authentication();
+        metrics.observe(authentication, encryption);
 
         ConnectionPolicies policies = new ConnectionPolicies(encryption, authentication, quotas);
         Server server = logs.network().newServer(config, directories, apis, policies, metrics, logs.descriptors());

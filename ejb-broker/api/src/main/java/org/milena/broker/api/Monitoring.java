@@ -144,8 +144,14 @@ public interface Monitoring {
      * @param clientId as the client's configuration has it; "" when it has none
      * @param user     {@code ANONYMOUS} when nobody had to log in
      * @param listener the name of the listener they came through
+     * @param mechanism the SASL mechanism; "" if they use none
      */
-    record Source(String clientId, String address, String user, String listener, int connections) {
+    record Source(String clientId, String address, String user, String listener, int connections, String mechanism) {
+
+        /** Connections that use no SASL mechanism. */
+        public Source(String clientId, String address, String user, String listener, int connections) {
+            this(clientId, address, user, listener, connections, "");
+        }
     }
 
     /**

@@ -40,7 +40,7 @@ public final class KeysWithoutEffect {
     }
 
     static boolean contains(String name, String value) {
-        return NAMES.contains(name) || PREFIXES.stream().anyMatch(name::startsWith)
+        return NAMES.contains(name) || SaslKeys.hasNoEffect(name) || PREFIXES.stream().anyMatch(name::startsWith)
                 || ONLY_AS.containsKey(name) && ONLY_AS.get(name).equalsIgnoreCase(value.trim());
     }
 

@@ -24,6 +24,7 @@ import org.milena.broker.metadata.MetadataCache;
 import org.milena.broker.metrics.FlushListener;
 import org.milena.broker.metrics.IdleRatio;
 import org.milena.broker.metrics.LatestRequests;
+import org.milena.broker.network.Authentication;
 import org.milena.broker.network.ConnectedClient;
 import org.milena.broker.network.EventLoops;
 import org.milena.broker.network.RequestListener;
@@ -120,6 +121,10 @@ public final class BrokerMetrics implements RequestListener, TopicMetrics, Flush
 
     public void observe(TlsListeners tls) {
         registry.register(new TlsMetrics(tls));
+    }
+
+    public void observe(Authentication authentication, TlsListeners tls) {
+        registry.register(new AuthenticationMetrics(authentication, tls));
     }
 
     public void observe(SegmentCache cache) {

@@ -29,6 +29,8 @@ public final class AccessCopy {
         }
         List<ConsoleUser> users = from.call(entities -> new AccessRepository(entities).users());
         List<AccessToken> tokens = from.call(entities -> new AccessRepository(entities).tokens());
+        List<UserCredential> credentials = from.call(entities -> new AccessRepository(entities).credentials());
+        List<SharedSecret> secrets = from.call(entities -> Rows.of(SharedSecret.class, entities).toList());
         return to.callDurably(entities -> {
             AccessRepository repository = new AccessRepository(entities);
             for (ConsoleUser user : users) {
@@ -37,6 +39,8 @@ public final class AccessCopy {
                 copy.identify(user.isCompany(), user.getPassword(), user.getPasswordChangedAt());
             }
             entities.flush();
+            credentials.forEach(entities::merge);
+            secrets.forEach(entities::merge);
             tokens.forEach(token -> repository.add(new AccessToken(token.getKey(), token.getHash(), token.getCreatedAt(), token.getExpiresAt(),
                 token.getUsedAt())));
             return users.size();

@@ -5,6 +5,7 @@ import jakarta.persistence.LockModeType;
 import jakarta.persistence.TypedQuery;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Supplier;
 
 /** Users, their tokens and the audit, within the transaction of the entity manager. */
 public record AccessRepository(EntityManager entities) {
@@ -12,13 +13,48 @@ public record AccessRepository(EntityManager entities) {
     /** The counter of its entries. */
     public static final String AUDIT = "audit";
 
+    /** The counter of changes to users and tokens. */
+    public static final String USER_CHANGES = "user-changes";
+
+    /** Counts a change to users or tokens. The lock on the counter makes such changes take turns, so call this before reading. */
+    public void countUserChange() {
+        Supplier<Counter> find = () -> entities.find(Counter.class, USER_CHANGES, LockModeType.PESSIMISTIC_WRITE);
+        new ClusterRepository(entities).begun(find, () -> new Counter(USER_CHANGES, 1)).take(0, 1);
+    }
+
+    /** The secret of this name; {@code initial} is stored with the transaction if there is none. */
+    public String secret(String name, String initial) {
+        return new ClusterRepository(entities).begun(() -> entities.find(SharedSecret.class, name), () -> new SharedSecret(name, initial))
+            .getSecret();
+    }
+
+    public List<UserCredential> credentials() {
+        return Rows.of(UserCredential.class, entities).toList();
+    }
+
+    /** Null if the user has none. */
+    public UserCredential findCredential(String user) {
+        return entities.find(UserCredential.class, user);
+    }
+
+    /** Adds or replaces the row. Its user must exist in this transaction. */
+    public void save(UserCredential credential) {
+        entities.flush();
+        entities.merge(credential);
+    }
+
+    /** Null if there is no such user. */
+    public ConsoleUser findUser(String name) {
+        return entities.find(ConsoleUser.class, name);
+    }
+
     public List<ConsoleUser> users() {
         return Rows.of(ConsoleUser.class, entities).toList();
     }
 
     /** The user of that name; a new one, stored with the transaction, when there is none. */
     public ConsoleUser user(String name) {
-        ConsoleUser stored = entities.find(ConsoleUser.class, name);
+        ConsoleUser stored = findUser(name);
         if (stored == null) {
             stored = new ConsoleUser(name);
             entities.persist(stored);

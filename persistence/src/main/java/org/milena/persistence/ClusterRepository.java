@@ -25,7 +25,7 @@ public record ClusterRepository(EntityManager entities) {
      * A row that the first of a new cluster's brokers makes. They begin together: each looks again when it has the turn, or the second would insert
      * the same key.
      */
-    private <T> T begun(Supplier<T> find, Supplier<T> first) {
+    <T> T begun(Supplier<T> find, Supplier<T> first) {
         T row = find.get();
         if (row == null) {
             takeTurn(true);

@@ -27,7 +27,8 @@ final class Migrations {
      * a start may be killed between two. None alters a table: H2 would copy it, drop it and rename the copy, and a start that is killed before
      * the last step leaves a database without it.
      */
-    static final List<String> SCRIPTS = List.of("V1__metadata.sql", "V2__deleted_topics.sql", "V3__access.sql", "V4__cluster.sql");
+    static final List<String> SCRIPTS = List.of("V1__metadata.sql", "V2__deleted_topics.sql", "V3__access.sql", "V4__cluster.sql",
+        "V5__credentials.sql");
 
     /** Another than that of {@link EarlierReleases}. */
     private static final String HISTORY = "milena_migration";

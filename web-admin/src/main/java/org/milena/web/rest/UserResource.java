@@ -16,17 +16,20 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
+import org.milena.broker.api.access.User;
 import org.milena.broker.api.access.Users;
 import org.milena.web.login.CurrentUser;
 import org.milena.web.rest.view.CreatedTokenView;
+import org.milena.web.rest.view.GeneratedPasswordView;
 import org.milena.web.rest.view.Listed;
+import org.milena.web.rest.view.NewApplicationUserInput;
 import org.milena.web.rest.view.NewTokenInput;
 import org.milena.web.rest.view.PasswordInput;
 import org.milena.web.rest.view.TokenView;
 import org.milena.web.rest.view.UserUpdateInput;
 import org.milena.web.rest.view.UserView;
 
-/** Users of the console and of this interface, and the tokens of scripts. */
+/** Users of the console, the REST API and the Kafka port, and their tokens. */
 @Path("users")
 @RequestScoped
 @Produces(MediaType.APPLICATION_JSON)
@@ -41,15 +44,27 @@ public class UserResource {
 
     @GET
     public Listed<UserView> list() {
-        return Listed.whole(users.list(me.caller()).stream().map(UserView::of).toList());
+        return Listed.whole(users.list(me.caller()).stream().map(this::view).toList());
+    }
+
+    private UserView view(User user) {
+        return UserView.of(user, users.loginMethods(me.caller(), user.name()));
+    }
+
+    /** Creates a user without a role, and returns its generated password. */
+    @POST
+    public Response createApplicationUser(NewApplicationUserInput wanted, @Context UriInfo address) {
+        String password = users.createApplicationUser(me.caller(), wanted.name(), me.loginExpiry());
+        return Response.status(Response.Status.CREATED).header(HttpHeaders.LOCATION, Links.below(address, wanted.name()))
+                .entity(new GeneratedPasswordView(wanted.name(), password)).build();
     }
 
     /** Everybody may see themselves. */
     @GET
     @Path("{name}")
     public UserView get(@PathParam("name") String name) {
-        return name.equals(me.getName()) ? UserView.of(me.getUser())
-                : users.list(me.caller()).stream().filter(user -> user.name().equals(name)).findFirst().map(UserView::of)
+        return name.equals(me.getName()) ? view(me.getUser())
+                : users.list(me.caller()).stream().filter(user -> user.name().equals(name)).findFirst().map(this::view)
                 .orElseThrow(() -> new ProblemException(Problem.of(404, "There is no user " + name)));
     }
 
@@ -72,6 +87,26 @@ public class UserResource {
     @Path("{name}/password")
     public void setPassword(@PathParam("name") String name, PasswordInput wanted) {
         users.setPassword(me.caller(), name, wanted.password(), me.loginExpiry());
+    }
+
+    @POST
+    @Path("{name}/password")
+    @Consumes(MediaType.WILDCARD)
+    public GeneratedPasswordView generatePassword(@PathParam("name") String name) {
+        return new GeneratedPasswordView(name, users.generatePassword(me.caller(), name, me.loginExpiry()));
+    }
+
+    @PUT
+    @Path("{name}/link")
+    @Consumes(MediaType.WILDCARD)
+    public void link(@PathParam("name") String name) {
+        users.setLinked(me.caller(), name, true);
+    }
+
+    @DELETE
+    @Path("{name}/link")
+    public void unlink(@PathParam("name") String name) {
+        users.setLinked(me.caller(), name, false);
     }
 
     @GET

@@ -47,7 +47,7 @@ final class UserPages {
 
     private static void create(Console console, Page admin, String name) {
         admin.navigate(console.url() + "/users");
-        assertThat(admin.locator("main")).containsText("not yet Kafka's own port: whoever can connect to " + console.bootstrap());
+        assertThat(admin.locator("main")).containsText("They apply to Kafka clients at " + console.bootstrap());
         console.looksRight(admin);
         admin.click("text=Create user");
         admin.fill("[id='user:name']", name);

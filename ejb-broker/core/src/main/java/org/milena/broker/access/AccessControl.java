@@ -4,8 +4,11 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
@@ -23,7 +26,7 @@ import org.milena.broker.handler.audit.AuditLog;
 import org.milena.broker.handler.audit.FormerState;
 import org.milena.broker.time.BrokerClock;
 
-/** Users, permissions and the audit of one broker, with the thread that waits for the database and looks after files. */
+/** Users, permissions and the audit of one broker, with the threads that wait for the database and hash passwords. */
 public final class AccessControl implements AutoCloseable {
 
     static final String ADMIN_PASSWORD = "milena.admin.password";
@@ -34,16 +37,22 @@ public final class AccessControl implements AutoCloseable {
     private static final int LOOKS_A_TIDYING = 600;
     private static final int LOOKS_A_REFRESH = 60;
     private static final long PATIENCE_S = 10;
+    private static final int HASHING_THREADS = 2;
     private static final Logger LOG = System.getLogger(AccessControl.class.getName());
 
     private final AccessStore store;
     private final BrokerConfig config;
     private final BrokerClock clock;
     private final ScheduledThreadPoolExecutor thread;
+    /** These three start their threads with the first task. */
+    private final ExecutorService credentialChanges;
+    private final ExecutorService hashing;
+    private final ScheduledThreadPoolExecutor catchUpThreads;
     private final AdministratorPassword administrator;
     private final StoredAudit trail;
     private final AuditLog audit;
     private final UserDirectory users;
+    private final PasswordMechanisms mechanisms;
     private final Authorizer authorizer;
     private final Map<String, Instant> keptUse = new HashMap<>();
     private int looks;
@@ -66,10 +75,16 @@ public final class AccessControl implements AutoCloseable {
         CompanyLogin company = CompanyLogin.of(config);
         administrator = new AdministratorPassword(config.dataDir(), config.password(ADMIN_PASSWORD), consolePath);
         thread = new ScheduledThreadPoolExecutor(1, threads);
+        credentialChanges = Executors.newFixedThreadPool(1, threads);
+        hashing = Executors.newFixedThreadPool(HASHING_THREADS, threads);
+        catchUpThreads = new ScheduledThreadPoolExecutor(2, threads);
+        catchUpThreads.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         authorizer = new RoleAuthorizer(name -> users().find(name));
         trail = new StoredAudit(store, authorizer, thread);
         audit = new AuditLog(former, trail::add);
-        users = new UserDirectory(store, clock, audit, company, new Passwords(), level, administrator::changed);
+        Passwords passwords = new Passwords();
+        users = new UserDirectory(store, clock, audit, company, passwords, level, credentialChanges, administrator::changed);
+        mechanisms = new PasswordMechanisms(store, users, passwords, hashing);
     }
 
     /** The first start ever makes an administrator. */
@@ -80,6 +95,7 @@ public final class AccessControl implements AutoCloseable {
 
     /** From now on other brokers that share the store change users, too. */
     public void followOthers() {
+        users.catchUp().start(catchUpThreads);
         thread.scheduleWithFixedDelay(() -> {
             try {
                 lookAtOthers();
@@ -93,8 +109,10 @@ public final class AccessControl implements AutoCloseable {
     void lookAtOthers() {
         long audited = store.lastAudited();
         if (audited != followed || looksAtOthers % LOOKS_A_REFRESH == 0) {
-            users.refresh();
+            users.accounts().reload();
             followed = audited;
+        } else {
+            users.accounts().reloadIfChanged();
         }
         looksAtOthers++;
     }
@@ -106,6 +124,7 @@ public final class AccessControl implements AutoCloseable {
             if (looks++ % LOOKS_A_TIDYING == 0) {
                 tidy();
             }
+            users.passwordChanges().convertLegacyHashes();
         } catch (RuntimeException | Error e) { // the next look may succeed
             LOG.log(Level.WARNING, "Looking after users and the audit failed; it is tried again", e);
         }
@@ -113,7 +132,7 @@ public final class AccessControl implements AutoCloseable {
 
     /** Writes down when tokens were used, and deletes old entries of the audit. */
     public synchronized void tidy() {
-        users.keepUse(keptUse);
+        users.accounts().storeTokenUse(keptUse);
         trail.forget(Instant.ofEpochMilli(clock.millis() - config.longValue(RETENTION)), config.longValue(MOST_ENTRIES));
     }
 
@@ -121,18 +140,29 @@ public final class AccessControl implements AutoCloseable {
         return users;
     }
 
-    /** The stored user whose role applies to the principal. Answered from memory. */
+    /** The stored user whose role applies to the principal; for an external login only if that user is linked. Answered from memory. */
     public Optional<User> userOf(Principal principal) {
-        return principal.source() == Principal.Source.STORED_USER ? users.find(principal.name()) : Optional.empty();
+        Account account = principal.source() == Principal.Source.NONE ? null : users.accounts().get(principal.name());
+        boolean applies = account != null && (principal.source() == Principal.Source.STORED_USER || account.stored().linked());
+        return applies ? Optional.of(account.user()) : Optional.empty();
     }
 
     /** Changes whenever {@link #userOf} may return something else, after the change is visible. Read it first when caching a decision. */
     public long version() {
-        return users.version();
+        return users.accounts().version();
     }
 
     public ServiceTokens serviceTokens() {
-        return new ServiceTokens(users);
+        return users.serviceTokens();
+    }
+
+    public PasswordMechanisms mechanisms() {
+        return mechanisms;
+    }
+
+    public ScramCredentialApis scramApis() {
+        return new ScramCredentialApis(users, new ScramCredentials(users.accounts(), users.changes(), administrator::changed), this::userOf,
+                credentialChanges);
     }
 
     public AuditTrail trail() {
@@ -157,13 +187,21 @@ public final class AccessControl implements AutoCloseable {
     public void close() throws InterruptedException {
         thread.setContinueExistingPeriodicTasksAfterShutdownPolicy(false);
         thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-        thread.shutdown();
-        if (thread.awaitTermination(PATIENCE_S, TimeUnit.SECONDS)) {
+        List<ExecutorService> executors = List.of(hashing, catchUpThreads, credentialChanges, thread);
+        executors.forEach(ExecutorService::shutdown);
+        hashing.shutdownNow(); // never uses the store
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_S);
+        boolean stopped = true;
+        for (ExecutorService executor : executors) {
+            stopped &= executor.awaitTermination(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+        }
+        users.catchUp().stop();
+        if (stopped) {
             trail.write();
-            users.keepUse(keptUse);
+            users.accounts().storeTokenUse(keptUse);
         } else {
             LOG.log(Level.WARNING, "The audit may lack the last changes: the metadata database does not answer");
-            thread.shutdownNow();
+            executors.forEach(ExecutorService::shutdownNow);
         }
     }
 }

@@ -2,6 +2,7 @@ package org.milena.broker.access;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.milena.broker.api.access.AuditTrail.Entry;
 import org.milena.broker.api.access.AuditTrail.Query;
 import org.milena.broker.api.access.User;
@@ -11,7 +12,17 @@ import org.milena.broker.handler.audit.AuditedChange;
 /** Where users, tokens and the audit are kept: the metadata database; memory in unit tests. Each method waits, and is durable on return. */
 public interface AccessStore {
 
+    int LONGEST_SIMPLE_NAME = 100;
+
+    /** Whether release 700cb6f2 can store and read a user of this name. */
+    static boolean isSimpleName(String name) {
+        return name.length() <= LONGEST_SIMPLE_NAME && name.indexOf(':') < 0;
+    }
+
     List<StoredUser> users();
+
+    /** A number that increases with each change of a user or token by this release. Costs one short query. */
+    long userChanges();
 
     /**
      * Adds the user if there is nobody yet. Brokers that share the store may start at the same time.
@@ -20,11 +31,27 @@ public interface AccessStore {
      */
     boolean addFirst(StoredUser user);
 
+    /**
+     * Reads, changes and writes one user atomically, so that no change by another broker is lost.
+     *
+     * @param change receives null if there is no such user, and returns null to delete the user with its tokens. It must be quick. If it throws,
+     *               nothing is changed
+     * @return what {@code change} has returned
+     */
+    StoredUser update(String name, UnaryOperator<StoredUser> change);
+
     /** Adds the user, or replaces the one of that name. */
-    void save(StoredUser user);
+    default void save(StoredUser user) {
+        update(user.user().name(), stored -> user);
+    }
 
     /** With the user's tokens. */
-    void deleteUser(String name);
+    default void deleteUser(String name) {
+        update(name, stored -> null);
+    }
+
+    /** Returns the cluster's secret of this name. If there is none yet, {@code initial} becomes it. */
+    String secret(String name, String initial);
 
     List<StoredToken> tokens();
 
@@ -51,12 +78,38 @@ public interface AccessStore {
     void forgetAudit(Instant before, long most);
 
     /**
-     * A user with what he proves himself by.
+     * A user with its credentials.
      *
-     * @param password          its hash by {@link Passwords}; null when there is none, and nobody can log in by one
-     * @param passwordChangedAt also when the user was made
+     * @param password          the legacy hash of its {@link Password}, or null
+     * @param passwordChangedAt also when the user was created
+     * @param id                distinguishes the user from a deleted one of the same name
+     * @param linked            whether external logins of the same name have this user's role
+     * @param scram             the keys of its {@link Password}, or null
      */
-    record StoredUser(User user, String password, Instant passwordChangedAt) {
+    record StoredUser(User user, String password, Instant passwordChangedAt, long id, boolean linked, String scram) {
+
+        /** A user as release 700cb6f2 stores it. The time of its password stands in for the id. */
+        public StoredUser(User user, String password, Instant passwordChangedAt) {
+            this(user, password, passwordChangedAt, passwordChangedAt.toEpochMilli(), false, null);
+        }
+
+        StoredUser withUser(User next) {
+            return new StoredUser(next, password, passwordChangedAt, id, linked, scram);
+        }
+
+        StoredUser withLink(boolean next) {
+            return new StoredUser(user, password, passwordChangedAt, id, next, scram);
+        }
+
+        StoredUser withPassword(String legacyHash, String keys, Instant changedAt) {
+            return new StoredUser(user, legacyHash, changedAt, id, linked, keys);
+        }
+
+        /** Omits the credentials. */
+        @Override
+        public String toString() {
+            return "StoredUser[" + user + ", linked=" + linked + "]";
+        }
     }
 
     /** @param hash of the secret, by {@link Secrets} */

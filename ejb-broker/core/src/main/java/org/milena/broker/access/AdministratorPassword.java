@@ -40,7 +40,8 @@ final class AdministratorPassword {
 
     /** At the start: the first ever has no user. */
     void makeFirst(UserDirectory users) {
-        if (users.isEmpty() && !set(password -> users.makeFirstAdministrator(SERVER, NAME, password))) {
+        if (users.accounts().all().findAny().isEmpty()
+                && !set(password -> users.passwordChanges().makeFirstAdministrator(SERVER, NAME, password, origin()))) {
             LOG.log(Level.INFO, "Another server of the cluster has just made the console''s user {0}, and its log tells the password. If it is lost, "
                     + "make a file {1}: that sets a new one", NAME, directory.resolve(RESET));
         }
@@ -65,7 +66,7 @@ final class AdministratorPassword {
             return;
         }
         set(password -> {
-            users.makeAdministrator(SERVER, NAME, password);
+            users.passwordChanges().makeAdministrator(SERVER, NAME, password, origin());
             return true;
         });
     }
@@ -86,6 +87,10 @@ final class AdministratorPassword {
                 ? "the password of " + AccessControl.ADMIN_PASSWORD : "the password " + password + " and change it there. "
                 + (written ? "It is also in " + directory.resolve(FILE) + ", which only its owner can read" : "It is written nowhere else"));
         return true;
+    }
+
+    private Password.Origin origin() {
+        return configured == null ? Password.Origin.GENERATED : Password.Origin.CHOSEN;
     }
 
     private boolean write(String password) {

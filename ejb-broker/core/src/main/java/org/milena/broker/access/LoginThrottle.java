@@ -1,9 +1,11 @@
 package org.milena.broker.access;
 
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.milena.broker.time.BrokerClock;
 
 /**
@@ -25,18 +27,24 @@ final class LoginThrottle {
     private static final int IPV6_NETWORK_BYTES = 8;
 
     private final BrokerClock clock;
-    private final Map<Who, Failures> failures = new LinkedHashMap<>(16, 0.75f, true) {
-
-        private static final long serialVersionUID = 1;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<Who, Failures> eldest) {
-            return size() > MOST;
-        }
-    };
+    private final Map<Who, Failures> failures = bounded();
+    /** The names that have logged in, each with its network. */
+    private final Set<Who> returning = Collections.newSetFromMap(bounded());
 
     LoginThrottle(BrokerClock clock) {
         this.clock = clock;
+    }
+
+    private static <V> Map<Who, V> bounded() {
+        return new LinkedHashMap<>(16, 0.75f, true) {
+
+            private static final long serialVersionUID = 1;
+
+            @Override
+            protected boolean removeEldestEntry(Map.Entry<Who, V> eldest) {
+                return size() > MOST;
+            }
+        };
     }
 
     /** @param name null for any; likewise {@code network} */
@@ -49,8 +57,27 @@ final class LoginThrottle {
     /** How long no attempt is looked at; 0 when one may be. */
     synchronized long waitMs(String name, String address) {
         String network = network(address);
+        return waitMs(name, network, recent(new Who(null, network)));
+    }
+
+    /** For the Kafka port, where many clients share an address: failures at other names do not delay a name that has logged in from there. */
+    synchronized long kafkaWaitMs(String name, String address) {
+        String network = network(address);
+        return waitMs(name, network, returning.contains(new Who(name, network)) ? none() : recent(new Who(null, network)));
+    }
+
+    /** Kafka clients repeat a wrong password without end, so each name counts against the address only once. */
+    synchronized void kafkaFailed(String name, String address) {
+        String network = network(address);
+        if (recent(new Who(name, network)).count == 0) {
+            count(new Who(null, network));
+        }
+        count(new Who(name, network));
+        count(new Who(name, null));
+    }
+
+    private long waitMs(String name, String network, Failures fromHere) {
         Failures here = recent(new Who(name, network));
-        Failures fromHere = recent(new Who(null, network));
         int atName = here.count == 0 ? 0 : Math.max(here.count, recent(new Who(name, null)).count);
         return Math.max(0, Math.max(here.lastMs + pause(atName - FREE), fromHere.lastMs + pause(fromHere.count - FREE_BY_ADDRESS))
                 - clock.monotonicMillis());
@@ -76,12 +103,18 @@ final class LoginThrottle {
 
     /** The failures of an address at other names stay: who has an account could else guess on between two logins. */
     synchronized void succeeded(String name, String address) {
-        failures.remove(new Who(name, network(address)));
+        Who who = new Who(name, network(address));
+        failures.remove(who);
+        returning.add(who);
     }
 
     private Failures recent(Who who) {
         Failures known = failures.get(who);
-        return known == null || clock.monotonicMillis() - known.lastMs > FORGOTTEN_MS ? new Failures(0, clock.monotonicMillis() - LONGEST_MS) : known;
+        return known == null || clock.monotonicMillis() - known.lastMs > FORGOTTEN_MS ? none() : known;
+    }
+
+    private Failures none() {
+        return new Failures(0, clock.monotonicMillis() - LONGEST_MS);
     }
 
     /** Doubles with each failure. */
@@ -90,7 +123,7 @@ final class LoginThrottle {
     }
 
     /** Of IPv6 one customer has all addresses that begin with the same half. */
-    private static String network(String address) {
+    static String network(String address) {
         byte[] bytes = address == null ? null : AddressRange.host(address);
         return bytes == null ? "" : Arrays.toString(bytes.length == 4 ? bytes : Arrays.copyOf(bytes, IPV6_NETWORK_BYTES));
     }

@@ -1,114 +1,84 @@
 package org.milena.broker.access;
 
-import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
-import java.security.SecureRandom;
-import java.util.Base64;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import javax.crypto.Mac;
-import javax.crypto.SecretKeyFactory;
-import javax.crypto.spec.PBEKeySpec;
-import javax.crypto.spec.SecretKeySpec;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.kafka.common.security.scram.internals.ScramMechanism;
 
 /**
- * Makes hashes of passwords, and compares. A hash says how it was made, so that later ones can be made in another way:
- * {@code PBKDF2WithHmacSHA512:iterations:salt:hash}.
- *
- * <p>Who has shown the right password once is known by a quicker hash from then on, whose key is this process' own: scripts log in with each request.
+ * Derives and verifies passwords. Once a password has been verified, a quick hash with a key of this process recognizes it, because scripts log in
+ * with every request and clients with every connection. Thread-safe.
  */
 final class Passwords {
 
-    private static final String ALGORITHM = "PBKDF2WithHmacSHA512";
-    private static final String QUICK = "HmacSHA256";
-    private static final int SALT_BYTES = 16;
-    private static final int HASH_BITS = 512;
-    /** What OWASP recommends for this algorithm. */
-    private static final int ITERATIONS = 210_000;
+    /** Kafka's default. More would add nothing to a random password, and a SCRAM client computes them for every connection. */
+    static final int GENERATED_ITERATIONS = 4096;
+    static final int SALT_BYTES = 16;
+    /** OWASP's recommendation for PBKDF2 with SHA-512. */
+    private static final int CHOSEN_ITERATIONS = 210_000;
 
-    private final SecureRandom random = new SecureRandom();
-    private final SecretKeySpec quickKey = new SecretKeySpec(bytes(32), QUICK);
-    /** By the slow hash. */
-    private final Map<String, byte[]> shown = new ConcurrentHashMap<>();
-    private final int iterations;
-    /** Of a password that nobody has. */
-    private final String nobodys;
+    private final byte[] quickKey = Secrets.randomBytes(32);
+    private final int chosenIterations;
 
     Passwords() {
-        this(ITERATIONS);
+        this(CHOSEN_ITERATIONS);
     }
 
-    Passwords(int iterations) {
-        this.iterations = iterations;
-        this.nobodys = ALGORITHM + ":" + iterations + ":" + text(bytes(SALT_BYTES)) + ":" + text(bytes(HASH_BITS / 8));
+    Passwords(int chosenIterations) {
+        this.chosenIterations = chosenIterations;
     }
 
-    String hash(String password) {
-        byte[] salt = bytes(SALT_BYTES);
-        return ALGORITHM + ":" + iterations + ":" + text(salt) + ":" + text(derive(password, salt, iterations));
+    int chosenIterations() {
+        return chosenIterations;
     }
 
-    /** @param hash null when there is no such user, or none with a password: that takes as long to find out */
-    boolean matches(String password, String hash) {
-        String asked = hash == null ? nobodys : hash;
-        if (matchedBefore(password, asked)) {
+    /** Slow. Derives the keys of both mechanisms, with new salts. */
+    Password derive(String text, Password.Origin origin, boolean withLegacyHash) {
+        int iterations = origin == Password.Origin.GENERATED ? GENERATED_ITERATIONS : chosenIterations;
+        List<ScramKeys> keys = new ArrayList<>();
+        String legacyHash = null;
+        for (ScramMechanism mechanism : List.of(ScramMechanism.SCRAM_SHA_512, ScramMechanism.SCRAM_SHA_256)) {
+            byte[] salt = Secrets.randomBytes(SALT_BYTES);
+            byte[] salted = ScramKeys.saltedPassword(mechanism, iterations, salt, text);
+            keys.add(ScramKeys.of(mechanism, iterations, salt, salted));
+            if (withLegacyHash && mechanism == ScramMechanism.SCRAM_SHA_512) {
+                legacyHash = Password.legacyHash(iterations, salt, salted);
+            }
+        }
+        return Password.of(origin, keys, legacyHash);
+    }
+
+    /**
+     * Slow. A failure takes as long as for a chosen password, so that the time does not reveal whether a user exists.
+     *
+     * @param password null if there is no such user, or it has no password
+     */
+    boolean matches(String text, Password password) {
+        if (password != null && matchesUnpadded(text, password)) {
             return true;
         }
-        String[] parts = asked.split(":");
-        boolean right = MessageDigest.isEqual(derive(password, bytes(parts[2]), Integer.parseInt(parts[1])), bytes(parts[3]));
-        if (right) {
-            shown.put(asked, quick(password, asked));
+        int remaining = chosenIterations - (password == null ? 0 : password.primary().iterations());
+        if (remaining > 0) {
+            ScramKeys.saltedPassword(ScramMechanism.SCRAM_SHA_512, remaining, new byte[SALT_BYTES], text);
         }
-        return right;
+        return false;
     }
 
-    /** Whether {@link #matches} has already accepted this password for this hash, which may be null. Computes only the quick hash. */
-    boolean matchedBefore(String password, String hash) {
-        String asked = hash == null ? nobodys : hash;
-        return MessageDigest.isEqual(quick(password, asked), shown.get(asked));
-    }
-
-    /** The hash is nobody's any more. */
-    void forget(String hash) {
-        if (hash != null) {
-            shown.remove(hash);
+    /** Takes only the iterations of this password. */
+    boolean matchesUnpadded(String text, Password password) {
+        boolean matches = password.primary().matches(text);
+        if (matches) {
+            password.verified(quickHash(text));
         }
+        return matches;
     }
 
-    private byte[] derive(String password, byte[] salt, int rounds) {
-        PBEKeySpec key = new PBEKeySpec(password.toCharArray(), salt, rounds, HASH_BITS);
-        try {
-            return SecretKeyFactory.getInstance(ALGORITHM).generateSecret(key).getEncoded();
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("Each Java has " + ALGORITHM, e);
-        } finally {
-            key.clearPassword();
-        }
+    /** Whether this text has matched before. Takes microseconds; {@code password} may be null. */
+    boolean matchedBefore(String text, Password password) {
+        return MessageDigest.isEqual(quickHash(text), password == null ? null : password.quickHash());
     }
 
-    private byte[] quick(String password, String hash) {
-        try {
-            Mac mac = Mac.getInstance(QUICK);
-            mac.init(quickKey);
-            mac.update(hash.getBytes(StandardCharsets.UTF_8));
-            return mac.doFinal(password.getBytes(StandardCharsets.UTF_8));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("Each Java has " + QUICK, e);
-        }
-    }
-
-    private byte[] bytes(int count) {
-        byte[] bytes = new byte[count];
-        random.nextBytes(bytes);
-        return bytes;
-    }
-
-    private static byte[] bytes(String text) {
-        return Base64.getDecoder().decode(text);
-    }
-
-    private static String text(byte[] bytes) {
-        return Base64.getEncoder().encodeToString(bytes);
+    private byte[] quickHash(String text) {
+        return ScramKeys.hmac(ScramMechanism.SCRAM_SHA_256, quickKey, text);
     }
 }

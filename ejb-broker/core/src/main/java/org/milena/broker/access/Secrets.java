@@ -13,6 +13,7 @@ final class Secrets {
     /** By it a search finds tokens that were left in a repository. */
     private static final String TOKEN = "milena_";
     private static final int TOKEN_BYTES = 32;
+    private static final int TOKEN_LENGTH = TOKEN.length() + (TOKEN_BYTES * 4 + 2) / 3;
     /** Without what looks alike. */
     private static final String LETTERS = "abcdefghijkmnpqrstuvwxyzABCDEFGHJKLMNPQRSTUVWXYZ23456789";
     private static final int PASSWORD_LETTERS = 20;
@@ -23,9 +24,22 @@ final class Secrets {
     }
 
     static String newToken() {
-        byte[] bytes = new byte[TOKEN_BYTES];
+        return TOKEN + Base64.getUrlEncoder().withoutPadding().encodeToString(randomBytes(TOKEN_BYTES));
+    }
+
+    static byte[] randomBytes(int count) {
+        byte[] bytes = new byte[count];
         RANDOM.nextBytes(bytes);
-        return TOKEN + Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
+        return bytes;
+    }
+
+    static long randomId() {
+        return RANDOM.nextLong();
+    }
+
+    /** Stricter than {@link #isToken}, for where a password may begin like a token. */
+    static boolean isWholeToken(String text) {
+        return isToken(text) && text.length() == TOKEN_LENGTH;
     }
 
     static boolean isToken(String text) {
@@ -34,8 +48,12 @@ final class Secrets {
 
     /** Quick, and without salt: nobody guesses a token. */
     static String hash(String token) {
+        return HexFormat.of().formatHex(digest(token));
+    }
+
+    static byte[] digest(String text) {
         try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(token.getBytes(StandardCharsets.UTF_8)));
+            return MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("Each Java has SHA-256", e);
         }

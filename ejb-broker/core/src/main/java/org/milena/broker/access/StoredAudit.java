@@ -164,7 +164,7 @@ final class StoredAudit implements AuditTrail {
     /** Changes of users are hidden, and a limited user sees only the changes of its topics and groups. */
     private static boolean isVisible(NameLimits limits, AuditedChange change) {
         if (change.topic() == null && change.group() == null) {
-            return limits == NameLimits.NONE && !UserDirectory.CHANGES.contains(change.entry().operation());
+            return limits == NameLimits.NONE && !UserChanges.OPERATIONS.contains(change.entry().operation());
         }
         return (change.topic() == null || limits.topics().test(change.topic())) && (change.group() == null || limits.groups().test(change.group()));
     }

@@ -39,12 +39,12 @@ class CredentialsTest {
     private final UserDirectory users = open();
 
     CredentialsTest() {
-        users.makeAdministrator(ADMIN, "admin", PASSWORD);
+        users.passwordChanges().makeAdministrator(ADMIN, "admin", PASSWORD, Password.Origin.CHOSEN);
     }
 
     private UserDirectory open() {
         return new UserDirectory(store, clock, new AuditLog(FormerState.UNKNOWN, audit::addAll), COMPANY, new Passwords(2),
-                new RegisteredBrokers(0), name -> { });
+                new RegisteredBrokers(0), Runnable::run, name -> { });
     }
 
     private void create(String name, String password) {

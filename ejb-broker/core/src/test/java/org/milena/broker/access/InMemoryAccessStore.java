@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.milena.broker.api.access.AuditTrail.Entry;
 import org.milena.broker.api.access.AuditTrail.Query;
@@ -20,6 +21,8 @@ public final class InMemoryAccessStore implements AccessStore {
     private final Map<String, StoredUser> users = new TreeMap<>();
     private final Map<String, StoredToken> tokens = new TreeMap<>();
     private final List<AuditedChange> audit = new ArrayList<>();
+    private final Map<String, String> secrets = new TreeMap<>();
+    private long userChanges;
     private long lastId;
     /** How often all users were read. */
     int reads;
@@ -55,16 +58,24 @@ public final class InMemoryAccessStore implements AccessStore {
     }
 
     @Override
-    public synchronized void save(StoredUser user) {
+    public synchronized long userChanges() {
         ensureUp();
-        users.put(user.user().name(), user);
+        return userChanges;
     }
 
     @Override
-    public synchronized void deleteUser(String name) {
+    public synchronized StoredUser update(String name, UnaryOperator<StoredUser> change) {
         ensureUp();
-        users.remove(name);
-        tokens.values().removeIf(token -> token.user().equals(name));
+        StoredUser next = users.compute(name, (key, stored) -> change.apply(stored));
+        tokens.values().removeIf(token -> next == null && token.user().equals(name));
+        userChanges++;
+        return next;
+    }
+
+    @Override
+    public synchronized String secret(String name, String initial) {
+        ensureUp();
+        return secrets.computeIfAbsent(name, key -> initial);
     }
 
     @Override
@@ -76,12 +87,14 @@ public final class InMemoryAccessStore implements AccessStore {
     public synchronized void add(StoredToken token) {
         ensureUp();
         tokens.put(token.hash(), token);
+        userChanges++;
     }
 
     @Override
     public synchronized void deleteToken(String user, String name) {
         ensureUp();
         tokens.values().removeIf(token -> token.user().equals(user) && token.token().name().equals(name));
+        userChanges++;
     }
 
     @Override

@@ -2,30 +2,55 @@ package org.milena.broker.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.milena.broker.access.AccessStore.StoredUser;
+import org.milena.broker.api.access.Role;
+import org.milena.broker.api.access.User;
 
-/** Hashes of passwords. */
+/** Deriving, storing and verifying passwords. */
 class PasswordsTest {
+
+    private static final String TEXT = "correct horse 하늘";
+    private static final StoredUser ANNA = new StoredUser(new User("anna", Role.VIEWER, List.of(), List.of(), false), null, Instant.EPOCH);
 
     private final Passwords passwords = new Passwords(2);
 
-    @Test
-    void onlyTheRightPasswordMatches() {
-        String hash = passwords.hash("correct horse 하늘");
-        assertThat(hash).startsWith("PBKDF2WithHmacSHA512:2:").doesNotContain("horse");
-        assertThat(passwords.hash("correct horse 하늘")).as("another salt").isNotEqualTo(hash);
-        for (int again = 0; again < 2; again++) { // the second time by the quick hash
-            assertThat(passwords.matches("correct horse 하늘", hash)).isTrue();
-            assertThat(passwords.matches("correct horse", hash)).isFalse();
-            assertThat(passwords.matches("correct horse", null)).isFalse();
-        }
-        passwords.forget(hash);
-        assertThat(passwords.matches("correct horse 하늘", hash)).isTrue();
+    private StoredUser stored(boolean withLegacyHash) {
+        return passwords.derive(TEXT, Password.Origin.CHOSEN, withLegacyHash).storeIn(ANNA, Instant.EPOCH);
     }
 
-    /** A later release may take more rounds: what was stored before still counts. */
     @Test
-    void aHashSaysHowItWasMade() {
-        assertThat(new Passwords(3).matches("secret", passwords.hash("secret"))).isTrue();
+    void onlyTheRightPasswordMatches() {
+        Password password = Password.decode(stored(false));
+        assertThat(passwords.matchedBefore(TEXT, password)).isFalse();
+        assertThat(passwords.matches("correct horse", password)).isFalse();
+        assertThat(passwords.matches(TEXT, null)).isFalse();
+        assertThat(passwords.matches(TEXT, password)).isTrue();
+        assertThat(passwords.matchedBefore(TEXT, password)).isTrue();
+        assertThat(passwords.matchedBefore("correct horse", password)).isFalse();
+    }
+
+    @Test
+    void eachPasswordHasItsOwnSaltsAndStatesItsIterations() {
+        StoredUser stored = stored(false);
+        assertThat(stored.password()).isNull();
+        assertThat(stored.scram()).contains("SCRAM-SHA-512:2:", "SCRAM-SHA-256:2:").isNotEqualTo(stored(false).scram());
+        assertThat(stored.toString()).doesNotContain("SCRAM");
+        assertThat(new Passwords(3).matches(TEXT, Password.decode(stored))).isTrue();
+    }
+
+    @Test
+    void keysCountOnlyBesideTheLegacyHashThatTheyWereDerivedWith() {
+        StoredUser stored = stored(true);
+        assertThat(Password.decode(stored).keys()).hasSize(2);
+        assertThat(Password.decode(stored.withPassword(stored(true).password(), stored.scram(), Instant.EPOCH)).keys()).hasSize(1);
+        assertThat(Password.decode(stored.withPassword(null, stored.scram(), Instant.EPOCH))).isNull();
+    }
+
+    @Test
+    void aDamagedHashMatchesNothing() {
+        assertThat(Account.of(ANNA.withPassword("damaged", null, Instant.EPOCH)).password()).isNull();
     }
 }

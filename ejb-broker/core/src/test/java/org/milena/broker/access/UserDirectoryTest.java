@@ -37,7 +37,7 @@ class UserDirectoryTest {
     private UserDirectory users = open();
 
     UserDirectoryTest() {
-        users.makeAdministrator(ADMIN, "admin", "admin's password");
+        users.passwordChanges().makeAdministrator(ADMIN, "admin", "admin's password", Password.Origin.CHOSEN);
         users.save(ADMIN, user("anna", Role.VIEWER));
         users.setPassword(ADMIN, "anna", "anna's password");
         audit.clear();
@@ -46,7 +46,7 @@ class UserDirectoryTest {
     private UserDirectory open() {
         return new UserDirectory(store, clock, new AuditLog(org.milena.broker.handler.audit.FormerState.UNKNOWN, audit::addAll), COMPANY,
                 new Passwords(2),
-                new RegisteredBrokers(0), name -> { });
+                new RegisteredBrokers(0), Runnable::run, name -> { });
     }
 
     private static User user(String name, Role role, String... topics) {
@@ -79,13 +79,13 @@ class UserDirectoryTest {
         String token = users.createToken(ADMIN, "anna", "ci", null);
         users.setPassword(ADMIN, "anna", "anna's next one");
         users.save(ADMIN, user("ben", Role.VIEWER));
-        others.refresh();
+        others.accounts().reload();
         assertThat(others.login("anna", "anna's next one", HERE).name()).isEqualTo("anna");
         assertThatThrownBy(() -> others.login("anna", "anna's password", HERE)).isInstanceOf(LoginRefusedException.class);
         assertThat(others.loginByToken(token, HERE).name()).isEqualTo("anna");
         users.revokeToken(ADMIN, "anna", "ci");
         users.delete(ADMIN, "ben");
-        others.refresh();
+        others.accounts().reload();
         assertThatThrownBy(() -> others.loginByToken(token, HERE)).isInstanceOf(LoginRefusedException.class);
         assertThat(others.find("ben")).isEmpty();
     }
@@ -106,7 +106,7 @@ class UserDirectoryTest {
         String forever = users.createToken(ANNA, "anna", "ci", null);
         String day = users.createToken(ADMIN, "anna", "day", clock.instant().plus(Duration.ofDays(1)));
         assertThat(users.loginByToken(forever, HERE).name()).isEqualTo("anna");
-        users.keepUse(new HashMap<>());
+        users.accounts().storeTokenUse(new HashMap<>());
         users = open();
         assertThat(users.tokens(ANNA, "anna")).extracting(token -> token.usedAt() == null).containsExactly(false, true);
         assertThat(users.loginByToken(day, HERE).name()).isEqualTo("anna");
@@ -165,8 +165,9 @@ class UserDirectoryTest {
 
     @Test
     void whatCantBeIsRefusedWithTheReason() {
-        for (String name : List.of("", " anna", "a:b", "a\nb", "x".repeat(101), Caller.ANONYMOUS, "\ud800")) {
-            assertRefused("INVALID_REQUEST", "A name has 1 to 100 characters, no colon, no control characters, and no blank at its ends",
+        for (String name : List.of("", " anna", "a\nb", "x".repeat(513), Caller.ANONYMOUS, "\ud800")) {
+            assertRefused("INVALID_REQUEST", "A user name has 1 to 512 characters, no control characters and no blank at its ends, and is not "
+                    + "ANONYMOUS",
                     () -> users.save(ADMIN, user(name, Role.VIEWER)));
         }
         assertRefused("INVALID_REQUEST", "A prefix has at least one character, and no control characters",
@@ -210,7 +211,7 @@ class UserDirectoryTest {
                 () -> users.setPassword(ADMIN, "kim", "12345678"));
         assertThatThrownBy(() -> users.loginByProxy("admin", Set.of("ops"), HERE)).isInstanceOf(LoginRefusedException.class)
                 .hasMessage("There is a user admin with a password. An administrator deletes that one first");
-        assertThatThrownBy(() -> users.loginByProxy("a:b", Set.of(), HERE)).isInstanceOf(LoginRefusedException.class)
-                .hasMessageContaining("no colon");
+        assertThatThrownBy(() -> users.loginByProxy("a\nb", Set.of(), HERE)).isInstanceOf(LoginRefusedException.class)
+                .hasMessageContaining("no control characters");
     }
 }

@@ -1,8 +1,15 @@
 package org.milena.broker.ejb;
 
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.milena.broker.access.AccessStore;
 import org.milena.broker.api.access.AuditTrail.Entry;
 import org.milena.broker.api.access.AuditTrail.Query;
@@ -16,6 +23,7 @@ import org.milena.persistence.AuditEntry;
 import org.milena.persistence.ClusterRepository;
 import org.milena.persistence.ConsoleUser;
 import org.milena.persistence.Database;
+import org.milena.persistence.UserCredential;
 
 /** Users, tokens and the audit in the relational database. */
 public final class DatabaseAccessStore implements AccessStore {
@@ -33,21 +41,51 @@ public final class DatabaseAccessStore implements AccessStore {
         });
     }
 
-    @Override
-    public List<StoredUser> users() {
-        return database.call(entities -> new AccessRepository(entities).users().stream().map(DatabaseAccessStore::user).toList());
+    /** The primary key of a user. A digest contains a colon, so it never equals a simple name. */
+    private static String key(String name) {
+        if (AccessStore.isSimpleName(name)) {
+            return name;
+        }
+        try {
+            return "sha256:" + HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(name.getBytes(StandardCharsets.UTF_8)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("This JVM lacks SHA-256", e);
+        }
     }
 
-    private static StoredUser user(ConsoleUser stored) {
-        return new StoredUser(new User(stored.getName(), Role.valueOf(stored.getRole()), stored.getTopics(), stored.getGroups(), stored.isCompany()),
-            stored.getPassword(), Instant.ofEpochMilli(stored.getPasswordChangedAt()));
+    private static Map<String, UserCredential> credentials(AccessRepository repository) {
+        return repository.credentials().stream().collect(Collectors.toMap(UserCredential::getUser, each -> each));
+    }
+
+    @Override
+    public List<StoredUser> users() {
+        return database.read(entities -> {
+            AccessRepository repository = new AccessRepository(entities);
+            Map<String, UserCredential> credentials = credentials(repository);
+            return repository.users().stream().map(stored -> user(stored, credentials.get(stored.getName()))).toList();
+        });
+    }
+
+    /** @param credential null for a user that only an earlier release has written */
+    private static StoredUser user(ConsoleUser stored, UserCredential credential) {
+        User user = new User(credential == null ? stored.getName() : credential.getFullName(), Role.valueOf(stored.getRole()), stored.getTopics(),
+            stored.getGroups(), stored.isCompany());
+        Instant changedAt = Instant.ofEpochMilli(stored.getPasswordChangedAt());
+        return credential == null ? new StoredUser(user, stored.getPassword(), changedAt)
+            : new StoredUser(user, stored.getPassword(), changedAt, credential.getUserId(), credential.isLinked(), credential.getScram());
+    }
+
+    @Override
+    public long userChanges() {
+        return database.last(AccessRepository.USER_CHANGES);
     }
 
     @Override
     public boolean addFirst(StoredUser user) {
         return database.callDurably(entities -> {
-            new ClusterRepository(entities).takeTurn(true);
             AccessRepository repository = new AccessRepository(entities);
+            repository.countUserChange();
+            new ClusterRepository(entities).takeTurn(true); // the lock that earlier releases take
             boolean isFirst = repository.users().isEmpty();
             if (isFirst) {
                 save(repository, user);
@@ -57,42 +95,69 @@ public final class DatabaseAccessStore implements AccessStore {
     }
 
     @Override
-    public void save(StoredUser user) {
-        change(repository -> save(repository, user));
+    public StoredUser update(String name, UnaryOperator<StoredUser> change) {
+        String key = key(name);
+        return database.callDurably(entities -> {
+            AccessRepository repository = new AccessRepository(entities);
+            repository.countUserChange();
+            ConsoleUser stored = repository.findUser(key);
+            StoredUser next = change.apply(stored == null ? null : user(stored, repository.findCredential(key)));
+            if (next != null) {
+                save(repository, next);
+            } else if (stored != null) {
+                repository.deleteUser(key);
+            }
+            return next;
+        });
     }
 
     private static void save(AccessRepository repository, StoredUser user) {
-        ConsoleUser stored = repository.user(user.user().name());
+        String name = user.user().name();
+        ConsoleUser stored = repository.user(key(name));
         stored.permit(user.user().role().name(), user.user().topics(), user.user().groups());
         stored.identify(user.user().company(), user.password(), user.passwordChangedAt().toEpochMilli());
+        repository.save(new UserCredential(stored.getName(), name, user.id(), user.linked(), user.scram()));
     }
 
     @Override
-    public void deleteUser(String name) {
-        change(repository -> repository.deleteUser(name));
+    public String secret(String name, String initial) {
+        return database.callDurably(entities -> new AccessRepository(entities).secret(name, initial));
     }
 
     @Override
     public List<StoredToken> tokens() {
-        return database.call(entities -> new AccessRepository(entities).tokens().stream().map(stored -> new StoredToken(stored.getKey().user(),
-            stored.getHash(), new Token(stored.getKey().name(), Instant.ofEpochMilli(stored.getCreatedAt()), instant(stored.getExpiresAt()),
-            instant(stored.getUsedAt())))).toList());
+        return database.read(entities -> {
+            AccessRepository repository = new AccessRepository(entities);
+            Map<String, UserCredential> credentials = credentials(repository);
+            return repository.tokens().stream().map(stored -> token(stored, credentials.get(stored.getKey().user()))).toList();
+        });
+    }
+
+    private static StoredToken token(AccessToken stored, UserCredential owner) {
+        return new StoredToken(owner == null ? stored.getKey().user() : owner.getFullName(), stored.getHash(), new Token(stored.getKey().name(),
+            Instant.ofEpochMilli(stored.getCreatedAt()), instant(stored.getExpiresAt()), instant(stored.getUsedAt())));
     }
 
     @Override
     public void add(StoredToken token) {
-        change(repository -> repository.add(new AccessToken(new AccessToken.Key(token.user(), token.token().name()), token.hash(),
-            token.token().createdAt().toEpochMilli(), millis(token.token().expiresAt()), millis(token.token().usedAt()))));
+        change(repository -> {
+            repository.countUserChange();
+            repository.add(new AccessToken(new AccessToken.Key(key(token.user()), token.token().name()), token.hash(),
+                token.token().createdAt().toEpochMilli(), millis(token.token().expiresAt()), millis(token.token().usedAt())));
+        });
     }
 
     @Override
     public void deleteToken(String user, String name) {
-        change(repository -> repository.deleteToken(new AccessToken.Key(user, name)));
+        change(repository -> {
+            repository.countUserChange();
+            repository.deleteToken(new AccessToken.Key(key(user), name));
+        });
     }
 
     @Override
     public void tokenUsed(String user, String name, Instant at) {
-        change(repository -> repository.tokenUsed(new AccessToken.Key(user, name), at.toEpochMilli()));
+        change(repository -> repository.tokenUsed(new AccessToken.Key(key(user), name), at.toEpochMilli()));
     }
 
     // ---- the audit

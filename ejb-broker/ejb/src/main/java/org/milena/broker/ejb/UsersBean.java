@@ -102,6 +102,26 @@ public class UsersBean implements Users {
     }
 
     @Override
+    public String generatePassword(Caller caller, String user, Instant loginExpiry) {
+        return users.generatePassword(caller, user, loginExpiry);
+    }
+
+    @Override
+    public String createApplicationUser(Caller caller, String name, Instant loginExpiry) {
+        return users.createApplicationUser(caller, name, loginExpiry);
+    }
+
+    @Override
+    public void setLinked(Caller caller, String user, boolean linked) {
+        users.setLinked(caller, user, linked);
+    }
+
+    @Override
+    public LoginMethods loginMethods(Caller caller, String user) {
+        return users.loginMethods(caller, user);
+    }
+
+    @Override
     public Instant passwordChangedAt(String user) {
         return users.passwordChangedAt(user);
     }

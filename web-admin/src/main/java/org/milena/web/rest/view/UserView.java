@@ -3,17 +3,21 @@ package org.milena.web.rest.view;
 import java.util.List;
 import org.milena.broker.api.access.Role;
 import org.milena.broker.api.access.User;
+import org.milena.broker.api.access.Users.LoginMethods;
 
 /**
  * A user of the console and of this interface.
  *
- * @param topics  only topics whose names begin with one of these; all when there is none
- * @param groups  likewise for consumer groups
- * @param company logged in by a proxy, without a password here
+ * @param topics     only topics whose names begin with one of these; all when there is none
+ * @param groups     likewise for consumer groups
+ * @param company    logged in by a proxy, without a password here
+ * @param mechanisms the SASL mechanisms for which the user has a credential
+ * @param linked     whether external logins of the same name have the user's role
  */
-public record UserView(String name, Role role, List<String> topics, List<String> groups, boolean company) {
+public record UserView(String name, Role role, List<String> topics, List<String> groups, boolean company, List<String> mechanisms,
+                       boolean linked) {
 
-    public static UserView of(User user) {
-        return new UserView(user.name(), user.role(), user.topics(), user.groups(), user.company());
+    public static UserView of(User user, LoginMethods methods) {
+        return new UserView(user.name(), user.role(), user.topics(), user.groups(), user.company(), methods.mechanisms(), methods.linked());
     }
 }

@@ -8,7 +8,7 @@ import java.util.function.Function;
 import org.milena.broker.api.operation.Caller;
 
 /**
- * The users of the console and the REST interface, and the tokens of scripts. What alters them fails with an
+ * The users of the console, the REST API and the Kafka port, and their tokens. What alters them fails with an
  * {@link org.milena.broker.api.operation.OperationException} when the caller is no administrator, and is written to the audit.
  */
 public interface Users {
@@ -85,6 +85,35 @@ public interface Users {
         throw new UnsupportedOperationException("setPassword");
     }
 
+    /**
+     * Like {@link #setPassword(Caller, String, String, Instant)} with a random password, which makes logins on the Kafka port much cheaper.
+     *
+     * @return the password; it cannot be read again
+     */
+    default String generatePassword(Caller caller, String user, Instant loginExpiry) {
+        throw new UnsupportedOperationException("generatePassword");
+    }
+
+    /**
+     * Creates a user with {@link Role#NONE} and a random password. Refused if the name is taken.
+     *
+     * @param loginExpiry the caller's {@link Login#expiry}; the request is refused unless it is null
+     * @return the password; it cannot be read again
+     */
+    default String createApplicationUser(Caller caller, String name, Instant loginExpiry) {
+        throw new UnsupportedOperationException("createApplicationUser");
+    }
+
+    /** Sets whether a certificate, JWT, Kerberos or JAAS login with the user's name has the user's role and limits. */
+    default void setLinked(Caller caller, String user, boolean linked) {
+        throw new UnsupportedOperationException("setLinked");
+    }
+
+    /** How a user can log in on the Kafka port; for that user and for administrators. */
+    default LoginMethods loginMethods(Caller caller, String user) {
+        throw new UnsupportedOperationException("loginMethods");
+    }
+
     /** When the password of a user was set; sessions that began before are over. {@link Instant#MAX} if the user cannot have a session. */
     Instant passwordChangedAt(String user);
 
@@ -120,6 +149,19 @@ public interface Users {
      * @param expiry when the token that was presented expires; null for a permanent token and for other credentials
      */
     record Login(User user, Instant expiry) {
+    }
+
+    /**
+     * How a user can log in on the Kafka port.
+     *
+     * @param mechanisms the SASL mechanisms for which the user has a password or a valid token, whether or not a listener enables them
+     * @param linked     see {@link #setLinked}
+     */
+    record LoginMethods(List<String> mechanisms, boolean linked) {
+
+        public LoginMethods {
+            mechanisms = List.copyOf(mechanisms);
+        }
     }
 
     /**

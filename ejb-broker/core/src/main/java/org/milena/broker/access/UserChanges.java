@@ -1,0 +1,172 @@
+package org.milena.broker.access;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.protocol.Errors;
+import org.milena.broker.access.AccessStore.StoredUser;
+import org.milena.broker.api.access.Role;
+import org.milena.broker.api.access.User;
+import org.milena.broker.api.operation.Caller;
+import org.milena.broker.api.operation.OperationException;
+import org.milena.broker.cluster.SecurityLevel;
+import org.milena.broker.handler.audit.AuditLog;
+import org.milena.broker.time.BrokerClock;
+
+/** What all changes of users have in common: the checks, the mutual exclusion and the audit. */
+final class UserChanges {
+
+    /** The operations in the audit that only administrators may see. */
+    static final Set<String> OPERATIONS = Set.of("CreateUser", "AlterUser", "DeleteUser", "SetPassword", "CreateToken", "RevokeToken",
+            "AlterUserScramCredentials");
+
+    static final int LONGEST_NAME = 512;
+    static final String USER_NAMES = "A user name has 1 to " + LONGEST_NAME
+            + " characters, no control characters and no blank at its ends, and is not " + Caller.ANONYMOUS;
+
+    private static final int LONGEST_LIMITS = 100_000;
+    private static final Logger LOG = System.getLogger(UserChanges.class.getName());
+
+    private final Accounts accounts;
+    private final AuditLog audit;
+    private final SecurityLevel level;
+    private final BrokerClock clock;
+
+    UserChanges(Accounts accounts, AuditLog audit, SecurityLevel level, BrokerClock clock) {
+        this.accounts = accounts;
+        this.audit = audit;
+        this.level = level;
+        this.clock = clock;
+    }
+
+    /** Runs a change, one at a time, and records it even if it is refused. */
+    void run(Caller caller, String operation, String subject, String before, String after, Runnable work) {
+        String result = "done";
+        try {
+            unaudited(operation + " of " + subject, work);
+        } catch (OperationException e) {
+            result = e.error();
+            throw e;
+        } finally {
+            audit.record(caller, operation, subject, before, after, result);
+        }
+    }
+
+    /** @throws OperationException also if the database fails */
+    void unaudited(String action, Runnable work) {
+        try {
+            synchronized (accounts) {
+                work.run();
+            }
+        } catch (OperationException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            LOG.log(Level.ERROR, action + " failed", e);
+            throw Refusals.refused(Errors.UNKNOWN_SERVER_ERROR,
+                    "The metadata database failed, and nothing was changed. Try again: the server's log has more");
+        }
+    }
+
+    /** Runs the checks of a change ahead of it, and records only a refusal. */
+    void precheck(Caller caller, String operation, String subject, Runnable checks) {
+        try {
+            checks.run();
+        } catch (OperationException e) {
+            audit.record(caller, operation, subject, null, null, e.error());
+            throw e;
+        }
+    }
+
+    /** A user without credentials that is not stored yet. */
+    StoredUser newUser(User user) {
+        checkUserName(user.name());
+        checkRole(user.role());
+        return new StoredUser(user, null, now(), Secrets.randomId(), false, null);
+    }
+
+    Instant now() {
+        return Instant.ofEpochMilli(clock.millis());
+    }
+
+    void checkAdministrator(Caller caller) {
+        Refusals.checkAdministrator(accounts.user(caller.name()), caller);
+    }
+
+    void checkSelfOrAdministrator(Caller caller, String user) {
+        if (!caller.name().equals(user) || accounts.get(user) == null) {
+            checkAdministrator(caller);
+        }
+    }
+
+    /** Returns {@code found} unless it is null. */
+    static <T> T existing(String name, T found) {
+        if (found == null) {
+            throw Refusals.refused(Errors.RESOURCE_NOT_FOUND, "There is no user " + name);
+        }
+        return found;
+    }
+
+    void checkNotTheLastAdministrator(String name) {
+        if (accounts.all().filter(Account::canAdminister).map(Account::name).toList().equals(List.of(name))) {
+            throw Refusals.refused(Errors.POLICY_VIOLATION, name + " is the last administrator who can log in: make another one first");
+        }
+    }
+
+    /** See {@link SecurityLevel#require}. */
+    void checkLevel(String action) {
+        try {
+            level.require(action);
+        } catch (ApiException e) {
+            throw Refusals.refused(Errors.forException(e), e.getMessage());
+        }
+    }
+
+    void checkRole(Role role) {
+        if (role == Role.NONE) {
+            checkLevel("A user without a role");
+        }
+    }
+
+    void checkUserName(String name) {
+        if (!isUserName(name)) {
+            throw Refusals.invalid(USER_NAMES);
+        }
+        if (!AccessStore.isSimpleName(name)) {
+            checkLevel("A user name with a colon or more than " + AccessStore.LONGEST_SIMPLE_NAME + " characters");
+        }
+    }
+
+    static boolean isUserName(String name) {
+        return !name.isBlank() && name.length() <= LONGEST_NAME && name.equals(name.strip()) && !name.equals(Caller.ANONYMOUS) && isPlain(name);
+    }
+
+    static void checkTokenName(String name) {
+        if (!isUserName(name) || !AccessStore.isSimpleName(name)) {
+            throw Refusals.invalid("A name has 1 to " + AccessStore.LONGEST_SIMPLE_NAME
+                    + " characters, no colon, no control characters, and no blank at its ends");
+        }
+    }
+
+    static void checkLimits(User user) {
+        for (List<String> prefixes : List.of(user.topics(), user.groups())) {
+            if (prefixes.stream().anyMatch(prefix -> prefix.isEmpty() || !isPlain(prefix))
+                    || prefixes.stream().mapToInt(String::length).sum() > LONGEST_LIMITS) {
+                throw Refusals.invalid("A prefix has at least one character, and no control characters");
+            }
+        }
+    }
+
+    private static boolean isPlain(String text) {
+        return text.codePoints().noneMatch(each -> Character.isISOControl(each) || Character.getType(each) == Character.SURROGATE);
+    }
+
+    /** For the audit; null for null. */
+    static String describe(User user) {
+        return user == null ? null : "role=" + user.role().name().toLowerCase(Locale.ROOT)
+                + (user.topics().isEmpty() ? "" : ", topics=" + user.topics()) + (user.groups().isEmpty() ? "" : ", groups=" + user.groups());
+    }
+}

@@ -16,7 +16,9 @@ import org.milena.broker.cluster.SecurityLevel;
 /** Sets passwords, and brings those of earlier releases up to date. Thread-safe. Passwords are hashed before any lock is taken. */
 final class PasswordChanges {
 
-    static final int SHORTEST = 8;
+    static final String EXPIRING_TOKEN = "A token that expires cannot set a password. Log in with a password, or use a token that does not expire";
+
+    private static final int SHORTEST = 8;
     private static final int LONGEST = 200;
     private static final Logger LOG = System.getLogger(PasswordChanges.class.getName());
 
@@ -41,8 +43,7 @@ final class PasswordChanges {
 
     static void checkLogin(Instant loginExpiry) {
         if (loginExpiry != null) {
-            throw Refusals.refused(Errors.CLUSTER_AUTHORIZATION_FAILED,
-                    "A token that expires cannot set a password. Log in with a password, or use a token that does not expire");
+            throw Refusals.refused(Errors.CLUSTER_AUTHORIZATION_FAILED, EXPIRING_TOKEN);
         }
     }
 

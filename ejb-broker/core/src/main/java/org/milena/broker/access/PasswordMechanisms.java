@@ -1,15 +1,19 @@
 package org.milena.broker.access;
 
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import org.apache.kafka.common.security.scram.internals.ScramMechanism;
+import org.milena.broker.authentication.JaasEntry;
 import org.milena.broker.authentication.Mechanism;
+import org.milena.broker.config.ListenerConfig;
 
 /** Creates the SASL mechanisms that log in stored users. Call it while the broker starts; it may block on the store. */
 public final class PasswordMechanisms {
 
     private static final String SALT_KEY = "scram-salt-key";
+    private static final String JAAS_USER = "user_";
 
     private final AccessStore store;
     private final UserDirectory users;
@@ -24,13 +28,22 @@ public final class PasswordMechanisms {
         this.queue = new HashingQueue(hashing, HashingQueue.CAPACITY);
     }
 
-    /** @param jaasUsers the passwords of the listener's {@code user_name="password"} JAAS options, by name */
-    public Mechanism plain(Map<String, String> jaasUsers) {
+    /** @param config of PLAIN on one listener; its JAAS entry may define users as {@code user_name="password"} */
+    public Mechanism plain(ListenerConfig config) {
+        Map<String, String> jaasUsers = new HashMap<>();
+        JaasEntry.of(config, "PlainLoginModule").map(JaasEntry::options).orElse(Map.of()).forEach((option, password) -> {
+            if (option.startsWith(JAAS_USER)) {
+                jaasUsers.put(option.substring(JAAS_USER.length()), password);
+            }
+        });
         return new PlainMechanism(jaasUsers, users.kafkaLogins(), users.serviceTokens(), queue);
     }
 
-    public Mechanism scram(ScramMechanism mechanism) {
+    /** @param config of this mechanism on one listener */
+    public Mechanism scram(String name, ListenerConfig config) {
+        JaasEntry.of(config, "ScramLoginModule"); // only checked: on Kafka, its options are for logins between brokers
         String key = store.secret(SALT_KEY, ScramKeys.base64(Secrets.randomBytes(32)));
-        return new ScramServer(mechanism, users.kafkaLogins(), Base64.getDecoder().decode(key), passwords.chosenIterations());
+        return new ScramServer(ScramMechanism.forMechanismName(name), users.kafkaLogins(), Base64.getDecoder().decode(key),
+                passwords.chosenIterations());
     }
 }

@@ -9,6 +9,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.common.errors.ClusterAuthorizationException;
 import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData;
 import org.apache.kafka.common.message.AlterUserScramCredentialsResponseData;
 import org.apache.kafka.common.message.AlterUserScramCredentialsResponseData.AlterUserScramCredentialsResult;
@@ -126,6 +127,9 @@ public final class ScramCredentialApis {
     }
 
     private void alter(RequestContext context, AlterUserScramCredentialsRequestData request) {
+        if (context.byExpiringToken() && !request.upsertions().isEmpty()) {
+            throw new ClusterAuthorizationException(PasswordChanges.EXPIRING_TOKEN);
+        }
         Principal principal = context.authorization().principal();
         reply(context, CompletableFuture.supplyAsync(() -> alter(principal, request), database));
     }

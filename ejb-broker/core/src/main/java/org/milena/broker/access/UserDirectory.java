@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -52,8 +53,13 @@ final class UserDirectory implements Users {
         tokens = new Tokens(accounts, changes);
         passwordChanges = new PasswordChanges(accounts, changes, passwords, level, passwordChanged);
         LoginThrottle throttle = new LoginThrottle(clock);
-        logins = new PasswordLogins(accounts, passwords, throttle, catchUp,
-                (account, text) -> background.execute(() -> passwordChanges.renew(account, text)));
+        logins = new PasswordLogins(accounts, passwords, throttle, catchUp, (account, text) -> {
+            try {
+                background.execute(() -> passwordChanges.renew(account, text));
+            } catch (RejectedExecutionException stopping) {
+                // The first login after the restart renews it.
+            }
+        });
         kafkaLogins = new KafkaLogins(accounts, passwords, logins, throttle, catchUp);
     }
 

@@ -13,6 +13,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.access.AccessStore.StoredToken;
 import org.milena.broker.api.access.LoginRefusedException;
 import org.milena.broker.api.access.Role;
@@ -142,21 +143,24 @@ final class UserDirectory implements Users {
         if (known != null && known.company() && known.role() == role) {
             return known;
         }
+        User user = companyUser(name, role, known);
         try {
             changes.checkUserName(name);
             checkCompanyUser(known);
+            changes.run(new Caller(name, Caller.Origin.CONSOLE, address), known == null ? "CreateUser" : "AlterUser", name,
+                    UserChanges.describe(known), UserChanges.describe(user), () -> accounts.update(name, stored -> {
+                        if (stored == null) {
+                            return changes.newUser(user);
+                        }
+                        checkCompanyUser(stored.user()); // another broker may just have created it
+                        return stored.withUser(companyUser(name, role, stored.user()));
+                    }));
         } catch (OperationException e) {
-            throw new LoginRefusedException(e.getMessage(), Duration.ZERO);
+            if (e.error().equals(Errors.INVALID_REQUEST.name())) {
+                throw new LoginRefusedException(e.getMessage(), Duration.ZERO);
+            }
+            throw e;
         }
-        User user = companyUser(name, role, known);
-        changes.run(new Caller(name, Caller.Origin.CONSOLE, address), known == null ? "CreateUser" : "AlterUser", name, UserChanges.describe(known),
-                UserChanges.describe(user), () -> accounts.update(name, stored -> {
-                    if (stored == null) {
-                        return changes.newUser(user);
-                    }
-                    checkCompanyUser(stored.user());
-                    return stored.withUser(companyUser(name, role, stored.user()));
-                }));
         return find(name).filter(User::company).orElse(user);
     }
 

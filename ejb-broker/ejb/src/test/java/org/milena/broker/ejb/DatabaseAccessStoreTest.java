@@ -17,7 +17,9 @@ import org.milena.broker.api.access.Role;
 import org.milena.broker.api.access.User;
 import org.milena.broker.api.access.Users.Token;
 import org.milena.broker.handler.audit.AuditedChange;
+import org.milena.persistence.AccessRepository;
 import org.milena.persistence.Database;
+import org.milena.persistence.UserCredential;
 
 /** Users, tokens and the audit as the database gives them back, also when it is another one. */
 class DatabaseAccessStoreTest {
@@ -57,6 +59,31 @@ class DatabaseAccessStoreTest {
             store.deleteUser("anna");
             assertThat(store.users()).isEmpty();
             assertThat(store.tokens()).isEmpty();
+        }
+    }
+
+    @Test
+    void aUserOfTheKafkaPortComesBackAndMovesToAnotherDatabase() {
+        String name = "CN=김,O=a:b" + "x".repeat(500);
+        StoredUser user = new StoredUser(new User(name, Role.NONE, List.of(), List.of(), false), null, Instant.EPOCH, 42, true, "keys");
+        StoredToken token = new StoredToken(name, "1234", TOKEN);
+        Settings own = settings(Map.of());
+        try (Database database = Database.open(own.database())) {
+            DatabaseAccessStore store = new DatabaseAccessStore(database);
+            store.save(user);
+            store.add(token);
+            assertThat(store.userChanges()).isEqualTo(2);
+            assertThat(store.secret("key", "first")).isEqualTo("first");
+        }
+        Settings other = settings(Map.of("milena.datasource.url", "jdbc:h2:file:" + server.resolve("other")));
+        try (Database database = Database.open(other.database())) {
+            FormerUsers.takeAlong(other.ownDatabase(), other.ownDatabaseFile(), database);
+            DatabaseAccessStore store = new DatabaseAccessStore(database);
+            assertThat(store.users()).containsExactly(user);
+            assertThat(store.tokens()).containsExactly(token);
+            assertThat(store.secret("key", "second")).isEqualTo("first");
+            store.deleteUser(name);
+            assertThat(database.<List<UserCredential>>call(entities -> new AccessRepository(entities).credentials())).as("by cascade").isEmpty();
         }
     }
 

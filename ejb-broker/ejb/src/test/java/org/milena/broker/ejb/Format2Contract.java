@@ -75,6 +75,17 @@ abstract class Format2Contract {
     }
 
     @Test
+    void aPasswordOfTheReleaseGainsScramSha256WithALogin() throws Exception {
+        Instant changedAt = users.passwordChangedAt("admin");
+        assertThat(users.loginMethods(ADMIN, "admin").mechanisms()).contains("PLAIN", "SCRAM-SHA-512");
+        Wait.until("the password is renewed", () -> {
+            users.login("admin", "released-admin", ADDRESS);
+            return users.loginMethods(ADMIN, "admin").mechanisms().contains("SCRAM-SHA-256");
+        });
+        assertThat(users.passwordChangedAt("admin")).isEqualTo(changedAt);
+    }
+
+    @Test
     void aPasswordThatTheConsoleStoredGarbledKeepsWorking() throws Exception {
         assertThat(users.login("minji", new String(CONSOLE_PASSWORD.getBytes(UTF_8), ISO_8859_1), ADDRESS)).isEqualTo(READER);
         assertThat(users.login("minji", CONSOLE_PASSWORD, ADDRESS)).isEqualTo(READER);

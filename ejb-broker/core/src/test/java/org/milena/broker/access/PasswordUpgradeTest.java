@@ -1,0 +1,116 @@
+package org.milena.broker.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.milena.broker.access.LoginFixture.ADMIN;
+import static org.milena.broker.access.LoginFixture.HERE;
+import static org.milena.broker.access.LoginFixture.loginOf;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
+import javax.crypto.SecretKeyFactory;
+import javax.crypto.spec.PBEKeySpec;
+import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData.ScramCredentialDeletion;
+import org.junit.jupiter.api.Test;
+import org.milena.broker.access.AccessStore.StoredUser;
+import org.milena.broker.api.access.Role;
+import org.milena.broker.api.operation.OperationException;
+import org.milena.broker.authentication.Login;
+
+/** Passwords during and after a rolling upgrade from release 700cb6f2, whose broker is played by its hash function and its way of saving. */
+class PasswordUpgradeTest {
+
+    private static final String PASSWORD = "Köln 5 € 암호";
+    private static final List<String> ALL = List.of("SCRAM-SHA-256", "SCRAM-SHA-512", "PLAIN");
+
+    private final LoginFixture broker = new LoginFixture();
+
+    PasswordUpgradeTest() throws Exception {
+        broker.olderBrokers = List.of(2);
+        broker.create("anna", Role.VIEWER, null);
+        setAtOldBroker(PASSWORD);
+        broker.users.accounts().reload();
+    }
+
+    private static String oldHash(String password, String salt, int iterations) throws Exception {
+        PBEKeySpec key = new PBEKeySpec(password.toCharArray(), Base64.getDecoder().decode(salt), iterations, 512);
+        return "PBKDF2WithHmacSHA512:" + iterations + ":" + salt + ":"
+                + Base64.getEncoder().encodeToString(SecretKeyFactory.getInstance("PBKDF2WithHmacSHA512").generateSecret(key).getEncoded());
+    }
+
+    private void setAtOldBroker(String password) throws Exception {
+        String hash = oldHash(password, "c2l4dGVlbiBieXRlcyEhIQ==", 4096);
+        broker.clock.pass(Duration.ofSeconds(1));
+        broker.store.update("anna", stored -> stored.withPassword(hash, stored.scram(), broker.clock.instant()));
+    }
+
+    private StoredUser stored() {
+        return broker.store.users().stream().filter(each -> each.user().name().equals("anna")).findAny().orElseThrow();
+    }
+
+    private void assertOldBrokerAccepts(String password) throws Exception {
+        String[] parts = stored().password().split(":");
+        assertThat(stored().password()).isEqualTo(oldHash(password, parts[2], Integer.parseInt(parts[1])));
+    }
+
+    @Test
+    void anOldPasswordWorksAtOnceAndWithSha256AfterAPasswordLogin() throws Exception {
+        assertThat(broker.accepting("anna", PASSWORD)).containsExactly("SCRAM-SHA-512", "PLAIN");
+        assertThat(broker.accepting("anna", PASSWORD)).isEqualTo(ALL);
+        broker.users.passwordChanges().convertLegacyHashes();
+        assertOldBrokerAccepts(PASSWORD);
+    }
+
+    @Test
+    void aPasswordChangedAtAnOldBrokerWinsOverTheKeys() throws Exception {
+        broker.users.setPassword(ADMIN, "anna", "set at a new broker");
+        assertOldBrokerAccepts("set at a new broker");
+        setAtOldBroker("set at an old broker");
+        broker.users.accounts().reload();
+        assertThat(broker.accepting("anna", "set at a new broker")).isEmpty();
+        assertThat(broker.accepting("anna", "set at an old broker")).containsExactly("SCRAM-SHA-512", "PLAIN");
+    }
+
+    @Test
+    void neitherARenewalNorARoleChangeUndoesAPasswordChangedElsewhere() throws Exception {
+        setAtOldBroker("not seen here yet");
+        broker.users.login("anna", PASSWORD, HERE);
+        assertOldBrokerAccepts("not seen here yet");
+        setAtOldBroker("nor is this one");
+        broker.create("anna", Role.READER, null);
+        assertOldBrokerAccepts("nor is this one");
+    }
+
+    @Test
+    void afterTheUpgradeTheHashIsRemovedAndTheNextLoginChangesTheSalt() throws Exception {
+        Login login = loginOf(broker.login("SCRAM-SHA-512", "anna", PASSWORD));
+        Instant changedAt = broker.users.passwordChangedAt("anna");
+        String[] old = stored().password().split(":");
+        broker.clock.pass(Duration.ofSeconds(1));
+        broker.olderBrokers = List.of();
+
+        broker.users.passwordChanges().convertLegacyHashes();
+        assertThat(stored().password()).isNull();
+        assertThat(stored().scram()).contains(old[2]).doesNotContain(old[3]);
+
+        broker.users.login("anna", PASSWORD, HERE);
+        String renewed = stored().scram();
+        assertThat(renewed).doesNotContain(old[2]);
+        assertThat(broker.accepting("anna", PASSWORD)).isEqualTo(ALL);
+        assertThat(stored().scram()).as("renewed only once").isEqualTo(renewed);
+        assertThat(broker.users.passwordChangedAt("anna")).isEqualTo(changedAt);
+        assertThat(login.revoked().getAsBoolean()).isFalse();
+    }
+
+    @Test
+    void whatAnOldBrokerWouldMisreadIsRefused() {
+        for (Runnable change : List.<Runnable>of(() -> broker.create("anna", Role.NONE, null), () -> broker.create("a:b", Role.VIEWER, null),
+                () -> broker.create("x".repeat(101), Role.VIEWER, null), () -> broker.users.createApplicationUser(ADMIN, "app", null),
+                () -> broker.users.setLinked(ADMIN, "anna", true),
+                () -> broker.credentials.delete(new ScramCredentialDeletion().setName("anna").setMechanism((byte) 2), true))) {
+            assertThatThrownBy(change::run).isInstanceOf(OperationException.class).hasMessageEndingWith("Finish the rolling upgrade first");
+        }
+    }
+}

@@ -12,15 +12,17 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import org.milena.broker.acl.AclSet;
 import org.milena.broker.api.access.AuditTrail;
 import org.milena.broker.api.access.User;
 import org.milena.broker.api.access.Users;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.NameLimits;
+import org.milena.broker.authorizer.AclAuthorizer;
 import org.milena.broker.authorizer.Authorization;
-import org.milena.broker.authorizer.Authorizer;
 import org.milena.broker.authorizer.Principal;
 import org.milena.broker.cluster.SecurityLevel;
+import org.milena.broker.config.AuthorizerKeys;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.handler.audit.AuditLog;
 import org.milena.broker.handler.audit.FormerState;
@@ -53,7 +55,7 @@ public final class AccessControl implements AutoCloseable {
     private final AuditLog audit;
     private final UserDirectory users;
     private final PasswordMechanisms mechanisms;
-    private final Authorizer authorizer;
+    private final AclAuthorizer authorizer;
     private final Map<String, Instant> keptUse = new HashMap<>();
     private int looks;
     private int looksAtOthers;
@@ -79,7 +81,7 @@ public final class AccessControl implements AutoCloseable {
         hashing = Executors.newFixedThreadPool(HASHING_THREADS, threads);
         catchUpThreads = new ScheduledThreadPoolExecutor(2, threads);
         catchUpThreads.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-        authorizer = new RoleAuthorizer(name -> users().find(name));
+        authorizer = new AclAuthorizer(new RoleAuthorizer(this::userOf, this::version), AuthorizerKeys.policy(config, AclSet.EMPTY), clock);
         trail = new StoredAudit(store, authorizer, thread);
         audit = new AuditLog(former, trail::add);
         Passwords passwords = new Passwords();
@@ -169,7 +171,7 @@ public final class AccessControl implements AutoCloseable {
         return trail;
     }
 
-    public Authorizer authorizer() {
+    public AclAuthorizer authorizer() {
         return authorizer;
     }
 

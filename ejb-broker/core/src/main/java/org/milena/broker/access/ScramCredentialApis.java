@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.errors.ClusterAuthorizationException;
@@ -66,7 +67,7 @@ public final class ScramCredentialApis {
                 ResponseFilter.none(),
                 Audit.none(),
                 Throttling.REQUEST,
-                (context, request) -> reply(context, users.catchUp().await(false).thenApplyAsync(done -> describe(request), context.executor()))));
+                this::describe));
         registry.register(new Api<AlterUserScramCredentialsRequestData, AlterUserScramCredentialsResponseData>(
                 ApiSpec.of(ApiKeys.ALTER_USER_SCRAM_CREDENTIALS, 0, 0),
                 Routing.anyBroker(),
@@ -88,24 +89,35 @@ public final class ScramCredentialApis {
         });
     }
 
-    private DescribeUserScramCredentialsResponseData describe(DescribeUserScramCredentialsRequestData request) {
+    private boolean isAdministrator(Principal principal) {
+        return userOf.apply(principal).filter(user -> user.role() == Role.ADMINISTRATOR).isPresent();
+    }
+
+    /** Only administrators see users who have a role, as in the console. Otherwise an open listener would reveal their names. */
+    private void describe(RequestContext context, DescribeUserScramCredentialsRequestData request) {
+        boolean seesAll = isAdministrator(context.authorization().principal());
+        Predicate<Account> visible = account -> account.password() != null && (seesAll || account.user().role() == Role.NONE);
+        reply(context, users.catchUp().await(false).thenApplyAsync(done -> describe(request, visible), context.executor()));
+    }
+
+    private DescribeUserScramCredentialsResponseData describe(DescribeUserScramCredentialsRequestData request, Predicate<Account> visible) {
         Stream<String> names = request.users() == null || request.users().isEmpty()
-                ? users.accounts().all().filter(account -> account.password() != null).map(Account::name).sorted()
+                ? users.accounts().all().filter(visible).map(Account::name).sorted()
                 : request.users().stream().map(UserName::name);
         DescribeUserScramCredentialsResponseData response = new DescribeUserScramCredentialsResponseData().setErrorMessage(null);
         names.collect(Collectors.groupingBy(name -> name, LinkedHashMap::new, Collectors.counting()))
-                .forEach((name, count) -> response.results().add(describe(name, count > 1)));
+                .forEach((name, count) -> response.results().add(describe(name, count > 1, visible)));
         return response;
     }
 
-    private DescribeUserScramCredentialsResult describe(String name, boolean repeated) {
+    private DescribeUserScramCredentialsResult describe(String name, boolean repeated, Predicate<Account> visible) {
         DescribeUserScramCredentialsResult result = new DescribeUserScramCredentialsResult().setUser(name);
         if (repeated) {
             return result.setErrorCode(Errors.DUPLICATE_RESOURCE.code())
                     .setErrorMessage("Cannot describe SCRAM credentials for the same user twice in a single request");
         }
         Account account = users.accounts().get(name);
-        if (account == null || account.password() == null) {
+        if (account == null || !visible.test(account)) {
             return result.setErrorCode(Errors.RESOURCE_NOT_FOUND.code()).setErrorMessage("Attempt to describe a user credential that does not exist");
         }
         return result.setErrorMessage(null).setCredentialInfos(account.password().keys().stream().sorted(Comparator.comparing(ScramKeys::mechanism))
@@ -135,7 +147,7 @@ public final class ScramCredentialApis {
     }
 
     private AlterUserScramCredentialsResponseData alter(Principal principal, AlterUserScramCredentialsRequestData request) {
-        boolean byAdministrator = userOf.apply(principal).filter(user -> user.role() == Role.ADMINISTRATOR).isPresent();
+        boolean byAdministrator = isAdministrator(principal);
         Runnable repeated = () -> {
             throw Refusals.refused(Errors.DUPLICATE_RESOURCE, "A user credential cannot be altered twice in the same request");
         };

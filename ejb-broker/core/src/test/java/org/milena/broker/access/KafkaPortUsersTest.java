@@ -122,6 +122,7 @@ class KafkaPortUsersTest {
             for (Admin client : List.of(anonymous, application, expiring)) {
                 assertThat(alter(client, new UserScramCredentialUpsertion("eve", SHA_256, "secret"))).isEqualTo(Errors.CLUSTER_AUTHORIZATION_FAILED);
             }
+            assertThat(anonymous.describeUserScramCredentials().users().get()).contains("app").doesNotContain("anna");
         }
         assertThat(users.find("eve")).isEmpty();
     }

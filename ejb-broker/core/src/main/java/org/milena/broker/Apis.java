@@ -51,6 +51,7 @@ final class Apis {
         AdminHandlers.register(registry, context.metadata(), context.config(), partitions.topics());
         AclApis.register(registry, context.metadata(), partitions.topics());
         registry.register(new UnregisterBrokerHandler(topology::members, topology::unregister, partitions.metadataThread()).api());
+        access.scramApis().register(registry);
         registry.register(new FindCoordinatorHandler(Map.of(
                 FindCoordinatorHandler.GROUP, kind(OffsetsTopic.NAME, groups::partitionFor),
                 FindCoordinatorHandler.TRANSACTION, kind(TransactionTopic.NAME, transactions.coordinator()::partitionFor)),

@@ -46,7 +46,7 @@ public class Menu {
             new Item("status", Role.VIEWER, Set.of()),
             new Item("security", Role.ADMINISTRATOR, Set.of("acls", "acl-presets", "denials", "access-check", "client-config", "quotas")),
             new Item("client-config", Role.VIEWER, Set.of()),
-            new Item("users", Role.ADMINISTRATOR, Set.of("user", "new-user")),
+            new Item("users", Role.ADMINISTRATOR, Set.of("user", "new-user", "new-application-user")),
             new Item("audit", Role.ADMINISTRATOR, Set.of()),
             new Item("api", Role.VIEWER, Set.of()));
 

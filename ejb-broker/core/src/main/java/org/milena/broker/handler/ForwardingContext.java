@@ -33,6 +33,11 @@ public abstract class ForwardingContext implements RequestContext {
     }
 
     @Override
+    public boolean byExpiringToken() {
+        return context.byExpiringToken();
+    }
+
+    @Override
     public void noReply() {
         context.noReply();
     }

@@ -48,6 +48,11 @@ public interface RequestContext {
         return false;
     }
 
+    /** True if the client has logged in with a stored user's token that expires. Such a token must not create credentials that outlive it. */
+    default boolean byExpiringToken() {
+        return false;
+    }
+
     /** The broker of this cluster at the other end, which has proved that it is one; -1 for everybody else. */
     default int member() {
         return -1;

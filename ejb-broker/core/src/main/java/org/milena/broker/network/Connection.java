@@ -85,6 +85,10 @@ final class Connection extends ChannelInboundHandlerAdapter {
         return session.isApplication() ? InVmAccess.LISTENER : listenerName;
     }
 
+    boolean byExpiringToken() {
+        return session.byExpiringToken();
+    }
+
     /** The broker of this cluster that has proved to be at the other end; -1 for everybody else. */
     int member() {
         return session.broker();

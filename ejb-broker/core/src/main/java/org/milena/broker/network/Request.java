@@ -178,6 +178,11 @@ final class Request implements RequestContext {
     }
 
     @Override
+    public boolean byExpiringToken() {
+        return connection.byExpiringToken();
+    }
+
+    @Override
     public int member() {
         return connection.member();
     }

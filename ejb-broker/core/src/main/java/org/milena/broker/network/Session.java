@@ -12,6 +12,7 @@ final class Session {
     private volatile Authorization authorization;
     private volatile int broker = -1;
     private volatile boolean encrypted;
+    private volatile boolean byExpiringToken;
 
     Session(Authorizer authorizer, Principal principal) {
         this.authorizer = authorizer;
@@ -39,7 +40,12 @@ final class Session {
         }
     }
 
+    boolean byExpiringToken() {
+        return byExpiringToken;
+    }
+
     void onLogin(Login login) {
+        byExpiringToken = login.source() == Principal.Source.STORED_USER && login.expiresAtMs() != Login.NEVER;
         authorization = new Authorization(authorizer,
                 new Principal(login.principal(), authorization.principal().host(), Principal.Origin.CLIENT, login.source()));
     }

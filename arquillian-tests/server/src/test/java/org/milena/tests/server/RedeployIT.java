@@ -3,6 +3,7 @@ package org.milena.tests.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -54,6 +55,7 @@ class RedeployIT {
 
     private static AppServer server;
     private static ServerProcess process;
+    private static TlsPort tls;
 
     /**
      * A server of its own, because a thread of WildFly keeps the last HTTP request that it served, and with it a class loader. WildFly has its stock
@@ -69,6 +71,7 @@ class RedeployIT {
         server.stockJvm(AppServer.isWildFly() || Seeds.isLongRun());
         server.jvmOptions().add("-XX:SoftRefLRUPolicyMSPerMB=0"); // soft references are no leak
         server.config().put("group.initial.rebalance.delay.ms", "0");
+        tls = new TlsPort(server);
         server.start();
     }
 
@@ -97,8 +100,10 @@ class RedeployIT {
                 server.await("records are acknowledged again in round " + round, () -> acknowledged.size() > acknowledgedBefore + 100);
                 server.await("the group consumes again in round " + round, () -> consumed.get() > consumedBefore + 100);
                 assertThat(process.directMemory()).as("direct memory at work").isGreaterThan(directMemory + DIRECT_MEMORY_AT_WORK);
-                server.undeploy(AppServer.EAR_NAME);
-                assertNothingLeft(directMemory, round);
+                try (Closeable connections = tls.openConnections()) {
+                    server.undeploy(AppServer.EAR_NAME);
+                    assertNothingLeft(directMemory, round);
+                }
                 assertThat(server.instances(DRIVER)).as("registered JDBC drivers, round " + round).isEqualTo(drivers);
             }
         } finally {
@@ -175,10 +180,10 @@ class RedeployIT {
         }
     }
 
-    /** As a member of a group, which commits as it goes. */
+    /** Over TLS, as a member of a group, which commits as it goes. */
     private static void consume(AtomicBoolean stop, AtomicLong consumed) {
-        Map<String, Object> config = Map.of("bootstrap.servers", server.bootstrap(), "group.id", "redeploy", "auto.offset.reset", "earliest",
-            "auto.commit.interval.ms", 500, "reconnect.backoff.max.ms", 200, "metadata.max.age.ms", 1_000);
+        Map<String, Object> config = tls.clientConfig(Map.of("group.id", "redeploy", "auto.offset.reset", "earliest",
+            "auto.commit.interval.ms", 500, "reconnect.backoff.max.ms", 200, "metadata.max.age.ms", 1_000));
         try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
             consumer.subscribe(List.of("redeploy"));
             while (!stop.get()) {

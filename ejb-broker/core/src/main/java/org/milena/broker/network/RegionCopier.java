@@ -12,9 +12,9 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Copies the {@link SegmentRegion}s of responses into pooled direct buffers for a TLS handler, which cannot send from a file. It copies only while
- * the channel is writable, so a connection holds at most its high water mark and one chunk, whatever the size of the response. Writes keep their
- * order, and they wait here only while the channel is unwritable, so writability remains the connection's back-pressure.
+ * Copies the {@link SegmentRegion}s of responses into pooled direct buffers for a TLS handler, which cannot send from a file. It passes data on
+ * only while the channel is writable, so encryption holds at most the high water mark and one chunk, whatever the size of the response. Writes keep
+ * their order, and they wait here only while the channel is unwritable, so writability remains the connection's back-pressure.
  *
  * <p>It reads on the event loop, where a plaintext connection would call sendfile: a fetch returns regions of files only to a connection that lives
  * on a data loop of their directory.
@@ -43,7 +43,7 @@ public final class RegionCopier extends ChannelDuplexHandler {
     public void write(ChannelHandlerContext ctx, Object message, ChannelPromise promise) {
         if (closed) {
             discard(new Write(message, promise));
-        } else if (waiting.isEmpty() && message instanceof ByteBuf buffer) {
+        } else if (waiting.isEmpty() && message instanceof ByteBuf buffer && buffer.readableBytes() <= CHUNK && ctx.channel().isWritable()) {
             pass(ctx, buffer, promise);
         } else {
             waiting.add(new Write(message, promise));
@@ -68,16 +68,33 @@ public final class RegionCopier extends ChannelDuplexHandler {
         ctx.fireChannelWritabilityChanged();
     }
 
+    /** Responses never fill the channel this far. The TLS handler's own messages can, such as its replies to key updates. */
+    @Override
+    public void channelReadComplete(ChannelHandlerContext ctx) {
+        Channel channel = ctx.channel();
+        if (channel.isActive() && channel.bytesBeforeWritable() > 2L * channel.config().getWriteBufferHighWaterMark()) {
+            ctx.fireExceptionCaught(new IOException("the client does not read the replies to its TLS messages"));
+        }
+        ctx.fireChannelReadComplete();
+    }
+
     private void drain(ChannelHandlerContext ctx) {
         while (!waiting.isEmpty() && ctx.channel().isWritable()) {
             if (waiting.peek().message() instanceof SegmentRegion region) {
                 copyChunk(ctx, region);
             } else {
-                Write next = waiting.remove();
-                ByteBuf buffer = (ByteBuf) next.message();
-                waitingBytes -= buffer.readableBytes();
-                pass(ctx, buffer, next.promise());
+                sliceChunk(ctx, (ByteBuf) waiting.peek().message());
             }
+        }
+    }
+
+    private void sliceChunk(ChannelHandlerContext ctx, ByteBuf buffer) {
+        int size = Math.min(buffer.readableBytes(), CHUNK - recordFill);
+        waitingBytes -= size;
+        if (size == buffer.readableBytes()) {
+            pass(ctx, buffer, waiting.remove().promise());
+        } else {
+            pass(ctx, buffer.readRetainedSlice(size), ctx.voidPromise());
         }
     }
 

@@ -35,15 +35,9 @@ final class PrincipalRules {
             mapper = SslPrincipalMapper.fromRules(rules);
         } catch (PatternSyntaxException e) {
             throw new ConfigException(config.decidingName(KEY), rules, "A pattern is invalid: " + e.getDescription());
-        }
-        // Kafka's mapper skips a malformed rule silently. It prints the rules that it has understood.
-        if (occurrences(mapper.toString(), "RULE:") != occurrences(rules, "RULE:") || !rules.matches("(?s)\\s*(RULE:|DEFAULT).*")) {
+        } catch (IllegalArgumentException e) {
             throw new ConfigException(config.decidingName(KEY), rules, "Each rule must be DEFAULT or have the form RULE:pattern/replacement/[LU]");
         }
-    }
-
-    private static int occurrences(String text, String word) {
-        return text.split(word, -1).length - 1;
     }
 
     /**

@@ -45,7 +45,7 @@ final class ServerKeys {
             store = KeyStores.binary(content, config, "ssl.keystore.password");
         }
         for (String alias : Collections.list(store.aliases())) {
-            if (store.entryInstanceOf(alias, KeyStore.PrivateKeyEntry.class)) {
+            if (store.getCertificateChain(alias) != null) {
                 add(alias, now);
             }
         }

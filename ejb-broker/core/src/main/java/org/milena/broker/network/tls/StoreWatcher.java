@@ -48,7 +48,9 @@ final class StoreWatcher {
             byte[] content = source.read();
             loader.load(content);
             loaded = digest(content);
-        } catch (GeneralSecurityException | IOException e) {
+        } catch (ConfigException e) {
+            throw e;
+        } catch (GeneralSecurityException | IOException | RuntimeException e) {
             throw new ConfigException(problem(e));
         }
     }

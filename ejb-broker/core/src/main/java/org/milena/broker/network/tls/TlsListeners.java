@@ -34,6 +34,7 @@ public final class TlsListeners implements Encryption, AutoCloseable {
     }
 
     private static final Logger LOG = System.getLogger(TlsListeners.class.getName());
+    private static final List<String> PROTECTING_KEYS = List.of(TlsSettings.KEYSTORE_LOCATION, "ssl.keystore.key", "ssl.client.auth");
 
     private final CurrentBrokerConfig config;
     private final Map<String, Port> ports = new LinkedHashMap<>();
@@ -47,8 +48,10 @@ public final class TlsListeners implements Encryption, AutoCloseable {
     public TlsListeners(CurrentBrokerConfig config, Optional<InterBrokerAcceptor> interBroker, BrokerClock clock) {
         this.config = config;
         BrokerConfig current = config.get();
+        BrokerConfig statics = current.with(Map.of(), Map.of());
+        checkKeysWithoutTls(statics);
         try {
-            for (ListenerConfig listener : current.with(Map.of(), Map.of()).listenerConfigs()) {
+            for (ListenerConfig listener : statics.listenerConfigs()) {
                 Optional<TlsListener> tls = listener.usesTls() ? Optional.of(new TlsListener(listener, current, clock)) : Optional.empty();
                 ports.put(listener.name(), new Port(listener.protocol(), tls, interBroker, listener.longValue("milena.ssl.handshake.timeout.ms"),
                         new HandshakeFailures(listener.name(), clock)));
@@ -58,6 +61,22 @@ public final class TlsListeners implements Encryption, AutoCloseable {
             throw e;
         }
         config.addValidator(this::validate);
+    }
+
+    /** An operator must not believe that a plaintext listener is protected. */
+    private static void checkKeysWithoutTls(BrokerConfig statics) {
+        List<ListenerConfig> plaintext = statics.listenerConfigs().stream().filter(listener -> !listener.usesTls()).toList();
+        for (String key : PROTECTING_KEYS) {
+            for (ListenerConfig listener : plaintext) {
+                if (!listener.decidingName(key).equals(key)) {
+                    throw new ConfigException(listener.decidingName(key) + " would have no effect, because the listener uses " + listener.protocol()
+                            + ". Remove it, or change listener.security.protocol.map");
+                }
+            }
+            if (statics.isSet(key) && plaintext.size() == statics.listeners().size()) {
+                LOG.log(Level.WARNING, "{0} has no effect, because no listener uses TLS. Add an SSL or SASL_SSL listener to listeners.", key);
+            }
+        }
     }
 
     @Override

@@ -4,6 +4,8 @@ import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.SupportedCipherSuiteFilter;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigException;
@@ -23,6 +25,7 @@ public enum TlsProvider {
     static final List<String> PROTOCOLS = List.of("TLSv1.3", "TLSv1.2");
     static final List<String> TLS13_CIPHER_SUITES = List.of("TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384", "TLS_CHACHA20_POLY1305_SHA256");
 
+    private static final Logger LOG = System.getLogger(TlsProvider.class.getName());
     /** Only authenticated encryption with forward secrecy, the cheapest first. */
     private static final List<String> CIPHER_SUITES = Stream.concat(TLS13_CIPHER_SUITES.stream(), Stream.of(
             "TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256", "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256",
@@ -46,10 +49,15 @@ public enum TlsProvider {
         if (choice.equals("jdk")) {
             return JDK;
         }
-        if (choice.equals("boringssl") && !OpenSsl.isAvailable()) {
+        if (OpenSsl.isAvailable()) {
+            return BORINGSSL;
+        }
+        if (choice.equals("boringssl")) {
             throw new ConfigException(KEY, choice, "BoringSSL cannot be loaded (" + OpenSsl.unavailabilityCause() + "). Use auto or jdk");
         }
-        return OpenSsl.isAvailable() ? BORINGSSL : JDK;
+        LOG.log(Level.INFO, "BoringSSL cannot be loaded ({0}). TLS uses the implementation of the JDK, which needs more CPU",
+                OpenSsl.unavailabilityCause());
+        return JDK;
     }
 
     /** Sets this provider, TLS 1.3 and 1.2, and the default cipher suites, for a server or a client. */

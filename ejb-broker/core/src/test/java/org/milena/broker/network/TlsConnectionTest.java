@@ -38,6 +38,7 @@ import org.milena.broker.log.LogRead;
 import org.milena.broker.network.tls.TlsServer;
 import org.milena.broker.testing.TestApis;
 import org.milena.testing.CertificateAuthority;
+import org.milena.testing.SecondTier;
 import org.milena.testing.Wait;
 
 /** Large responses on TLS connections, clients that do not read them, and what is left when the server has closed. */
@@ -194,6 +195,7 @@ class TlsConnectionTest {
     }
 
     @Test
+    @SecondTier
     void aClientThatDoesNotReadTheRepliesToItsKeyUpdatesIsClosed() throws Exception {
         start("milena.ssl.provider", "jdk");
         SSLSocket socket = server.connect();

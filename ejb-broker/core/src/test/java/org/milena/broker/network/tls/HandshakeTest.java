@@ -239,6 +239,7 @@ class HandshakeTest {
         assertThatThrownBy(() -> new TlsServer("listeners", "PLAINTEXT://127.0.0.1:0", "listener.name.plaintext.ssl.client.auth", "required"))
                 .hasMessageStartingWith("listener.name.plaintext.ssl.client.auth would have no effect");
         assertThatThrownBy(() -> new TlsServer("ssl.enabled.protocols", "TLSv1.1")).hasMessageContaining("must include TLSv1.2 or TLSv1.3");
-        assertThatThrownBy(() -> new TlsServer(PROVIDER, "boringssl", "ssl.provider", "SunJSSE")).hasMessageStartingWith("ssl.provider needs the JDK");
+        assertThatThrownBy(() -> new TlsServer(PROVIDER, "boringssl", "ssl.provider", "SunJSSE"))
+                .hasMessageStartingWith("ssl.provider needs the JDK");
     }
 }

@@ -10,7 +10,9 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.message.AlterClientQuotasRequestData;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.DeleteTopicsRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
@@ -20,9 +22,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.milena.broker.api.security.Acl;
+import org.milena.broker.api.security.QuotaType;
 import org.milena.broker.config.ConfigChange.OpType;
 import org.milena.broker.controller.AdminFixture;
 import org.milena.broker.controller.TopicAdministration;
+import org.milena.broker.metadata.AclMetadata;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImages;
@@ -30,6 +35,7 @@ import org.milena.broker.metadata.MetadataKind;
 import org.milena.broker.metadata.MetadataKinds;
 import org.milena.broker.metadata.ResourceKind;
 import org.milena.broker.metadata.ResourceKind.Backup;
+import org.milena.broker.testing.TestAuthorizers;
 
 /** Takes every declared kind of metadata through writes, followers, restarts and database rollbacks. A new kind fails until it has a sample. */
 class MetadataKindsTest {
@@ -49,6 +55,10 @@ class MetadataKindsTest {
     private static final Map<MetadataKind, Sample> SAMPLES = Map.of(
             MetadataKinds.TOPICS, new Sample(MetadataKindsTest::setTopic,
                     image -> image.topic("orders") == null ? null : image.topic("orders").configs().getOrDefault("retention.ms", "none")),
+            MetadataKinds.ACLS, new Sample(MetadataKindsTest::setAcl, image -> AclMetadata.of(image).filter(AclBindingFilter.ANY).stream()
+                    .map(stored -> stored.acl().resourceName()).reduce(String::concat).orElse(null)),
+            MetadataKinds.CLIENT_QUOTAS, new Sample(MetadataKindsTest::setQuota, image -> image.get(MetadataKinds.CLIENT_QUOTAS).values().stream()
+                    .map(quota -> String.valueOf(quota.limits().get(QuotaType.PRODUCER_BYTE_RATE).longValue())).findAny().orElse(null)),
             MetadataKinds.BROKER_CONFIGS, configSample(MetadataKinds.BROKER_CONFIGS, ConfigResource.Type.BROKER, "", "log.retention.ms"),
             MetadataKinds.GROUP_CONFIGS, configSample(MetadataKinds.GROUP_CONFIGS, ConfigResource.Type.GROUP, "g", "consumer.session.timeout.ms"));
 
@@ -180,6 +190,20 @@ class MetadataKindsTest {
         return admin.createTopics(request);
     }
 
+    private static CompletableFuture<?> setAcl(TopicAdministration admin, String topic) {
+        CompletableFuture<?> deleted = admin.acls().delete(List.of(AclBindingFilter.ANY));
+        return topic == null ? deleted
+                : admin.acls().create(List.of(Acl.allow("User:app", Acl.Operation.READ, Acl.ResourceType.TOPIC, Acl.PatternType.LITERAL, topic)));
+    }
+
+    private static CompletableFuture<?> setQuota(TopicAdministration admin, String rate) {
+        AlterClientQuotasRequestData.EntryData entry = new AlterClientQuotasRequestData.EntryData();
+        entry.entity().add(new AlterClientQuotasRequestData.EntityData().setEntityType("user").setEntityName("CN=a/b"));
+        entry.ops().add(new AlterClientQuotasRequestData.OpData().setKey("producer_byte_rate").setRemove(rate == null)
+                .setValue(rate == null ? 0 : Double.parseDouble(rate)));
+        return admin.alterClientQuotas(new AlterClientQuotasRequestData().setEntries(List.of(entry)));
+    }
+
     private static Sample configSample(ResourceKind<String, Map<String, String>> kind, ConfigResource.Type type, String name, String key) {
         return new Sample((admin, value) -> setConfig(admin, type, name, key, value),
                 image -> image.get(kind).containsKey(name) ? image.get(kind).get(name).getOrDefault(key, "none") : null);
@@ -191,6 +215,6 @@ class MetadataKindsTest {
                 .setConfigOperation((value == null ? OpType.DELETE : OpType.SET).id()));
         IncrementalAlterConfigsRequestData request = new IncrementalAlterConfigsRequestData();
         request.resources().add(resource);
-        return admin.incrementalAlterConfigs(request);
+        return admin.incrementalAlterConfigs(request, TestAuthorizers.UNRESTRICTED);
     }
 }

@@ -171,7 +171,7 @@ final class MetadataHandler implements RequestHandler<MetadataRequestData> {
                 continue;
             }
             boolean valid = Topic.isValid(name);
-            if (valid && create) {
+            if (valid && create && context.quota().admitAutoCreation()) {
                 toCreate.add(name);
             }
             response.topics().add(new MetadataResponseTopic().setName(name).setIsInternal(Topic.isInternal(name)).setErrorCode(
@@ -183,7 +183,7 @@ final class MetadataHandler implements RequestHandler<MetadataRequestData> {
     }
 
     private static boolean mayCreate(Authorization caller, String topic) {
-        return caller.allows(Operation.CREATE, Resource.CLUSTER) || caller.authorize(Operation.CREATE, Resource.topic(topic)).isAllowed();
+        return caller.wouldAllow(Operation.CREATE, Resource.CLUSTER) || caller.authorize(Operation.CREATE, Resource.topic(topic)).isAllowed();
     }
 
     private static MetadataResponseTopic refused(String name) {

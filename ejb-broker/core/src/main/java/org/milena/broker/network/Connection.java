@@ -85,6 +85,10 @@ final class Connection extends ChannelInboundHandlerAdapter {
         return session.isApplication() ? InVmAccess.LISTENER : listenerName;
     }
 
+    boolean byExpiringToken() {
+        return session.byExpiringToken();
+    }
+
     /** The broker of this cluster that has proved to be at the other end; -1 for everybody else. */
     int member() {
         return session.broker();
@@ -107,8 +111,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     ConnectedClient client() {
-        return new ConnectedClient(client.clientId(), address, authorization().principal().name(), listenerName(), client.software(),
-                client.version(), client.versions());
+        return new ConnectedClient(client.clientId(), address, authorization().principal().name(), login.mechanism(), listenerName(),
+                client.software(), client.version(), client.versions());
     }
 
     ConnectionThrottle throttle() {

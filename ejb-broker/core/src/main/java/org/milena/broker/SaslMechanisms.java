@@ -85,6 +85,8 @@ final class SaslMechanisms {
     /** @param config of this mechanism on its listener */
     private Mechanism mechanism(String name, ListenerConfig config) {
         return switch (name) {
+            case "PLAIN" -> access.mechanisms().plain(config);
+            case "SCRAM-SHA-256", "SCRAM-SHA-512" -> access.mechanisms().scram(name, config);
             case "OAUTHBEARER" -> OAuthBearerMechanism.start(config, new StoredTokens(ServiceTokens::isToken, access.serviceTokens()::lookUp), pool(),
                     () -> context.resources().add("jwks", context.threads().scheduler("jwks")), context.clock());
             case "GSSAPI" -> new GssapiMechanism(config, pool());

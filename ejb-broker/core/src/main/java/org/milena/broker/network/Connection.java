@@ -85,8 +85,12 @@ final class Connection extends ChannelInboundHandlerAdapter {
         return session.isApplication() ? InVmAccess.LISTENER : listenerName;
     }
 
-    boolean byExpiringToken() {
-        return session.byExpiringToken();
+    Session session() {
+        return session;
+    }
+
+    LoginGate login() {
+        return login;
     }
 
     /** The broker of this cluster that has proved to be at the other end; -1 for everybody else. */
@@ -96,18 +100,6 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     Authorization authorization() {
         return session.authorization();
-    }
-
-    void admitMember(int broker) {
-        login.onBrokerProved(broker);
-    }
-
-    void admitApplication() {
-        login.onApplicationAdmitted();
-    }
-
-    boolean isEncrypted() {
-        return session.isEncrypted();
     }
 
     ConnectedClient client() {
@@ -508,15 +500,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
                 encoded.writeTo(ctx);
                 unflushed = true;
             }
-            if (head.apiKey() != null) { // metrics know Kafka's keys only
-                long now = System.nanoTime();
-                if (head.isFollowerFetch()) {
-                    server.metrics().followerFetchCompleted(head.apiVersion(), now - head.receivedNanos(), head.requestBytes(), bytes);
-                } else {
-                    server.metrics().requestCompleted(head.apiKey(), head.apiVersion(), now - head.receivedNanos(), head.requestBytes(), bytes);
-                }
-                server.metrics().requestServed(head.apiKey(), head.servedNanos(now));
-            }
+            head.reportCompletion(server.metrics(), bytes);
         }
     }
 

@@ -79,18 +79,28 @@ final class Request implements RequestContext {
         return api.responseHeaderVersion(version);
     }
 
-    long receivedNanos() {
-        return receivedNanos;
-    }
-
     /** On the event loop: the answer is there, and others have to leave before it. */
     void waitsForItsTurn() {
         doneNanos = System.nanoTime();
     }
 
     /** How long the broker took, without what the client wished to wait, or waits because of its own requests before. */
-    long servedNanos(long now) {
+    private long servedNanos(long now) {
         return (doneNanos == 0 ? now : doneNanos) - receivedNanos - wishedNanos;
+    }
+
+    /** Called when the response is written. The metrics know only Kafka's APIs. */
+    void reportCompletion(RequestListener metrics, long responseBytes) {
+        if (apiKey() == null) {
+            return;
+        }
+        long now = System.nanoTime();
+        if (isFollowerFetch()) {
+            metrics.followerFetchCompleted(apiVersion(), now - receivedNanos, requestBytes, responseBytes);
+        } else {
+            metrics.requestCompleted(apiKey(), apiVersion(), now - receivedNanos, requestBytes, responseBytes);
+        }
+        metrics.requestServed(apiKey(), servedNanos(now));
     }
 
     @Override
@@ -179,7 +189,7 @@ final class Request implements RequestContext {
 
     @Override
     public boolean byExpiringToken() {
-        return connection.byExpiringToken();
+        return connection.session().byExpiringToken();
     }
 
     @Override
@@ -189,17 +199,17 @@ final class Request implements RequestContext {
 
     @Override
     public void admitMember(int broker) {
-        connection.admitMember(broker);
+        connection.login().onBrokerProved(broker);
     }
 
     @Override
     public void admitApplication() {
-        connection.admitApplication();
+        connection.login().onApplicationAdmitted();
     }
 
     @Override
     public boolean isEncrypted() {
-        return connection.isEncrypted();
+        return connection.session().isEncrypted();
     }
 
     @Override

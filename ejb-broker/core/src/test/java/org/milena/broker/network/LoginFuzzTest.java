@@ -256,7 +256,8 @@ class LoginFuzzTest {
     /** The heap that the broker's live threads have allocated so far. */
     private static long allocatedByBroker() {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-        return Arrays.stream(threads.getThreadInfo(threads.getAllThreadIds())).filter(info -> info != null && info.getThreadName().startsWith("milena"))
+        return Arrays.stream(threads.getThreadInfo(threads.getAllThreadIds()))
+                .filter(info -> info != null && info.getThreadName().startsWith("milena"))
                 .mapToLong(info -> Math.max(0, threads.getThreadAllocatedBytes(info.getThreadId()))).sum();
     }
 }

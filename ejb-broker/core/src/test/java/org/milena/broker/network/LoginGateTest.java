@@ -110,7 +110,8 @@ class LoginGateTest {
         ApiRegistry registry = new ApiRegistry()
                 .register(TestApis.api(API_VERSIONS, (context, request) -> context.reply(new ApiVersionsResponseData())))
                 .register(TestApis.api(HEARTBEAT, (context, request) -> held.add(context)))
-                .register(TestApis.<StructMessage>api(ApiSpec.of(PrivateApiKey.PROVE_MEMBERSHIP), AccessRule.onCluster(Operation.CONNECT), this::prove))
+                .register(TestApis.<StructMessage>api(ApiSpec.of(PrivateApiKey.PROVE_MEMBERSHIP), AccessRule.onCluster(Operation.CONNECT),
+                        this::prove))
                 .register(ProduceApi.of((context, request) -> {
                     produced.add(context.principal().getName());
                     context.reply(new ProduceResponseData());
@@ -174,7 +175,8 @@ class LoginGateTest {
         client.call(PRODUCE, 3, produce().setTransactionalId("x".repeat(MAX_RECEIVE)));
         assertThat(produced).containsExactly("alice");
         assertThat(server.clients()).extracting(ConnectedClient::mechanism).containsExactly("EXPIRING");
-        assertThat(List.of(count(LoginEvent.AUTHENTICATED), count(LoginEvent.AUTHENTICATED_WITHOUT_REAUTH))).containsExactly(1L, version == 0 ? 1L : 0);
+        assertThat(List.of(count(LoginEvent.AUTHENTICATED), count(LoginEvent.AUTHENTICATED_WITHOUT_REAUTH)))
+                .containsExactly(1L, version == 0 ? 1L : 0);
     }
 
     @Test

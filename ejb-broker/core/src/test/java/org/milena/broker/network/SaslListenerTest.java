@@ -92,7 +92,8 @@ class SaslListenerTest {
     @BeforeAll
     static void start() throws IOException {
         Map<String, String> config = ISSUER.brokerConfig(dir.resolve("jwks.json"));
-        config.putAll(Map.of("listeners", "SASL_SSL://127.0.0.1:0,BRIEF://127.0.0.1:0,STRICT://127.0.0.1:0,SASL_PLAINTEXT://127.0.0.1:0,TLS://127.0.0.1:0",
+        config.putAll(Map.of("listeners",
+                "SASL_SSL://127.0.0.1:0,BRIEF://127.0.0.1:0,STRICT://127.0.0.1:0,SASL_PLAINTEXT://127.0.0.1:0,TLS://127.0.0.1:0",
                 "listener.security.protocol.map",
                 "SASL_SSL:SASL_SSL,BRIEF:SASL_PLAINTEXT,STRICT:SASL_PLAINTEXT,SASL_PLAINTEXT:SASL_PLAINTEXT,TLS:SASL_SSL",
                 "ssl.keystore.type", "PEM",

@@ -34,7 +34,7 @@ record AuthenticationMetrics(Authentication authentication, TlsListeners tls) im
                     authentication.count(listener, LoginEvent.EXPIRED), "listener", listener);
         }
         if (!authentication.listeners().isEmpty()) {
-            out.gauge("milena_unauthenticated_connections", "Connections in their TLS handshake or SASL login", authentication.unauthenticatedCount());
+            out.gauge("milena_unauthenticated_connections", "Connections that are logging in", authentication.unauthenticatedCount());
         }
         return out.build();
     }

@@ -54,6 +54,7 @@
     <version.primefaces>15.0.13</version.primefaces>
     <version.primefaces.themes>15.0.12</version.primefaces.themes>
     <version.omnifaces>4.7.1</version.omnifaces>
+    <version.nimbus.oidc>11.39</version.nimbus.oidc>
     <version.cel>0.15.0</version.cel>
     <version.avro>1.12.1</version.avro>
     <version.slf4j>2.0.17</version.slf4j>
@@ -90,6 +91,7 @@
       <dependency><groupId>org.primefaces</groupId><artifactId>primefaces</artifactId><version>${version.primefaces}</version><classifier>jakarta</classifier></dependency>
       <dependency><groupId>org.primefaces</groupId><artifactId>primefaces-themes</artifactId><version>${version.primefaces.themes}</version></dependency>
       <dependency><groupId>org.omnifaces</groupId><artifactId>omnifaces</artifactId><version>${version.omnifaces}</version></dependency>
+      <dependency><groupId>com.nimbusds</groupId><artifactId>oauth2-oidc-sdk</artifactId><version>${version.nimbus.oidc}</version></dependency>
       <!-- Of its libraries the broker brings re2j and ANTLR, and the rest is for compilers, YAML and time zones of other languages. -->
       <dependency>
         <groupId>dev.cel</groupId><artifactId>compiler</artifactId><version>${version.cel}</version>

@@ -22,6 +22,8 @@
       </exclusions>
     </dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-web-admin</artifactId><type>war</type></dependency>
+    <!-- For the console. In lib, because Payara would prefer its own Nimbus to one in the WAR. -->
+    <dependency><groupId>com.nimbusds</groupId><artifactId>oauth2-oidc-sdk</artifactId></dependency>
     <!-- A server that brings slf4j (WildFly) wins over these; on one that doesn't, kafka-clients' log goes to java.util.logging, which is the server's. -->
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId></dependency>
   </dependencies>

@@ -14,6 +14,7 @@
     <dependency><groupId>org.primefaces</groupId><artifactId>primefaces</artifactId><classifier>jakarta</classifier></dependency>
     <dependency><groupId>org.primefaces</groupId><artifactId>primefaces-themes</artifactId></dependency>
     <dependency><groupId>org.omnifaces</groupId><artifactId>omnifaces</artifactId></dependency>
+    <dependency><groupId>com.nimbusds</groupId><artifactId>oauth2-oidc-sdk</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><scope>test</scope></dependency>
     <!-- JSON as the servers have it -->
     <dependency><groupId>org.eclipse.parsson</groupId><artifactId>parsson</artifactId><version>1.1.7</version><scope>test</scope></dependency>

@@ -123,9 +123,34 @@
     </profile>
     <profile>
       <id>long</id>
-      <properties><payara.includes>*IT</payara.includes></properties>
+      <properties><payara.includes>*IT</payara.includes><version.keycloak>26.7.3</version.keycloak></properties>
       <build>
         <plugins>
+          <plugin>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>keycloak</id>
+                <phase>pre-integration-test</phase>
+                <goals><goal>unpack</goal></goals>
+                <configuration>
+                  <skip>${skipITs}</skip>
+                  <artifactItems>
+                    <artifactItem><groupId>org.keycloak</groupId><artifactId>keycloak-quarkus-dist</artifactId><version>${version.keycloak}</version><type>zip</type></artifactItem>
+                  </artifactItems>
+                  <outputDirectory>${project.build.directory}</outputDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <systemPropertyVariables>
+                <milena.test.keycloak>${project.build.directory}/keycloak-${version.keycloak}</milena.test.keycloak>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
           <plugin>
             <groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.5.1</version>
             <executions>

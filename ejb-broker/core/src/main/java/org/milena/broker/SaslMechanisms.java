@@ -61,7 +61,7 @@ final class SaslMechanisms {
                 listener.intValue("sasl.server.max.receive.size"), listener.intValue("connection.failed.authentication.delay.ms"));
     }
 
-    private static List<String> enabled(ListenerConfig listener) {
+    static List<String> enabled(ListenerConfig listener) {
         if (!listener.usesSasl()) {
             return List.of();
         }

@@ -14,6 +14,7 @@ final class BrokerConfigRules {
         identity(config);
         listeners(config);
         InterBrokerConfig.of(config);
+        OidcKeys.settings(config);
         order(config, "group.min.session.timeout.ms", "group.max.session.timeout.ms");
         order(config, "group.consumer.min.session.timeout.ms", "group.consumer.session.timeout.ms");
         order(config, "group.consumer.session.timeout.ms", "group.consumer.max.session.timeout.ms");

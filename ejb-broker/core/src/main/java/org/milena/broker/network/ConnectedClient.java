@@ -15,6 +15,9 @@ import org.apache.kafka.common.protocol.ApiKeys;
 public record ConnectedClient(String clientId, InetAddress address, String user, String mechanism, String listener, String software, String version,
                               byte[] versions) {
 
+    /** The {@link #user} of a connection from another broker of the cluster. */
+    public static final String BROKER = "(broker)";
+
     /** The highest version that it used, or -1. */
     public int version(ApiKeys key) {
         return key.id < versions.length ? versions[key.id] - 1 : -1;

@@ -103,7 +103,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     ConnectedClient client() {
-        return new ConnectedClient(client.clientId(), address, authorization().principal().name(), login.mechanism(), listenerName(),
+        String user = member() >= 0 ? ConnectedClient.BROKER : authorization().principal().name();
+        return new ConnectedClient(client.clientId(), address, user, login.mechanism(), listenerName(),
                 client.software(), client.version(), client.versions());
     }
 

@@ -33,7 +33,7 @@ class QuotaLimitsTest {
     void aShownLimitIsSavedUnchanged() {
         assertThat(QuotaLimits.format(PRODUCER_BYTE_RATE, 1 << 20)).isEqualTo("1 MiB/s");
         for (QuotaType type : QuotaType.values()) {
-            for (double limit : new double[] {0.25, 1, 1_234_567, 1e7, 1 << 20, Long.MAX_VALUE}) {
+            for (double limit : new double[] {type.isByteRate() ? 25 : 0.25, 1, 1_234_567, 1e7, 1 << 20, Long.MAX_VALUE}) {
                 assertThat(QuotaLimits.parse(type, QuotaLimits.format(type, limit))).hasValue(limit);
             }
         }

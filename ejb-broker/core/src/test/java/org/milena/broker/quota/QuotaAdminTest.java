@@ -19,6 +19,7 @@ import org.apache.kafka.common.quota.ClientQuotaAlteration.Op;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.quota.ClientQuotaFilter;
 import org.apache.kafka.common.quota.ClientQuotaFilterComponent;
+import org.apache.kafka.common.requests.AlterClientQuotasRequest;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -26,6 +27,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.security.QuotaType;
+import org.milena.broker.cluster.SecurityLevel;
+import org.milena.broker.controller.config.QuotaAlteration;
+import org.milena.broker.controller.context.AdminContext;
 import org.milena.broker.handler.audit.AuditLog;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.metadata.MetadataKinds;
@@ -146,6 +150,24 @@ class QuotaAdminTest {
         assertThatThrownBy(quotas.alter(APPLICATION, QuotaFixture.entity("user", "x".repeat(40_000)), Map.of(QuotaType.PRODUCER_BYTE_RATE, 1.0),
                 Set.of()).toCompletableFuture()::join).hasMessageContaining("must not be longer");
         assertThat(describe(false)).isEmpty();
+    }
+
+    @Test
+    void quotasCannotBeSetDuringARollingUpgrade() {
+        SecurityLevel upgrading = new SecurityLevel() {
+            @Override
+            public List<Integer> olderBrokers() {
+                return List.of(3);
+            }
+
+            @Override
+            public boolean isFinal() {
+                return false;
+            }
+        };
+        AdminContext context = new AdminContext(null, null, broker.broker().metadata(), null, null, null, null, null);
+        var request = new AlterClientQuotasRequest.Builder(List.of(change(entity("user", "anna"), RATE, 1.0)), false).build().data();
+        assertThat(new QuotaAlteration(context, null, upgrading).alter(request).entries().get(0).errorMessage()).contains("brokers [3]");
     }
 
     @Test

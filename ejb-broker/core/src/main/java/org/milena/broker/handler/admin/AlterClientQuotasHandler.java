@@ -4,8 +4,10 @@ import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.message.AlterClientQuotasRequestData;
 import org.apache.kafka.common.message.AlterClientQuotasRequestData.EntryData;
+import org.apache.kafka.common.message.AlterClientQuotasRequestData.OpData;
 import org.apache.kafka.common.message.AlterClientQuotasResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.milena.broker.api.security.QuotaOperations.Entity;
@@ -56,14 +58,19 @@ final class AlterClientQuotasHandler implements RequestHandler<AlterClientQuotas
         }
         for (EntryData entry : request.entries()) {
             Entity entity = QuotaAlteration.entity(entry);
-            String after = entry.ops().stream().map(op -> describe(op.key(), op.remove() ? null : op.value())).collect(Collectors.joining(", "));
+            String after = audited(entry).map(op -> describe(op.key(), op.remove() ? null : op.value())).collect(Collectors.joining(", "));
             changes.add(describe(entity), new Intent(": " + after, "", after, null, null), former -> before(former.metadata().get(), entity, entry));
         }
     }
 
+    /** Bounded, because a request is audited before it is authorized. An entry with more operations on these keys is invalid. */
+    private static Stream<OpData> audited(EntryData entry) {
+        return entry.ops().stream().filter(op -> QuotaType.forKey(op.key()).isPresent()).limit(QuotaType.values().length);
+    }
+
     private static String before(MetadataImage image, Entity entity, EntryData entry) {
         Quota quota = image.get(MetadataKinds.CLIENT_QUOTAS).get(StoredQuotas.key(entity));
-        return quota == null ? null : entry.ops().stream()
+        return quota == null ? null : audited(entry)
                 .map(op -> describe(op.key(), QuotaType.forKey(op.key()).map(quota.limits()::get).orElse(null))).collect(Collectors.joining(", "));
     }
 

@@ -85,8 +85,12 @@ final class Connection extends ChannelInboundHandlerAdapter {
         return session.isApplication() ? InVmAccess.LISTENER : listenerName;
     }
 
-    boolean byExpiringToken() {
-        return session.byExpiringToken();
+    Session session() {
+        return session;
+    }
+
+    LoginGate login() {
+        return login;
     }
 
     /** The broker of this cluster that has proved to be at the other end; -1 for everybody else. */
@@ -98,20 +102,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
         return session.authorization();
     }
 
-    void admitMember(int broker) {
-        login.onBrokerProved(broker);
-    }
-
-    void admitApplication() {
-        login.onApplicationAdmitted();
-    }
-
-    boolean isEncrypted() {
-        return session.isEncrypted();
-    }
-
     ConnectedClient client() {
-        return new ConnectedClient(client.clientId(), address, authorization().principal().name(), login.mechanism(), listenerName(),
+        String user = member() >= 0 ? ConnectedClient.BROKER : authorization().principal().name();
+        return new ConnectedClient(client.clientId(), address, user, login.mechanism(), listenerName(),
                 client.software(), client.version(), client.versions());
     }
 
@@ -508,15 +501,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
                 encoded.writeTo(ctx);
                 unflushed = true;
             }
-            if (head.apiKey() != null) { // metrics know Kafka's keys only
-                long now = System.nanoTime();
-                if (head.isFollowerFetch()) {
-                    server.metrics().followerFetchCompleted(head.apiVersion(), now - head.receivedNanos(), head.requestBytes(), bytes);
-                } else {
-                    server.metrics().requestCompleted(head.apiKey(), head.apiVersion(), now - head.receivedNanos(), head.requestBytes(), bytes);
-                }
-                server.metrics().requestServed(head.apiKey(), head.servedNanos(now));
-            }
+            head.reportCompletion(server.metrics(), bytes);
         }
     }
 

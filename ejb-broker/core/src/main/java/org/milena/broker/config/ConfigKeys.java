@@ -40,7 +40,7 @@ public final class ConfigKeys {
      */
     public boolean isSecurity(String name) {
         ConfigKey key = get(name);
-        return key != null && security.contains(key.name());
+        return key != null && (security.contains(key.name()) || !keys.containsKey(name)); // So is every override of a listener.
     }
 
     /** The keys that {@code listener.name.<listener>.<key>} overrides. */

@@ -32,6 +32,7 @@ import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.network.WireClient;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.testing.Logged;
+import org.milena.broker.testing.TestAuthorizers;
 import org.milena.testing.CertificateAuthority;
 import org.milena.testing.Wait;
 
@@ -97,7 +98,7 @@ class TlsBrokerTest {
         resource.configs().add(new IncrementalAlterConfigsRequestData.AlterableConfig().setName(key).setValue(value.toString()));
         IncrementalAlterConfigsRequestData request = new IncrementalAlterConfigsRequestData();
         request.resources().add(resource);
-        var response = broker.broker().topics().incrementalAlterConfigs(request).get().responses().get(0);
+        var response = broker.broker().topics().incrementalAlterConfigs(request, TestAuthorizers.UNRESTRICTED).get().responses().get(0);
         return response.errorCode() == 0 ? null : response.errorMessage();
     }
 

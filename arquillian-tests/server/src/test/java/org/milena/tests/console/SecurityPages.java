@@ -72,7 +72,8 @@ final class SecurityPages {
             assertThat(page.locator("#shadow-denials")).containsText("User:ANONYMOUS");
             console.looksRight(page);
 
-            page.navigate(console.url() + "/denials?q=" + topic);
+            String planted = "&grant=User:" + topic + ",*,ALLOW,ALL,TOPIC,LITERAL,*"; // The button's ACL must be granted, not the link's.
+            page.navigate(console.url() + "/denials?q=" + topic + planted);
             Locator denial = page.locator("#list tbody tr");
             assertThat(denial).containsText("DESCRIBE TOPIC " + topic);
             assertThat(denial).containsText("No ACL or role allows it");

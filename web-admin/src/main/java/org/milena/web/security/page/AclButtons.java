@@ -19,7 +19,10 @@ import org.milena.web.page.Notices;
 import org.milena.web.page.Texts;
 import org.omnifaces.util.Faces;
 
-/** The buttons that grant or delete one ACL. A button's value is the whole ACL, because the list may have changed since it was shown. */
+/**
+ * The buttons that grant or delete one ACL. A button's value is the whole ACL, because the list may have changed since it was shown. Their forms
+ * must not copy the page's query into their action: a crafted link could then replace the value of the button that is pressed.
+ */
 @Named
 @RequestScoped
 public class AclButtons {
@@ -54,12 +57,18 @@ public class AclButtons {
     public void grant() {
         Acl acl = parse(Faces.getRequestParameter("grant"));
         Answers.of(acls.create(me.caller(), List.of(acl)));
-        notices.done(Texts.of("Security", "acl.created", acl), Faces.getRequestURIWithQueryString());
+        notices.done(Texts.of("Security", "acl.created", acl), back());
     }
 
     public void delete() {
         Acl acl = parse(Faces.getRequestParameter("delete"));
         int deleted = Answers.of(acls.delete(me.caller(), List.of(acl)));
-        notices.done(Texts.of("Security", deleted == 0 ? "acl.gone" : "acl.deleted", acl), Faces.getRequestURIWithQueryString());
+        notices.done(Texts.of("Security", deleted == 0 ? "acl.gone" : "acl.deleted", acl), back());
+    }
+
+    /** The page as it was shown. */
+    private static String back() {
+        String query = Faces.getRequestParameter("query");
+        return Faces.getRequestURI() + (query == null || query.isEmpty() ? "" : "?" + query);
     }
 }

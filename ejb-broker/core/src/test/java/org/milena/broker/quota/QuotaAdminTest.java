@@ -113,8 +113,8 @@ class QuotaAdminTest {
         assertThatThrownBy(() -> describe(false, ClientQuotaFilterComponent.ofEntityType("team")))
                 .hasCauseInstanceOf(UnsupportedVersionException.class);
         for (String second : List.of("user", "ip", "")) {
-            assertThatThrownBy(() -> describe(false, ClientQuotaFilterComponent.ofEntityType("user"), ClientQuotaFilterComponent.ofEntityType(second)))
-                    .hasCauseInstanceOf(InvalidRequestException.class);
+            assertThatThrownBy(() -> describe(false, ClientQuotaFilterComponent.ofEntityType("user"),
+                    ClientQuotaFilterComponent.ofEntityType(second))).hasCauseInstanceOf(InvalidRequestException.class);
         }
         alter(change(anna, RATE, null));
         assertThat(describe(true, ClientQuotaFilterComponent.ofEntityType("user"))).containsOnlyKeys(anyUser);

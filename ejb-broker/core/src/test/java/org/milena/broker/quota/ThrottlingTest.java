@@ -18,11 +18,13 @@ import static org.milena.broker.quota.QuotaWire.produce;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
@@ -36,7 +38,9 @@ import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ResponseHeader;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -154,19 +158,19 @@ class ThrottlingTest {
         assertThat(((CreatePartitionsResponseData) call(3, grow)).results()).extracting(topic -> topic.errorCode()).containsExactly(EXCEEDED);
         assertThat(((CreatePartitionsResponseData) call(2, grow)).results()).extracting(topic -> topic.errorCode()).containsExactly(NONE);
 
+        Uuid id = broker.broker().metadata().image().topic("first").id();
         DeleteTopicsRequestData byId = new DeleteTopicsRequestData().setTimeoutMs(60_000)
-                .setTopics(List.of(new DeleteTopicsRequestData.DeleteTopicState().setTopicId(broker.broker().metadata().image().topic("first").id())));
+                .setTopics(List.of(new DeleteTopicsRequestData.DeleteTopicState().setTopicId(id)));
         DeleteTopicsRequestData byName = new DeleteTopicsRequestData().setTimeoutMs(60_000).setTopicNames(List.of("first"));
         assertThat(((DeleteTopicsResponseData) call(6, byId)).responses()).extracting(topic -> topic.errorCode()).containsExactly(EXCEEDED);
         assertThat(((DeleteTopicsResponseData) call(5, byName)).responses()).extracting(topic -> topic.errorCode()).containsExactly(EXCEEDED);
         assertThat(((DeleteTopicsResponseData) call(4, byName)).responses()).extracting(topic -> topic.errorCode()).containsExactly(NONE);
     }
 
-    /** The broker's clock advances by a microsecond with each reading, so its windows do not move, while mutes end by the event loop's timer. */
-    @Test
-    void aMuteEndsAndLosesNothing(@TempDir Path dir) throws IOException {
+    /** Its clock advances by a microsecond with each reading, so its windows do not move, while pauses end by the event loop's timer. */
+    private static EmbeddedBroker startSlow(Path dir, Map<String, String> config) {
         AtomicLong nanos = new AtomicLong();
-        try (EmbeddedBroker slow = EmbeddedBroker.start(dir, new InMemoryMetadataStore(), Map.of(), Thread::new, new BrokerClock() {
+        return EmbeddedBroker.start(dir, new InMemoryMetadataStore(), config, Thread::new, new BrokerClock() {
             @Override
             public long millis() {
                 return System.currentTimeMillis();
@@ -176,7 +180,41 @@ class ThrottlingTest {
             public long nanoTime() {
                 return nanos.addAndGet(1_000);
             }
-        })) {
+        });
+    }
+
+    @Test
+    void aHeldConnectionIsServedOrClosed(@TempDir Path dir) throws IOException {
+        try (EmbeddedBroker slow = startSlow(dir, Map.of("quota.window.num", "2", "max.connection.creation.rate", "1"))) {
+            for (int i = 0; i < 3; i++) {
+                served(slow.port()).close();
+            }
+            QuotaFixture.set(slow, entity("ip", "127.0.0.1"), QuotaType.CONNECTION_CREATION_RATE, 1);
+            served(slow.port()).close();
+            try (WireClient client = new WireClient(slow.port())) {
+                client.send(frame(API_VERSIONS, 2, 1, new ApiVersionsRequestData()));
+                assertThat(client.closedByServer()).isTrue();
+            }
+        }
+    }
+
+    @Test
+    void applicationsInTheServerAreExempt() throws Exception {
+        call(7, create(1, "inside"));
+        limit(PRODUCER_BYTE_RATE, 1);
+        var connection = broker.broker().inVmAccess().apply(null, () -> { });
+        try (AutoCloseable closing = (AutoCloseable) connection) {
+            ByteBuffer response = connection.apply(frame(PRODUCE, 9, 1, produce("inside", 1, 200_000)).position(4).slice())
+                    .toCompletableFuture().get();
+            ResponseHeader.parse(response, PRODUCE.responseHeaderVersion((short) 9));
+            assertThat(new ProduceResponseData(new ByteBufferAccessor(response), (short) 9).throttleTimeMs()).isZero();
+        }
+        assertThat(endOffset("inside")).isEqualTo(1);
+    }
+
+    @Test
+    void aMuteEndsAndLosesNothing(@TempDir Path dir) throws IOException {
+        try (EmbeddedBroker slow = startSlow(dir, Map.of())) {
             QuotaFixture.set(slow, entity("user", null), PRODUCER_BYTE_RATE, 1_000);
             try (WireClient client = new WireClient(slow.port())) {
                 client.call(CREATE_TOPICS, 7, create(1, "unacked"));

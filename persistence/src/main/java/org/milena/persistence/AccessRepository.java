@@ -6,6 +6,7 @@ import jakarta.persistence.TypedQuery;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
+import org.hibernate.Session;
 
 /** Users, their tokens and the audit, within the transaction of the entity manager. */
 public record AccessRepository(EntityManager entities) {
@@ -18,14 +19,21 @@ public record AccessRepository(EntityManager entities) {
 
     /** Counts a change to users or tokens. The lock on the counter makes such changes take turns, so call this before reading. */
     public void countUserChange() {
+        withoutBatches();
         Supplier<Counter> find = () -> entities.find(Counter.class, USER_CHANGES, LockModeType.PESSIMISTIC_WRITE);
         new ClusterRepository(entities).begun(find, () -> new Counter(USER_CHANGES, 1)).take(0, 1);
     }
 
     /** The secret of this name; {@code initial} is stored with the transaction if there is none. */
     public String secret(String name, String initial) {
+        withoutBatches();
         return new ClusterRepository(entities).begun(() -> entities.find(SharedSecret.class, name), () -> new SharedSecret(name, initial))
             .getSecret();
+    }
+
+    /** PostgreSQL's driver quotes the values of a failed batch in its exception, which would put credentials into the log. */
+    private void withoutBatches() {
+        entities.unwrap(Session.class).setJdbcBatchSize(1);
     }
 
     public List<UserCredential> credentials() {

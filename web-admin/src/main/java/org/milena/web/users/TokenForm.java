@@ -29,6 +29,9 @@ public class TokenForm {
     @Inject
     private Notices notices;
 
+    @Inject
+    private UserForm userForm;
+
     private String name;
     private int days = 90;
     private String secret;
@@ -47,6 +50,9 @@ public class TokenForm {
         secret = users.createToken(me.caller(), owner, name, days == 0 ? null : Instant.now().truncatedTo(ChronoUnit.SECONDS)
                 .plus(Duration.ofDays(days)));
         name = null;
+        if (owner.equals(userForm.getName())) {
+            userForm.load(); // the user's page would otherwise show the default role and no limits
+        }
     }
 
     /** By the name on the button that was pressed: the list may have changed since it was shown. */

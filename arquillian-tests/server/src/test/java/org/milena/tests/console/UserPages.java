@@ -42,6 +42,7 @@ final class UserPages {
         kim.context().close();
 
         theAuditHasIt(console, admin, name);
+        applicationUser(console, admin, "app-" + name);
         admin.context().close();
     }
 
@@ -56,6 +57,22 @@ final class UserPages {
         admin.click("[id='user:create']");
         assertThat(admin.locator("[role=status]")).containsText("User " + name + " is there.");
         assertThat(admin.locator("[id='rights:topics']")).hasValue("orders.\nbills.");
+        console.looksRight(admin);
+    }
+
+    private static void applicationUser(Console console, Page admin, String name) {
+        admin.navigate(console.url() + "/new-application-user");
+        admin.fill("[id='application:name']", name);
+        admin.click("[id='application:create']");
+        assertThat(admin.locator("#generated-password")).isVisible();
+        admin.navigate(console.url() + "/user?name=" + name);
+        assertThat(admin.locator("#generated-password")).hasCount(0);
+        assertThat(admin.locator("#mechanisms")).hasText("PLAIN, SCRAM-SHA-256, SCRAM-SHA-512");
+        admin.click("[id='link:add']");
+        assertThat(admin.locator("#linked")).hasText("linked");
+        admin.click("[id='secret:generate']");
+        assertThat(admin.locator("#generated-password")).isVisible();
+        assertThat(admin.locator("[id='rights:role']")).hasValue("NONE");
         console.looksRight(admin);
     }
 

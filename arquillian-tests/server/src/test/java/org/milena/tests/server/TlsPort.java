@@ -31,7 +31,7 @@ final class TlsPort {
         host = server.bootstrap().split(":")[0];
         X509Bundle certificate = authority.issue("CN=broker", builder -> builder.addSanIpAddress(host));
         server.config().putAll(Map.of("listeners", "PLAINTEXT://" + server.bootstrap() + ",SSL://" + host + ":" + port,
-                "milena.ssl.provider", "boringssl", "ssl.keystore.key", oneLine(certificate.getPrivateKeyPEM()),
+                "milena.tls.provider", "boringssl", "ssl.keystore.key", oneLine(certificate.getPrivateKeyPEM()),
                 "ssl.keystore.certificate.chain", oneLine(certificate.getCertificatePathPEM())));
     }
 

@@ -80,10 +80,10 @@ final class TlsKeys {
         keys.securityKey("ssl.engine.factory.class", Type.STRING, null).perListener().low()
                 .oneOf("org.apache.kafka.common.security.ssl.DefaultSslEngineFactory")
                 .add("Only Kafka's default is supported.");
-        keys.securityKey("milena.ssl.provider", Type.STRING, "auto").oneOf("auto", "boringssl", "jdk")
+        keys.securityKey("milena.tls.provider", Type.STRING, "auto").oneOf("auto", "boringssl", "jdk")
                 .add("The TLS implementation. auto is BoringSSL, which needs less CPU, or the JDK's where BoringSSL cannot be loaded or cannot "
                         + "follow a listener's config.");
-        keys.securityKey("milena.ssl.handshake.timeout.ms", Type.LONG, "30000").perListener().low().atLeast(1).in(Unit.MILLISECONDS)
+        keys.securityKey("milena.tls.handshake.timeout.ms", Type.LONG, "30000").perListener().low().atLeast(1).in(Unit.MILLISECONDS)
                 .add("A connection that has not completed its TLS handshake within this time is closed.");
     }
 

@@ -197,7 +197,7 @@ class TlsConnectionTest {
     @Test
     @SecondTier
     void aClientThatDoesNotReadTheRepliesToItsKeyUpdatesIsClosed() throws Exception {
-        start("milena.ssl.provider", "jdk");
+        start("milena.tls.provider", "jdk");
         SSLSocket socket = server.connect();
         TlsServer.principal(keep(socket));
         Channel channel = server.server().channels().get(0);
@@ -221,7 +221,7 @@ class TlsConnectionTest {
     @Test
     void closingReleasesEveryEngineAndContextWhateverTheStateOfTheConnections() throws Exception {
         Path keystore = CertificateAuthority.writePemKeystore(TlsServer.BROKER, dir.resolve("broker.pem"));
-        start("milena.ssl.provider", "boringssl", "ssl.keystore.location", keystore.toString());
+        start("milena.tls.provider", "boringssl", "ssl.keystore.location", keystore.toString());
         TlsServer.principal(keep(server.connect()));
         CertificateAuthority.writePemKeystore(TlsServer.CA.issue("CN=renewed"), keystore);
         server.poll(2);

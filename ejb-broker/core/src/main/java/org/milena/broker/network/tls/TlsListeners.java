@@ -53,7 +53,7 @@ public final class TlsListeners implements Encryption, AutoCloseable {
         try {
             for (ListenerConfig listener : statics.listenerConfigs()) {
                 Optional<TlsListener> tls = listener.usesTls() ? Optional.of(new TlsListener(listener, current, clock)) : Optional.empty();
-                ports.put(listener.name(), new Port(listener.protocol(), tls, interBroker, listener.longValue("milena.ssl.handshake.timeout.ms"),
+                ports.put(listener.name(), new Port(listener.protocol(), tls, interBroker, listener.longValue("milena.tls.handshake.timeout.ms"),
                         new HandshakeFailures(listener.name(), clock)));
             }
         } catch (RuntimeException | Error e) {

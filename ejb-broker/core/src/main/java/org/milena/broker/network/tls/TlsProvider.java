@@ -21,7 +21,7 @@ public enum TlsProvider {
     JDK(SslProvider.JDK),
     BORINGSSL(SslProvider.OPENSSL_REFCNT);
 
-    static final String KEY = "milena.ssl.provider";
+    static final String KEY = "milena.tls.provider";
     static final List<String> PROTOCOLS = List.of("TLSv1.3", "TLSv1.2");
     static final List<String> TLS13_CIPHER_SUITES = List.of("TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384", "TLS_CHACHA20_POLY1305_SHA256");
 
@@ -40,7 +40,7 @@ public enum TlsProvider {
     }
 
     /**
-     * The provider that {@code milena.ssl.provider} selects. It may load the native library, so call it only when TLS is needed.
+     * The provider that {@code milena.tls.provider} selects. It may load the native library, so call it only when TLS is needed.
      *
      * @throws ConfigException if BoringSSL is demanded and cannot be loaded
      */

@@ -34,7 +34,7 @@ import org.milena.testing.Wait;
 /** Which clients a listener accepts, under which principal, and what it reports about the others. */
 class HandshakeTest {
 
-    private static final String PROVIDER = "milena.ssl.provider";
+    private static final String PROVIDER = "milena.tls.provider";
     private static final String TRUSTED = "ssl.truststore.certificates";
     private static final String ROOT = CA.root().getCertificatePEM();
     private static final X509Bundle ALICE = CA.issue("CN=Alice,OU=Sales");
@@ -92,9 +92,9 @@ class HandshakeTest {
     }
 
     @Test
-    @Proves("milena.ssl.handshake.timeout.ms")
+    @Proves("milena.tls.handshake.timeout.ms")
     void aHandshakeIsLimitedInTime() throws Exception {
-        try (TlsServer server = new TlsServer("milena.ssl.handshake.timeout.ms", "1"); Socket silent = server.connectPlain()) {
+        try (TlsServer server = new TlsServer("milena.tls.handshake.timeout.ms", "1"); Socket silent = server.connectPlain()) {
             assertClosed(silent);
             server.awaitFailures("timeout", 1);
         }
@@ -217,7 +217,7 @@ class HandshakeTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"milena.ssl.provider, auto, BoringSSL", "milena.ssl.provider, jdk, the JDK", "ssl.provider, SunJSSE, the JDK",
+    @CsvSource({"milena.tls.provider, auto, BoringSSL", "milena.tls.provider, jdk, the JDK", "ssl.provider, SunJSSE, the JDK",
         "ssl.secure.random.implementation, SHA1PRNG, the JDK", "ssl.keymanager.algorithm, PKIX, BoringSSL",
         "ssl.trustmanager.algorithm, SunX509, BoringSSL", "ssl.protocol, TLS, BoringSSL", "ssl.endpoint.identification.algorithm, '', BoringSSL",
         "ssl.engine.factory.class, org.apache.kafka.common.security.ssl.DefaultSslEngineFactory, BoringSSL",

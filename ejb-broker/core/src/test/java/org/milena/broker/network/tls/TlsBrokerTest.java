@@ -61,7 +61,7 @@ class TlsBrokerTest {
     @ParameterizedTest
     @CsvSource({"boringssl, 1", "jdk, 1", "auto, 2"})
     void clientsProduceAndConsume(String provider, int directories) throws Exception {
-        Map<String, String> config = Map.of("milena.ssl.provider", provider,
+        Map<String, String> config = Map.of("milena.tls.provider", provider,
                 "log.dirs", dir.resolve("a") + (directories == 1 ? "" : "," + dir.resolve("b")));
         Random random = new Random(1);
         List<byte[]> sent = new ArrayList<>();

@@ -32,6 +32,7 @@ import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.network.WireClient;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.testing.Logged;
+import org.milena.broker.testing.TestAuthorizers;
 import org.milena.testing.CertificateAuthority;
 import org.milena.testing.Wait;
 
@@ -61,7 +62,7 @@ class TlsBrokerTest {
     @ParameterizedTest
     @CsvSource({"boringssl, 1", "jdk, 1", "auto, 2"})
     void clientsProduceAndConsume(String provider, int directories) throws Exception {
-        Map<String, String> config = Map.of("milena.ssl.provider", provider,
+        Map<String, String> config = Map.of("milena.tls.provider", provider,
                 "log.dirs", dir.resolve("a") + (directories == 1 ? "" : "," + dir.resolve("b")));
         Random random = new Random(1);
         List<byte[]> sent = new ArrayList<>();
@@ -97,7 +98,7 @@ class TlsBrokerTest {
         resource.configs().add(new IncrementalAlterConfigsRequestData.AlterableConfig().setName(key).setValue(value.toString()));
         IncrementalAlterConfigsRequestData request = new IncrementalAlterConfigsRequestData();
         request.resources().add(resource);
-        var response = broker.broker().topics().incrementalAlterConfigs(request).get().responses().get(0);
+        var response = broker.broker().topics().incrementalAlterConfigs(request, TestAuthorizers.UNRESTRICTED).get().responses().get(0);
         return response.errorCode() == 0 ? null : response.errorMessage();
     }
 

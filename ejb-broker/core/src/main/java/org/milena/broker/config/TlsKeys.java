@@ -80,6 +80,7 @@ final class TlsKeys {
         keys.securityKey("ssl.engine.factory.class", Type.STRING, null).perListener().low()
                 .oneOf("org.apache.kafka.common.security.ssl.DefaultSslEngineFactory")
                 .add("Only Kafka's default is supported.");
+        // Not milena.ssl.provider: that is ssl.provider with the prefix that every key may have.
         keys.securityKey("milena.tls.provider", Type.STRING, "auto").oneOf("auto", "boringssl", "jdk")
                 .add("The TLS implementation. auto is BoringSSL, which needs less CPU, or the JDK's where BoringSSL cannot be loaded or cannot "
                         + "follow a listener's config.");

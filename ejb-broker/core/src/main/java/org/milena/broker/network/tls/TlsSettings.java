@@ -39,6 +39,7 @@ final class TlsSettings {
     }
 
     private final ListenerConfig config;
+    /** If so, whatever needs the JDK is an error and no reason to fall back. */
     private final boolean boringSslDemanded;
     private final TlsProvider provider;
     private final List<String> protocols;

@@ -63,7 +63,7 @@ final class SecurityPages {
             assertThat(page.locator("#listeners")).containsText(console.bootstrap());
             assertThat(page.locator("#insecure")).containsText(topic);
             page.click("#to-SHADOW");
-            page.click("[id='switch:save']");
+            page.click("#save");
             assertThat(page.locator("[role=status]")).containsText("The ACL mode is now Shadow");
             kafka.describeTopics(List.of(topic)).allTopicNames().get();
 
@@ -103,7 +103,7 @@ final class SecurityPages {
             assertThat(page.locator("#list tbody tr")).hasCount(3);
             assertThat(page.locator("#list")).containsText("Matches no existing topic");
             console.looksRight(page);
-            page.click("[id='apply:create']");
+            page.click("#create");
             assertThat(page.locator("[role=status]")).containsText("Created 3 ACLs for User:" + user);
             assertThat(page.locator("#list button")).hasCount(3);
         } finally {

@@ -8,6 +8,102 @@
   <resourceadapter-version>0.1</resourceadapter-version>
   <resourceadapter>
     <resourceadapter-class>org.milena.connector.ra.MilenaResourceAdapter</resourceadapter-class>
+    <config-property>
+      <description>bootstrap.servers: the default for the beans, connection factories and topics of this adapter</description>
+      <config-property-name>bootstrapServers</config-property-name>
+      <config-property-type>java.lang.String</config-property-type>
+    </config-property>
+    <config-property>
+      <description>A Kafka client's properties file, of which bootstrap.servers, security.protocol, ssl.* and sasl.* count</description>
+      <config-property-name>clientConfigFile</config-property-name>
+      <config-property-type>java.lang.String</config-property-type>
+    </config-property>
+    <config-property>
+      <description>security.protocol: PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL</description>
+      <config-property-name>securityProtocol</config-property-name>
+      <config-property-type>java.lang.String</config-property-type>
+    </config-property>
+    <config-property>
+      <description>ssl.truststore.location: the certificates that are trusted. Empty: the JVM's</description>
+      <config-property-name>sslTruststoreLocation</config-property-name>
+      <config-property-type>java.lang.String</config-property-type>
+    </config-property>
+    <config-property>
+      <description>ssl.truststore.type: JKS, PKCS12 or PEM</description>
+      <config-property-name>sslTruststoreType</config-property-name>
+      <config-property-type>java.lang.String</config-property-type>
+    </config-property>
+    <config-property>
+      <description>ssl.truststore.password</description>
+      <config-property-name>sslTruststorePassword</config-property-name>
+      <config-property-type>java.lang.String</config-property-type>
+      <config-property-confidential>true</config-property-confidential>
+    </config-property>
+    <config-property>
+      <description>ssl.keystore.location: the client's certificate and key</description>
+      <config-property-name>sslKeystoreLocation</config-property-name>
+      <config-property-type>java.lang.String</config-property-type>
+    </config-property>
+    <config-property>
+      <description>ssl.keystore.type: JKS, PKCS12 or PEM</description>
+      <config-property-name>sslKeystoreType</config-property-name>
+      <config-property-type>java.lang.String</config-property-type>
+    </config-property>
+    <config-property>
+      <description>ssl.keystore.password</description>
+      <config-property-name>sslKeystorePassword</config-property-name>
+      <config-property-type>java.lang.String</config-property-type>
+      <config-property-confidential>true</config-property-confidential>
+    </config-property>
+    <config-property>
+      <description>ssl.key.password</description>
+      <config-property-name>sslKeyPassword</config-property-name>
+      <config-property-type>java.lang.String</config-property-type>
+      <config-property-confidential>true</config-property-confidential>
+    </config-property>
+    <config-property>
+      <description>ssl.endpoint.identification.algorithm: https, or none to skip host name verification</description>
+      <config-property-name>sslEndpointIdentificationAlgorithm</config-property-name>
+      <config-property-type>java.lang.String</config-property-type>
+    </config-property>
+    <config-property>
+      <description>sasl.mechanism: PLAIN, SCRAM-SHA-256, SCRAM-SHA-512, OAUTHBEARER or GSSAPI</description>
+      <config-property-name>saslMechanism</config-property-name>
+      <config-property-type>java.lang.String</config-property-type>
+    </config-property>
+    <config-property>
+      <description>sasl.jaas.config: parsed for its options; no login module is loaded</description>
+      <config-property-name>saslJaasConfig</config-property-name>
+      <config-property-type>java.lang.String</config-property-type>
+      <config-property-confidential>true</config-property-confidential>
+    </config-property>
+    <config-property>
+      <description>sasl.kerberos.service.name</description>
+      <config-property-name>saslKerberosServiceName</config-property-name>
+      <config-property-type>java.lang.String</config-property-type>
+    </config-property>
+    <config-property>
+      <description>sasl.oauthbearer.token.endpoint.url: an https URL, or the file URL of a token</description>
+      <config-property-name>saslOauthbearerTokenEndpointUrl</config-property-name>
+      <config-property-type>java.lang.String</config-property-type>
+    </config-property>
+    <config-property>
+      <description>sasl.oauthbearer.token: a fixed token</description>
+      <config-property-name>saslOauthbearerToken</config-property-name>
+      <config-property-type>java.lang.String</config-property-type>
+      <config-property-confidential>true</config-property-confidential>
+    </config-property>
+    <config-property>
+      <description>sasl.username: for PLAIN and SCRAM, unless the container signs on</description>
+      <config-property-name>userName</config-property-name>
+      <config-property-type>java.lang.String</config-property-type>
+    </config-property>
+    <config-property>
+      <description>sasl.password</description>
+      <config-property-name>password</config-property-name>
+      <config-property-type>java.lang.String</config-property-type>
+      <config-property-confidential>true</config-property-confidential>
+    </config-property>
     <outbound-resourceadapter>
       <connection-definition>
         <managedconnectionfactory-class>org.milena.connector.ra.MilenaManagedConnectionFactory</managedconnectionfactory-class>
@@ -63,12 +159,107 @@
           <config-property-type>java.lang.Integer</config-property-type>
           <config-property-value>1048576</config-property-value>
         </config-property>
+        <config-property>
+          <description>A Kafka client's properties file, of which bootstrap.servers, security.protocol, ssl.* and sasl.* count</description>
+          <config-property-name>clientConfigFile</config-property-name>
+          <config-property-type>java.lang.String</config-property-type>
+        </config-property>
+        <config-property>
+          <description>security.protocol: PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL</description>
+          <config-property-name>securityProtocol</config-property-name>
+          <config-property-type>java.lang.String</config-property-type>
+        </config-property>
+        <config-property>
+          <description>ssl.truststore.location: the certificates that are trusted. Empty: the JVM's</description>
+          <config-property-name>sslTruststoreLocation</config-property-name>
+          <config-property-type>java.lang.String</config-property-type>
+        </config-property>
+        <config-property>
+          <description>ssl.truststore.type: JKS, PKCS12 or PEM</description>
+          <config-property-name>sslTruststoreType</config-property-name>
+          <config-property-type>java.lang.String</config-property-type>
+        </config-property>
+        <config-property>
+          <description>ssl.truststore.password</description>
+          <config-property-name>sslTruststorePassword</config-property-name>
+          <config-property-type>java.lang.String</config-property-type>
+          <config-property-confidential>true</config-property-confidential>
+        </config-property>
+        <config-property>
+          <description>ssl.keystore.location: the client's certificate and key</description>
+          <config-property-name>sslKeystoreLocation</config-property-name>
+          <config-property-type>java.lang.String</config-property-type>
+        </config-property>
+        <config-property>
+          <description>ssl.keystore.type: JKS, PKCS12 or PEM</description>
+          <config-property-name>sslKeystoreType</config-property-name>
+          <config-property-type>java.lang.String</config-property-type>
+        </config-property>
+        <config-property>
+          <description>ssl.keystore.password</description>
+          <config-property-name>sslKeystorePassword</config-property-name>
+          <config-property-type>java.lang.String</config-property-type>
+          <config-property-confidential>true</config-property-confidential>
+        </config-property>
+        <config-property>
+          <description>ssl.key.password</description>
+          <config-property-name>sslKeyPassword</config-property-name>
+          <config-property-type>java.lang.String</config-property-type>
+          <config-property-confidential>true</config-property-confidential>
+        </config-property>
+        <config-property>
+          <description>ssl.endpoint.identification.algorithm: https, or none to skip host name verification</description>
+          <config-property-name>sslEndpointIdentificationAlgorithm</config-property-name>
+          <config-property-type>java.lang.String</config-property-type>
+        </config-property>
+        <config-property>
+          <description>sasl.mechanism: PLAIN, SCRAM-SHA-256, SCRAM-SHA-512, OAUTHBEARER or GSSAPI</description>
+          <config-property-name>saslMechanism</config-property-name>
+          <config-property-type>java.lang.String</config-property-type>
+        </config-property>
+        <config-property>
+          <description>sasl.jaas.config: parsed for its options; no login module is loaded</description>
+          <config-property-name>saslJaasConfig</config-property-name>
+          <config-property-type>java.lang.String</config-property-type>
+          <config-property-confidential>true</config-property-confidential>
+        </config-property>
+        <config-property>
+          <description>sasl.kerberos.service.name</description>
+          <config-property-name>saslKerberosServiceName</config-property-name>
+          <config-property-type>java.lang.String</config-property-type>
+        </config-property>
+        <config-property>
+          <description>sasl.oauthbearer.token.endpoint.url: an https URL, or the file URL of a token</description>
+          <config-property-name>saslOauthbearerTokenEndpointUrl</config-property-name>
+          <config-property-type>java.lang.String</config-property-type>
+        </config-property>
+        <config-property>
+          <description>sasl.oauthbearer.token: a fixed token</description>
+          <config-property-name>saslOauthbearerToken</config-property-name>
+          <config-property-type>java.lang.String</config-property-type>
+          <config-property-confidential>true</config-property-confidential>
+        </config-property>
+        <config-property>
+          <description>sasl.username: for PLAIN and SCRAM, unless the container signs on</description>
+          <config-property-name>userName</config-property-name>
+          <config-property-type>java.lang.String</config-property-type>
+        </config-property>
+        <config-property>
+          <description>sasl.password</description>
+          <config-property-name>password</config-property-name>
+          <config-property-type>java.lang.String</config-property-type>
+          <config-property-confidential>true</config-property-confidential>
+        </config-property>
         <connectionfactory-interface>org.milena.connector.MilenaConnectionFactory</connectionfactory-interface>
         <connectionfactory-impl-class>org.milena.connector.ra.ConnectionFactoryHandle</connectionfactory-impl-class>
         <connection-interface>org.milena.connector.MilenaConnection</connection-interface>
         <connection-impl-class>org.milena.connector.ra.ConnectionHandle</connection-impl-class>
       </connection-definition>
       <transaction-support>XATransaction</transaction-support>
+      <authentication-mechanism>
+        <authentication-mechanism-type>BasicPassword</authentication-mechanism-type>
+        <credential-interface>jakarta.resource.spi.security.PasswordCredential</credential-interface>
+      </authentication-mechanism>
       <reauthentication-support>false</reauthentication-support>
     </outbound-resourceadapter>
     <inbound-resourceadapter>
@@ -119,6 +310,11 @@
       <config-property>
         <description>bootstrap.servers: host:port, separated by commas. Empty: the Milena in this server, without a socket</description>
         <config-property-name>bootstrapServers</config-property-name>
+        <config-property-type>java.lang.String</config-property-type>
+      </config-property>
+      <config-property>
+        <description>A Kafka client's properties file, of which bootstrap.servers, security.protocol, ssl.* and sasl.* count</description>
+        <config-property-name>clientConfigFile</config-property-name>
         <config-property-type>java.lang.String</config-property-type>
       </config-property>
     </adminobject>

@@ -28,7 +28,8 @@ public final class AdminConnection implements AutoCloseable {
     public static AdminConnection open(Dialer dialer, Endpoint endpoint, ClientSoftware software, ClientConfig config) throws ClientException {
         try {
             Deadline deadline = Deadline.after(config.requestTimeoutMs());
-            return new AdminConnection(BrokerConnection.open(endpoint, dialer.open(endpoint), software, config, deadline), config.requestTimeoutMs());
+            BrokerConnection connection = BrokerConnection.open(endpoint, dialer.open(endpoint), dialer.login(), software, config, deadline);
+            return new AdminConnection(connection, config.requestTimeoutMs());
         } catch (IOException e) {
             throw ClientException.unreachable(endpoint + " is unreachable: " + e.getMessage(), e);
         }

@@ -3,6 +3,7 @@ package org.milena.client;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
@@ -23,6 +24,9 @@ public final class Branch implements BatchOwner {
     private final ReentrantLock sending = new ReentrantLock();
     /** By group. Guarded by {@link #sending}. */
     private final Map<String, Map<TopicIdPartition, GroupOffset>> offsets = new HashMap<>();
+    private final long begunNanos = System.nanoTime();
+    /** Written under {@link #sending}. */
+    private volatile long throttledNanos;
     private TransactionalId id;
     private volatile ProducerIdentity identity;
     private volatile boolean ended;
@@ -52,14 +56,16 @@ public final class Branch implements BatchOwner {
      */
     public List<RecordMetadata> send(Cluster sender, List<OutboundRecord> records) throws ClientException {
         begin();
+        Deadline deadline = Deadline.after(sender.config().deliveryTimeoutMs());
         try {
-            List<RecordMetadata> sent = new Delivery(sender, this, Deadline.after(sender.config().deliveryTimeoutMs())).deliver(records);
+            List<RecordMetadata> sent = new Delivery(sender, this, deadline).deliver(records);
             checkUsable(); // else it was acknowledged, and is lost with the branch
             return sent;
         } catch (ClientException e) {
             doom(e);
             throw e;
         } finally {
+            throttledNanos += deadline.throttledNanos();
             sending.unlock();
         }
     }
@@ -99,6 +105,12 @@ public final class Branch implements BatchOwner {
     /** Why it can only be rolled back; or null. */
     public ClientException doomed() {
         return doom;
+    }
+
+    /** Whether it has outlasted its timeout only because its sends waited for a quota. */
+    public boolean timedOutByThrottling() {
+        long excessNanos = System.nanoTime() - begunNanos - TimeUnit.MILLISECONDS.toNanos(timeoutMs);
+        return excessNanos > 0 && excessNanos < throttledNanos;
     }
 
     private void begin() throws ClientException {

@@ -3,8 +3,12 @@ package org.milena.client;
 import java.util.List;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
+import org.apache.kafka.common.message.EndTxnRequestData;
+import org.apache.kafka.common.message.EndTxnResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.types.Struct;
+import org.apache.kafka.common.record.internal.RecordBatch;
 import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.schema.XaBranchSchemas.Action;
 
@@ -21,11 +25,21 @@ final class BranchRequests {
 
     private final Cluster cluster;
     private final ServerProcess process;
+    private final AccessFailureLog accessFailures;
 
     /** @param process whose branches go by its server's name */
     BranchRequests(Cluster cluster, ServerProcess process) {
+        this(cluster, process, new AccessFailureLog(process.server()));
+    }
+
+    BranchRequests(Cluster cluster, ServerProcess process, AccessFailureLog accessFailures) {
+        this.accessFailures = accessFailures;
         this.cluster = cluster;
         this.process = process;
+    }
+
+    /** @param accessFailure if that is why the code is XAER_RMFAIL; else null */
+    record Result(int code, ClientException accessFailure) {
     }
 
     private interface Attempt {
@@ -38,18 +52,24 @@ final class BranchRequests {
      * @return XA_OK or the code of an XAException; XAER_RMFAIL: nobody knows
      */
     int ask(Action action, BranchName branch) {
-        return ask(action, branch, BranchContents.NONE);
+        return ask(action, branch, BranchContents.NONE).code();
     }
 
     /** The same, of a branch that is to hold all this: for prepare and commit in one phase. */
-    int ask(Action action, BranchName branch, BranchContents acknowledged) {
+    Result ask(Action action, BranchName branch, BranchContents acknowledged) {
         Struct request = BranchMessages.request(action, process, branch, acknowledged);
         Deadline patience = Deadline.after(cluster.config().deliveryTimeoutMs());
         try {
-            return code(Uninterrupted.ask(patience, () -> repeat(patience, deadline -> askCoordinator(branch.transactionalId(), request, deadline))));
+            int code = code(Uninterrupted.ask(patience, () -> repeat(patience, deadline -> askCoordinator(branch.transactionalId(), request, deadline))));
+            accessFailures.ended();
+            return new Result(code, null);
         } catch (ClientException e) {
+            if (e.isAccessFailure()) {
+                accessFailures.report(e);
+                return new Result(XAException.XAER_RMFAIL, e);
+            }
             LOG.log(System.Logger.Level.WARNING, "{0} of branch {1} of {2} has no outcome yet: {3}", action, branch, process.server(), e.getMessage());
-            return XAException.XAER_RMFAIL;
+            return new Result(XAException.XAER_RMFAIL, null);
         }
     }
 
@@ -78,7 +98,32 @@ final class BranchRequests {
      * @throws ClientException not all coordinators could be asked
      */
     List<BranchName> recover(boolean patient) throws ClientException {
-        return listed(patient).stream().map(BranchMessages.Answer::branch).toList();
+        try {
+            List<BranchName> branches = listed(patient).stream().map(BranchMessages.Answer::branch).toList();
+            checkAccess(branches);
+            accessFailures.ended();
+            return branches;
+        } catch (ClientException e) {
+            if (e.isAccessFailure()) {
+                accessFailures.report(e);
+            }
+            throw e;
+        }
+    }
+
+    /** A transaction manager that recovers only once must not hear of a branch whose coordinator this client may not look up. */
+    private void checkAccess(List<BranchName> branches) throws ClientException {
+        Deadline deadline = Deadline.after(RECOVER_MS);
+        for (BranchName branch : branches) {
+            try {
+                cluster.transactionCoordinator(branch.transactionalId(), deadline);
+            } catch (ClientException e) {
+                if (e.isAccessFailure()) {
+                    throw e;
+                }
+                return; // the commit or rollback retries
+            }
+        }
     }
 
     /** Of those, what former runs of this server have left undecided. @throws ClientException not all coordinators could be asked */
@@ -123,11 +168,29 @@ final class BranchRequests {
         }
     }
 
-    private static BranchMessages.Response send(BrokerConnection broker, Struct request, Deadline deadline) throws ClientException {
+    private BranchMessages.Response send(BrokerConnection broker, Struct request, Deadline deadline) throws ClientException {
         if (!broker.servesBranches()) {
             throw ClientException.noBranches(broker.endpoint());
         }
-        return broker.send(PrivateApiKey.XA_BRANCHES, request, BranchMessages::response).await(deadline);
+        BranchMessages.Response response = broker.send(PrivateApiKey.XA_BRANCHES, request, BranchMessages::response).await(deadline);
+        if (response.code() == XAException.XAER_RMFAIL) {
+            checkAuthorized(broker, deadline);
+        }
+        return response;
+    }
+
+    /**
+     * The broker reports a denial as XAER_RMFAIL, like an unavailable coordinator, so that released adapters keep their branches. An EndTxn without
+     * a producer id distinguishes the two: it needs the same ACL, and changes nothing.
+     */
+    private void checkAuthorized(BrokerConnection broker, Deadline deadline) throws ClientException {
+        EndTxnRequestData probe = new EndTxnRequestData().setTransactionalId(process.server()).setProducerId(RecordBatch.NO_PRODUCER_ID)
+                .setProducerEpoch(RecordBatch.NO_PRODUCER_EPOCH);
+        EndTxnResponseData response = (EndTxnResponseData) broker.send(ApiKeys.END_TXN, broker.version(ApiKeys.END_TXN, 5, 5), probe).await(deadline);
+        if (response.errorCode() == Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED.code()) {
+            throw ClientException.of("XA requests of resource manager " + process.server() + " are not authorized",
+                    Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED, Needs.UNKNOWN.inTransaction(process.server()));
+        }
     }
 
     private static BranchMessages.Response check(BranchMessages.Response response) throws ClientException {

@@ -18,6 +18,7 @@ import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.types.Struct;
 import org.apache.kafka.common.requests.RequestUtils;
+import org.milena.client.security.HandshakeException;
 import org.milena.protocol.ClientSoftware;
 import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.StructMessage;
@@ -38,7 +39,11 @@ final class BrokerConnection implements AutoCloseable {
     private final AtomicInteger underWay = new AtomicInteger();
     /** When something was last answered, or asked while nothing else was under way. */
     private volatile long heardNanos;
+    /** Until then the broker reads nothing from this connection, because the client has exceeded a quota (KIP-219). */
+    private volatile long throttledUntilNanos = System.nanoTime();
     private ApiVersionsResponseData introduction;
+    private long loggedInNanos;
+    private long lifetimeNanos = Long.MAX_VALUE;
 
     private BrokerConnection(Endpoint endpoint, Transport transport, ClientConfig config) {
         this.endpoint = endpoint;
@@ -49,14 +54,15 @@ final class BrokerConnection implements AutoCloseable {
 
     /** @throws ClientException nobody there, or it does not speak as we do; the transport is closed then */
     static BrokerConnection open(Endpoint endpoint, Transport transport, ClientConfig config, Deadline deadline) throws ClientException {
-        return open(endpoint, transport, ClientSoftware.CONNECTOR, config, deadline);
+        return open(endpoint, transport, null, ClientSoftware.CONNECTOR, config, deadline);
     }
 
-    static BrokerConnection open(Endpoint endpoint, Transport transport, ClientSoftware software, ClientConfig config, Deadline deadline)
-            throws ClientException {
+    /** @param login null without SASL */
+    static BrokerConnection open(Endpoint endpoint, Transport transport, SaslLogin login, ClientSoftware software, ClientConfig config,
+                                 Deadline deadline) throws ClientException {
         BrokerConnection connection = new BrokerConnection(endpoint, transport, config);
         try {
-            connection.introduce(software, deadline);
+            connection.setUp(login, software, deadline);
             return connection;
         } catch (ClientException | RuntimeException | Error e) {
             connection.close();
@@ -64,17 +70,30 @@ final class BrokerConnection implements AutoCloseable {
         }
     }
 
+    private void setUp(SaslLogin login, ClientSoftware software, Deadline deadline) throws ClientException {
+        try {
+            introduce(software, deadline);
+            if (login != null) {
+                login.logIn(this, deadline);
+                introduce(software, deadline); // a broker need not list everything before the login
+            }
+        } catch (ClientException e) {
+            if (!e.outcomeUnknown()) {
+                throw e;
+            }
+            if (e.getCause() instanceof HandshakeException refused) {
+                throw ClientException.notAuthenticated(refused.getMessage(), null, refused);
+            }
+            ClientException unreachable = ClientException.unreachable(e.getMessage(), e.getCause());
+            throw deadline.over() ? unreachable.cutShort() : unreachable;
+        }
+    }
+
     private void introduce(ClientSoftware software, Deadline deadline) throws ClientException {
         String version = BrokerConnection.class.getPackage().getImplementationVersion();
         ApiVersionsRequestData request = new ApiVersionsRequestData().setClientSoftwareName(software.softwareName())
                 .setClientSoftwareVersion(version == null ? "unknown" : version);
-        ApiVersionsResponseData answer;
-        try {
-            answer = (ApiVersionsResponseData) send(ApiKeys.API_VERSIONS, API_VERSIONS_VERSION, request).await(deadline);
-        } catch (ClientException e) {
-            ClientException unreachable = ClientException.unreachable(e.getMessage(), e.getCause());
-            throw deadline.over() ? unreachable.cutShort() : unreachable;
-        }
+        ApiVersionsResponseData answer = (ApiVersionsResponseData) send(ApiKeys.API_VERSIONS, API_VERSIONS_VERSION, request).await(deadline);
         Errors error = Errors.forCode(answer.errorCode());
         if (error != Errors.NONE) {
             throw ClientException.of(endpoint + " does not speak our protocol: " + error + " to ApiVersions", error);
@@ -88,10 +107,46 @@ final class BrokerConnection implements AutoCloseable {
 
     /** One that has owed an answer for {@code request.timeout.ms} is closed: whoever asked may not have waited so long. */
     boolean isOpen() {
-        if (underWay.get() > 0 && System.nanoTime() - heardNanos > TimeUnit.MILLISECONDS.toNanos(requestTimeoutMs)) {
+        if (underWay.get() > 0 && nanosUntilTimeout(heardNanos) == 0) {
             close();
         }
         return transport.isOpen();
+    }
+
+    /** What is left of {@code request.timeout.ms}, which starts only when the broker reads again. */
+    private long nanosUntilTimeout(long sinceNanos) {
+        long now = System.nanoTime();
+        return Math.max(0, TimeUnit.MILLISECONDS.toNanos(requestTimeoutMs) - Math.min(now - sinceNanos, now - throttledUntilNanos));
+    }
+
+    boolean isThrottled() {
+        return throttledUntilNanos - System.nanoTime() > 0;
+    }
+
+    private synchronized void throttle(int millis) {
+        long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+        if (until - throttledUntilNanos > 0) {
+            throttledUntilNanos = until;
+        }
+    }
+
+    /** Called during the login, before other threads see this connection. */
+    void expiresAfter(long sinceNanos, long lifetimeMs) {
+        loggedInNanos = sinceNanos;
+        lifetimeNanos = TimeUnit.MILLISECONDS.toNanos(lifetimeMs);
+    }
+
+    /** In the last fifth of its login's lifetime a connection gets no new callers. Those who have it can still finish. */
+    boolean isRetired() {
+        return lifetimeNanos != Long.MAX_VALUE && System.nanoTime() - loggedInNanos > lifetimeNanos / 5 * 4;
+    }
+
+    /** Closes a retired connection once its login has expired and its last response has arrived. Returns whether it is closed. */
+    boolean closeIfExpired() {
+        if (isRetired() && System.nanoTime() - loggedInNanos > lifetimeNanos && underWay() == 0) {
+            close();
+        }
+        return !isOpen();
     }
 
     /**
@@ -128,10 +183,14 @@ final class BrokerConnection implements AutoCloseable {
     Answer<ApiMessage> send(ApiKeys key, short version, ApiMessage request) {
         RequestHeaderData header = header(key.id, version);
         ByteBuffer frame = RequestUtils.serialize(header, key.requestHeaderVersion(version), request, version);
-        return new Answer<>(key.name(), key.responseHeaderVersion(version), header.correlationId(), Deadline.after(requestTimeoutMs),
+        return new Answer<>(key.name(), key.responseHeaderVersion(version), header.correlationId(),
                 sent(frame), bytes -> {
                     ApiMessage response = ApiMessageType.fromApiKey(key.id).newResponse();
                     response.read(new ByteBufferAccessor(bytes), version);
+                    int throttleMs = ThrottleTime.millis(key, response);
+                    if (throttleMs > 0) {
+                        throttle(throttleMs);
+                    }
                     return response;
                 });
     }
@@ -141,7 +200,7 @@ final class BrokerConnection implements AutoCloseable {
         short version = api.versionOf(request);
         RequestHeaderData header = header(api.id(), version);
         ByteBuffer frame = RequestUtils.serialize(header, PrivateApiKey.REQUEST_HEADER_VERSION, new StructMessage(api, request), version);
-        return new Answer<>(api.apiName(), PrivateApiKey.RESPONSE_HEADER_VERSION, header.correlationId(), Deadline.after(requestTimeoutMs),
+        return new Answer<>(api.apiName(), PrivateApiKey.RESPONSE_HEADER_VERSION, header.correlationId(),
                 sent(frame), bytes -> response.apply(api.responseSchema(version).read(bytes)));
     }
 
@@ -177,41 +236,57 @@ final class BrokerConnection implements AutoCloseable {
         private final String key;
         private final short headerVersion;
         private final int id;
-        private final Deadline patience;
+        private final long sentNanos = System.nanoTime();
         private final CompletableFuture<ByteBuffer> frame;
         private final Function<ByteBuffer, T> body;
 
-        private Answer(String key, short headerVersion, int id, Deadline patience, CompletableFuture<ByteBuffer> frame, Function<ByteBuffer, T> body) {
+        private Answer(String key, short headerVersion, int id, CompletableFuture<ByteBuffer> frame, Function<ByteBuffer, T> body) {
             this.key = key;
             this.headerVersion = headerVersion;
             this.id = id;
-            this.patience = patience;
             this.frame = frame;
             this.body = body;
         }
 
         /**
          * Waits until the earlier of the deadline and {@code request.timeout.ms} after the request. A connection that takes longer than
-         * the latter is closed.
+         * the latter is closed. Time in which the broker throttles the connection counts against neither.
          *
          * @throws ClientException no answer came
          */
         T await(Deadline deadline) throws ClientException {
             try {
-                return read(frame.get(Math.min(deadline.remainingNanos(), patience.remainingNanos()), TimeUnit.NANOSECONDS));
+                return read(awaitFrame(deadline));
             } catch (InterruptedException e) {
                 throw ClientException.interrupted(e);
             } catch (ExecutionException e) {
                 throw ClientException.unanswered(String.valueOf(e.getCause().getMessage()), e.getCause());
             } catch (TimeoutException e) {
-                if (patience.over()) {
+                if (nanosUntilTimeout(sentNanos) == 0) {
                     close();
-                    throw ClientException.unanswered(endpoint + " gave no answer to " + key + " within " + patience.millis() + " ms", e);
+                    throw ClientException.unanswered(endpoint + " gave no answer to " + key + " within " + requestTimeoutMs + " ms", e);
                 }
                 throw ClientException.unanswered(endpoint + " had no answer to " + key + " yet", e).cutShort();
             } catch (RuntimeException e) { // not what the protocol says
                 close();
                 throw ClientException.unanswered(endpoint + " gave an answer to " + key + " that can't be read: " + e, e);
+            }
+        }
+
+        private ByteBuffer awaitFrame(Deadline deadline) throws InterruptedException, ExecutionException, TimeoutException {
+            long since = System.nanoTime();
+            while (true) {
+                long throttledUntil = throttledUntilNanos;
+                if (!frame.isDone()) {
+                    deadline.excludeThrottling(since, throttledUntil);
+                }
+                try {
+                    return frame.get(Math.min(deadline.remainingNanos(), nanosUntilTimeout(sentNanos)), TimeUnit.NANOSECONDS);
+                } catch (TimeoutException e) {
+                    if (throttledUntil == throttledUntilNanos) { // else the response to an earlier request has announced more throttling
+                        throw e;
+                    }
+                }
             }
         }
 
@@ -222,7 +297,7 @@ final class BrokerConnection implements AutoCloseable {
 
         /** Whether {@link #await} need not wait. */
         boolean isThere() {
-            return frame.isDone() || patience.over();
+            return frame.isDone() || nanosUntilTimeout(sentNanos) == 0;
         }
 
         private T read(ByteBuffer bytes) {

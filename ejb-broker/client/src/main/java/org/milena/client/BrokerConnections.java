@@ -1,12 +1,16 @@
 package org.milena.client;
 
 import java.util.Arrays;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * The connections to one broker. A broker answers a connection's requests in their order, so one that waits for the disk, as each prepare and
  * each commit of a branch does, holds up all behind it: callers at the same time get connections of their own, up to {@value #MOST}. Thread-safe.
+ *
+ * <p>A connection whose login is about to expire (KIP-368) is replaced instead of re-authenticated, so that no request has to be held back.
  */
 final class BrokerConnections {
 
@@ -27,31 +31,48 @@ final class BrokerConnections {
 
         private BrokerConnection open() {
             BrokerConnection known = connection;
-            return known != null && known.isOpen() ? known : null;
+            return known != null && !known.isRetired() && known.isOpen() ? known : null;
         }
     }
 
     private final Endpoint endpoint;
     private final Dial dial;
     private final Lane[] lanes = new Lane[MOST];
+    private final Queue<BrokerConnection> retired = new ConcurrentLinkedQueue<>();
     private volatile long refusedNanos = System.nanoTime() - REFUSED_NANOS;
 
     BrokerConnections(Endpoint endpoint, Dial dial) {
         this.endpoint = endpoint;
-        this.dial = dial;
+        this.dial = new LoginBackoff(dial, System::nanoTime);
         Arrays.setAll(lanes, i -> new Lane());
     }
 
-    /** The least busy of those that are open; or null. */
+    /** The least busy of those that are open and not throttled; or null. */
     BrokerConnection anyOpen() {
         BrokerConnection leastBusy = null;
         for (Lane lane : lanes) {
             BrokerConnection open = lane.open();
-            if (open != null && (leastBusy == null || open.underWay() < leastBusy.underWay())) {
+            if (open != null && !open.isThrottled() && (leastBusy == null || open.underWay() < leastBusy.underWay())) {
                 leastBusy = open;
             }
         }
         return leastBusy;
+    }
+
+    /** For Produce and Fetch. These queue behind a throttled connection, or further connections would evade the quota. */
+    BrokerConnection getForRecords(Deadline deadline) throws ClientException {
+        for (Lane lane : lanes) {
+            BrokerConnection known = lane.connection;
+            if (known != null && known.isThrottled() && lane.open() == known) {
+                return known;
+            }
+        }
+        return get(deadline);
+    }
+
+    /** A throttled connection comes last, so that a byte rate quota does not hold up heartbeats and commits. */
+    private static int load(BrokerConnection connection) {
+        return connection.isThrottled() ? Integer.MAX_VALUE : connection.underWay();
     }
 
     /**
@@ -68,9 +89,9 @@ final class BrokerConnections {
             BrokerConnection open = lane.open();
             if (open == null) {
                 unused = unused == null ? lane : unused;
-            } else if (open.underWay() == 0) {
+            } else if (load(open) == 0) {
                 return open;
-            } else if (leastBusy == null || open.underWay() < leastBusy.underWay()) {
+            } else if (leastBusy == null || load(open) < load(leastBusy)) {
                 leastBusy = open;
             }
         }
@@ -111,6 +132,10 @@ final class BrokerConnections {
     private BrokerConnection opened(Lane lane, Deadline deadline) throws ClientException {
         BrokerConnection open = lane.open();
         if (open == null) {
+            if (lane.connection != null) {
+                retired.add(lane.connection);
+            }
+            retired.removeIf(BrokerConnection::closeIfExpired);
             lane.connection = null; // nothing of the old one is kept while the new one is tried
             open = dial.open(deadline);
             lane.connection = open;
@@ -124,6 +149,9 @@ final class BrokerConnections {
             if (open != null) {
                 open.close();
             }
+        }
+        for (BrokerConnection each : retired) {
+            each.close();
         }
     }
 }

@@ -15,6 +15,7 @@ public final class ClientException extends Exception {
     private boolean gaveUp;
     private boolean cutShort;
     private long holder = -1;
+    private String accessFailure;
     private final transient List<RecordMetadata> results;
 
     private ClientException(String message, Errors error, boolean outcomeUnknown, Throwable cause, List<RecordMetadata> results) {
@@ -26,7 +27,29 @@ public final class ClientException extends Exception {
 
     /** The broker said no, or asks to try again. */
     static ClientException of(String message, Errors error) {
-        return new ClientException(message, error, false, null, null);
+        return of(message, error, Needs.UNKNOWN);
+    }
+
+    /** Likewise. If the error is an authorization failure, the message names the missing ACL. */
+    static ClientException of(String message, Errors error, Needs needs) {
+        String missing = error == null ? null : needs.missing(error);
+        String text = missing == null ? message : message.replaceFirst("\\.$", "") + ". Grant the client's principal " + missing;
+        return new ClientException(text, error, false, null, null).withAccessFailure(missing);
+    }
+
+    /** TLS or the login failed, so no request was sent. @param error null for TLS, which has no error code */
+    static ClientException notAuthenticated(String message, Errors error, Throwable cause) {
+        return new ClientException(message, error, false, cause, null).withAccessFailure(message);
+    }
+
+    /** The caller's time ran out while the credentials were being obtained. */
+    static ClientException loginPending(String message, Throwable cause) {
+        return notAuthenticated(message, Errors.NETWORK_EXCEPTION, cause).cutShort();
+    }
+
+    private ClientException withAccessFailure(String reason) {
+        accessFailure = reason;
+        return this;
     }
 
     /** The connection broke or gave no answer: who knows whether the request was carried out. */
@@ -88,15 +111,15 @@ public final class ClientException extends Exception {
         ClientException timedOut = new ClientException(what + " " + deadline + (last == null ? "" : "; last: " + last.getMessage()),
                 last == null ? Errors.REQUEST_TIMED_OUT : last.error(), outcomeUnknown, last, null);
         timedOut.gaveUp = true;
-        return timedOut;
+        return timedOut.withAccessFailure(last == null ? null : last.accessFailure);
     }
 
     ClientException withOutcomeUnknown() {
-        return new ClientException(getMessage(), error, true, getCause(), results);
+        return new ClientException(getMessage(), error, true, getCause(), results).withAccessFailure(accessFailure);
     }
 
     ClientException withResults(String message, List<RecordMetadata> partial) {
-        return new ClientException(message, error, outcomeUnknown, this, partial);
+        return new ClientException(message, error, outcomeUnknown, this, partial).withAccessFailure(accessFailure);
     }
 
     /** Null where no broker said one. */
@@ -117,6 +140,16 @@ public final class ClientException extends Exception {
     /** The broker could not be reached, was not ready or too slow: another time the same may succeed. */
     public boolean isTemporary() {
         return error != null && error.exception() instanceof RetriableException;
+    }
+
+    /** Whether TLS, the login or an ACL stood in the way. That says nothing about a record or a branch, and ends when an operator fixes it. */
+    public boolean isAccessFailure() {
+        return accessFailure != null;
+    }
+
+    /** The missing ACL, or why the login failed; equal for failures with the same remedy. Null unless {@link #isAccessFailure}. */
+    public String accessFailure() {
+        return accessFailure;
     }
 
     /** The broker has ended the transaction, or never heard of it. */

@@ -18,6 +18,7 @@ import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopi
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
+import org.milena.protocol.ClientSoftware;
 
 /** What is known of a cluster, learnt as it is needed, and the connections to its brokers. Thread-safe. */
 public final class Cluster implements AutoCloseable {
@@ -42,6 +43,8 @@ public final class Cluster implements AutoCloseable {
     private final Set<Endpoint> unreached = new LinkedHashSet<>();
     private volatile boolean prefersController;
     private volatile boolean closed;
+    /** After a denial, {@link #statePartitions} waits until then, since the broker logs each one. */
+    private volatile long describeStateAtNanos = System.nanoTime();
 
     public Cluster(Dialer dialer, ClientConfig config) {
         this(dialer, config, topic -> null);
@@ -146,10 +149,16 @@ public final class Cluster implements AutoCloseable {
 
     /** The number of partitions of {@code __transaction_state}; 0 where nobody knows, as before the first transaction of all. */
     int statePartitions(Deadline deadline) {
+        if (describeStateAtNanos - System.nanoTime() > 0) {
+            return 0;
+        }
         try {
             Topic known = topics.get(TRANSACTION_STATE);
             return (known != null ? known : load(TRANSACTION_STATE, false, deadline)).partitions();
         } catch (ClientException e) {
+            if (e.error() == Errors.TOPIC_AUTHORIZATION_FAILED) {
+                describeStateAtNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(config.metadataMaxAgeMs());
+            }
             return 0;
         }
     }
@@ -165,7 +174,7 @@ public final class Cluster implements AutoCloseable {
             new TopicCreation(this).create(definition, deadline); // described by the next attempt
         }
         if (error != Errors.NONE) {
-            throw ClientException.of("Topic " + name + ": " + error.message(), error);
+            throw ClientException.of("Topic " + name + ": " + error.message(), error, Needs.toWrite(name));
         }
         Topic topic = Topic.of(described);
         topics.put(name, topic);
@@ -221,7 +230,7 @@ public final class Cluster implements AutoCloseable {
         Errors error = Errors.forCode(found.errorCode());
         if (error != Errors.NONE) {
             throw ClientException.of("No coordinator for " + (type == CoordinatorType.GROUP ? "group " : "transactional id ") + key + ": "
-                    + error.message(), error);
+                    + error.message(), error, Needs.UNKNOWN.inGroup(key).inTransaction(key));
         }
         Endpoint endpoint = new Endpoint(found.nodeId(), found.host(), found.port());
         nodes.put(found.nodeId(), endpoint);
@@ -236,11 +245,20 @@ public final class Cluster implements AutoCloseable {
 
     /** A connection to the broker with this id, as of the last metadata. */
     BrokerConnection node(int nodeId, Deadline deadline) throws ClientException {
+        return connect(endpoint(nodeId), deadline);
+    }
+
+    /** Likewise, for Produce and Fetch. */
+    BrokerConnection leader(int nodeId, Deadline deadline) throws ClientException {
+        return unlessClosed(connectionsTo(endpoint(nodeId)).getForRecords(deadline));
+    }
+
+    private Endpoint endpoint(int nodeId) throws ClientException {
         Endpoint endpoint = nodes.get(nodeId);
         if (endpoint == null) {
             throw ClientException.of("Broker " + nodeId + " is not known", Errors.LEADER_NOT_AVAILABLE);
         }
-        return connect(endpoint, deadline);
+        return endpoint;
     }
 
     /** A connection to a broker that can ask all others on this client's behalf: any one, until {@link #preferController}. */
@@ -273,10 +291,10 @@ public final class Cluster implements AutoCloseable {
             try {
                 return connect(candidate, deadline);
             } catch (ClientException e) {
-                if (!e.retriable()) {
+                if (!e.retriable() && !e.isAccessFailure()) { // a bad certificate may be only this broker's
                     throw e;
                 }
-                last = e.orBefore(last);
+                last = last != null && last.isAccessFailure() ? last : e.orBefore(last);
                 if (hasTime) {
                     unreached(candidate);
                 }
@@ -310,7 +328,17 @@ public final class Cluster implements AutoCloseable {
     }
 
     private BrokerConnection connect(Endpoint endpoint, Deadline deadline) throws ClientException {
-        BrokerConnection open = connections.computeIfAbsent(endpoint, e -> new BrokerConnections(e, time -> dial(e, time))).get(deadline);
+        return unlessClosed(connectionsTo(endpoint).get(deadline));
+    }
+
+    private BrokerConnections connectionsTo(Endpoint endpoint) throws ClientException {
+        if (closed) {
+            throw ClientException.closed();
+        }
+        return connections.computeIfAbsent(endpoint, e -> new BrokerConnections(e, time -> dial(e, time)));
+    }
+
+    private BrokerConnection unlessClosed(BrokerConnection open) {
         if (closed) {
             open.close();
         }
@@ -322,7 +350,7 @@ public final class Cluster implements AutoCloseable {
             throw ClientException.closed();
         }
         try {
-            return BrokerConnection.open(endpoint, dialer.open(endpoint), config, deadline.within(SETUP_MS));
+            return BrokerConnection.open(endpoint, dialer.open(endpoint), dialer.login(), ClientSoftware.CONNECTOR, config, deadline.within(SETUP_MS));
         } catch (IOException e) {
             throw ClientException.unreachable(e.getMessage(), e);
         }

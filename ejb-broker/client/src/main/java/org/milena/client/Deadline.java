@@ -8,11 +8,14 @@ final class Deadline {
     private final long millis;
     private final boolean oneAttempt;
     private long at;
+    private long throttledUntil;
+    private long throttledNanos;
 
     private Deadline(long millis, boolean oneAttempt) {
         this.millis = millis;
         this.oneAttempt = oneAttempt;
-        this.at = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+        this.throttledUntil = System.nanoTime();
+        this.at = throttledUntil + TimeUnit.MILLISECONDS.toNanos(millis);
     }
 
     static Deadline after(long millis) {
@@ -27,6 +30,21 @@ final class Deadline {
     /** This one, or an earlier one after so many milliseconds. */
     Deadline within(long atMostMillis) {
         return remainingNanos() <= TimeUnit.MILLISECONDS.toNanos(atMostMillis) ? this : new Deadline(atMostMillis, oneAttempt);
+    }
+
+    /** Moves this deadline by a period in which a quota holds up the caller's request. Overlapping periods count once. */
+    void excludeThrottling(long fromNanos, long untilNanos) {
+        long added = Math.min(untilNanos - fromNanos, untilNanos - throttledUntil);
+        if (added > 0) {
+            at += added;
+            throttledNanos += added;
+            throttledUntil = untilNanos;
+        }
+    }
+
+    /** By how much quotas have moved this deadline. */
+    long throttledNanos() {
+        return throttledNanos;
     }
 
     long remainingNanos() {

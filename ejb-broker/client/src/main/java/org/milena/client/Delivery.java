@@ -107,7 +107,7 @@ final class Delivery {
         List<ProduceCall> calls = new ArrayList<>();
         byLeader.forEach((leader, batches) -> {
             try {
-                calls.addAll(ProduceCall.send(cluster.config(), cluster.node(leader, deadline), producer.transactionalId(), batches));
+                calls.addAll(ProduceCall.send(cluster.config(), cluster.leader(leader, deadline), producer.transactionalId(), batches));
             } catch (ClientException e) {
                 batches.forEach(batch -> failed(batch, e));
             }
@@ -144,10 +144,11 @@ final class Delivery {
         }
     }
 
-    private static ClientException said(Batch batch, PartitionProduceResponse answer) {
+    private ClientException said(Batch batch, PartitionProduceResponse answer) {
         Errors error = Errors.forCode(answer.errorCode());
         String details = answer.errorMessage() == null ? error.message() : answer.errorMessage();
-        return ClientException.of("The broker refused " + batch + " with " + error + ": " + details, error);
+        return ClientException.of("The broker refused " + batch + " with " + error + ": " + details, error,
+                Needs.toWrite(batch.topic()).inTransaction(producer.transactionalId()));
     }
 
     private void acknowledged(Batch batch, long baseOffset, long logAppendTime) {

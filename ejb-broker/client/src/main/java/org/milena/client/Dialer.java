@@ -13,4 +13,9 @@ public interface Dialer {
      * @throws IOException the broker can't be reached; with a socket this may also come later, from the first request
      */
     Transport open(Endpoint endpoint) throws IOException;
+
+    /** How new connections log in; null if they do not. */
+    default SaslLogin login() {
+        return null;
+    }
 }

@@ -65,7 +65,7 @@ final class Fetches implements FetchCall.Taker {
         byLeader.forEach((leader, wanting) -> {
             wanting.sort(Comparator.comparingLong(PartitionFeed::served));
             try {
-                underWay.put(leader, FetchCall.send(cluster.node(leader, Deadline.after(CONNECT_MS)), config, wanting));
+                underWay.put(leader, FetchCall.send(cluster.leader(leader, Deadline.after(CONNECT_MS)), config, wanting));
             } catch (ClientException e) {
                 wanting.forEach(feed -> failed(feed, e));
             }
@@ -98,7 +98,7 @@ final class Fetches implements FetchCall.Taker {
         if (error == Errors.OFFSET_OUT_OF_RANGE) {
             outOfRange(feed, from);
         } else if (error != Errors.NONE) {
-            failed(feed, ClientException.of(feed + " can't be fetched: " + error.message(), error));
+            failed(feed, ClientException.of(feed + " can't be fetched: " + error.message(), error, Needs.toRead(feed.topic())));
         } else {
             feed.succeeded();
             if (data.records() instanceof MemoryRecords records) {

@@ -76,7 +76,8 @@ final class GroupCommit {
                 Errors error = Errors.forCode(partition.errorCode());
                 if (error != Errors.NONE) {
                     throw ClientException.of("The offset of group " + member.groupId() + " for " + name(topic) + "-" + partition.partitionIndex()
-                            + " was refused with " + error + ": " + error.message(), error);
+                            + " was refused with " + error + ": " + error.message(), error,
+                            Needs.toRead(name(topic)).inGroup(member.groupId()).inTransaction(owner.transactionalId()));
                 }
             }
         }

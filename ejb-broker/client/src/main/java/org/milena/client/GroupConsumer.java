@@ -62,6 +62,8 @@ public final class GroupConsumer {
     private Set<PartitionId> target = Set.of();
     private int failedBeats;
     private String lastFailure;
+    /** Whether a heartbeat since the last successful one was not authenticated or authorized. */
+    private boolean deniedAccess;
 
     /**
      * @param cluster  for the group's coordinator
@@ -161,11 +163,13 @@ public final class GroupConsumer {
             }
             failedBeats = 0;
             lastFailure = null;
+            deniedAccess = false;
             if (assigned != null) {
                 target = assigned;
             }
         } catch (ClientException e) {
             failedBeats++;
+            deniedAccess |= e.isAccessFailure();
             beatFailed(e);
         }
     }
@@ -201,7 +205,7 @@ public final class GroupConsumer {
 
     private void loseAll() {
         List<PartitionFeed> all = List.copyOf(feeds.values());
-        all.forEach(PartitionFeed::lose);
+        all.forEach(feed -> feed.lose(deniedAccess));
         feeds.clear();
         target = Set.of();
         for (PartitionFeed feed : all) {

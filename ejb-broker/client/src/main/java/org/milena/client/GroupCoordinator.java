@@ -38,6 +38,11 @@ final class GroupCoordinator {
      * @param told the broker's own words, or null
      */
     void check(Errors error, String what, String told) throws ClientException {
+        check(error, what, told, Needs.UNKNOWN);
+    }
+
+    /** Likewise, for a request that names topics. */
+    void check(Errors error, String what, String told, Needs needs) throws ClientException {
         if (error == Errors.NONE) {
             return;
         }
@@ -45,6 +50,6 @@ final class GroupCoordinator {
             cluster.forgetGroup(groupId);
         }
         String hint = error.exception() instanceof RetriableException ? "" : " (" + error + ")";
-        throw ClientException.of(what + ": " + (told == null ? error.message() : told) + hint, error);
+        throw ClientException.of(what + ": " + (told == null ? error.message() : told) + hint, error, needs.inGroup(groupId));
     }
 }

@@ -67,7 +67,7 @@ final class GroupOffsets {
         coordinator.check(Errors.forCode(group.errorCode()), what, null);
         OffsetFetchResponsePartitions found = group.topics().get(0).partitions().get(0);
         try {
-            coordinator.check(Errors.forCode(found.errorCode()), what, null);
+            coordinator.check(Errors.forCode(found.errorCode()), what, null, Needs.toRead(partition.topic()));
         } catch (ClientException e) {
             throw e.heldBy(holder(found));
         }
@@ -89,7 +89,8 @@ final class GroupOffsets {
                                 .setCommittedMetadata(offset.metadata())))));
         OffsetCommitResponseData answer = (OffsetCommitResponseData) coordinator.ask(ApiKeys.OFFSET_COMMIT, OLDEST, LATEST, request, deadline);
         coordinator.check(Errors.forCode(answer.topics().get(0).partitions().get(0).errorCode()),
-                "Committing offset " + offset.offset() + " of group " + member.groupId() + " for " + partition.topicPartition(), null);
+                "Committing offset " + offset.offset() + " of group " + member.groupId() + " for " + partition.topicPartition(), null,
+                Needs.toRead(partition.topic()));
     }
 
     /** Where to begin without a committed offset. */
@@ -109,7 +110,7 @@ final class GroupOffsets {
                 .topics().get(0).partitions().get(0);
         Errors error = Errors.forCode(answer.errorCode());
         if (error != Errors.NONE) {
-            throw ClientException.of("The offsets of " + topic + "-" + partition + ": " + error.message(), error);
+            throw ClientException.of("The offsets of " + topic + "-" + partition + ": " + error.message(), error, Needs.toRead(topic));
         }
         return answer.offset();
     }

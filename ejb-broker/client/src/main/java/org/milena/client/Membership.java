@@ -97,7 +97,8 @@ final class Membership {
         told = null; // until it is known to have arrived
         ConsumerGroupHeartbeatResponseData answer = (ConsumerGroupHeartbeatResponseData) coordinator.ask(ApiKeys.CONSUMER_GROUP_HEARTBEAT,
                 1, 1, request, deadline);
-        coordinator.check(Errors.forCode(answer.errorCode()), "Membership in group " + config.groupId(), answer.errorMessage());
+        coordinator.check(Errors.forCode(answer.errorCode()), "Membership in group " + config.groupId(), answer.errorMessage(),
+                Needs.toRead(config.topicPattern() == null ? String.join(", ", config.topics()) : config.topicPattern()));
         told = new HashSet<>(owned);
         epoch = answer.memberEpoch();
         retryIn(answer.heartbeatIntervalMs());

@@ -33,6 +33,7 @@ public final class PartitionFeed {
     /** Behind what is here there is nothing at the group's offset: where to begin anew then; else -1. */
     private long restart = -1;
     private volatile boolean lost;
+    private volatile boolean lostForAccess;
     private volatile boolean revoked;
     private volatile String topic;
     private volatile GroupOffset start;
@@ -78,6 +79,11 @@ public final class PartitionFeed {
     /** The group has it back, perhaps has given it to another member, and accepts no offset from this one. */
     public boolean isLost() {
         return lost;
+    }
+
+    /** Whether it is lost because the member's heartbeats were not authenticated or authorized until its session expired. */
+    public boolean isLostForAccess() {
+        return lostForAccess;
     }
 
     /** The group wants it back: to be given back soon with {@link #release}; offsets are accepted until then. */
@@ -238,7 +244,8 @@ public final class PartitionFeed {
         succeeded();
     }
 
-    void lose() {
+    void lose(boolean forAccess) {
+        lostForAccess = forAccess;
         lost = true;
     }
 

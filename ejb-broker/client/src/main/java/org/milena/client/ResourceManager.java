@@ -31,6 +31,7 @@ public final class ResourceManager {
 
     private final ServerProcess process;
     private final TransactionalIds ids;
+    private final AccessFailureLog accessFailures;
     private final Map<BranchXid, Entry> branches = new ConcurrentHashMap<>();
     /** Not every transaction manager asks again. */
     private final Map<BranchXid, Unheard> unsettled = new ConcurrentHashMap<>();
@@ -63,6 +64,7 @@ public final class ResourceManager {
 
     ResourceManager(ServerProcess process, String incarnation, LongSupplier nanoTime) {
         this.process = process;
+        this.accessFailures = new AccessFailureLog(process.server());
         this.ids = new TransactionalIds(process.prefix() + incarnation + SEPARATOR, nanoTime);
     }
 
@@ -106,14 +108,14 @@ public final class ResourceManager {
             return XAResource.XA_RDONLY;
         }
         entry.prepareAsked = true;
-        int code = requests(cluster).ask(Action.PREPARE, entry.branch.name(), entry.branch.contents());
-        switch (code) {
+        BranchRequests.Result vote = requests(cluster).ask(Action.PREPARE, entry.branch.name(), entry.branch.contents());
+        switch (vote.code()) {
             case XAResource.XA_OK:
                 return XAResource.XA_OK;
             case XAException.XA_RBROLLBACK, XAException.XAER_NOTA: // the broker has rolled it back
                 throw rolledBack(entry);
             default:
-                throw failure(code, "Branch " + entry.branch.xid() + " could not be prepared", null);
+                throw failure(vote.code(), "Branch " + entry.branch.xid() + " could not be prepared", vote.accessFailure());
         }
     }
 
@@ -149,8 +151,8 @@ public final class ResourceManager {
         if (isOver(cluster, entry)) {
             return;
         }
-        int code = requests(cluster).ask(Action.COMMIT_ONE_PHASE, entry.branch.name(), entry.branch.contents());
-        switch (code) {
+        BranchRequests.Result result = requests(cluster).ask(Action.COMMIT_ONE_PHASE, entry.branch.name(), entry.branch.contents());
+        switch (result.code()) {
             case XAResource.XA_OK -> end(entry);
             case XAException.XA_RBROLLBACK, XAException.XA_HEURRB, XAException.XAER_NOTA -> throw rolledBack(entry);
             default -> {
@@ -158,7 +160,7 @@ public final class ResourceManager {
                 unsettled.put(entry.branch.xid(), new Unheard(entry.branch, Action.COMMIT_ONE_PHASE));
                 // No transaction manager asks again in one phase. This code all hand on to whoever committed, XAER_RMFAIL they don't.
                 throw failure(XAException.XA_HEURHAZ, "Nobody knows whether branch " + entry.branch.xid() + " was committed; the log will tell once the"
-                        + " broker has", null);
+                        + " broker has", result.accessFailure());
             }
         }
     }
@@ -174,7 +176,8 @@ public final class ResourceManager {
         if (sent == null) {
             return;
         }
-        int code = requests(cluster).ask(Action.ROLLBACK, sent);
+        BranchRequests.Result result = requests(cluster).ask(Action.ROLLBACK, sent, BranchContents.NONE);
+        int code = result.code();
         if (code == XAResource.XA_OK) {
             entry.branch.release();
         } else if (entry.prepareAsked) {
@@ -182,6 +185,8 @@ public final class ResourceManager {
                 unsettled.put(entry.branch.xid(), new Unheard(entry.branch, Action.ROLLBACK));
             }
             check(code, xid);
+        } else if (result.accessFailure() != null) { // rolled back as soon as access is granted, since it holds up partitions
+            unsettled.put(entry.branch.xid(), new Unheard(entry.branch, Action.ROLLBACK));
         }
         // Else nobody can commit it, and the broker rolls it back by its timeout.
     }
@@ -291,7 +296,7 @@ public final class ResourceManager {
     // ----
 
     private BranchRequests requests(Cluster cluster) {
-        return new BranchRequests(cluster, process);
+        return new BranchRequests(cluster, process, accessFailures);
     }
 
     /** True: nothing was sent in it, and there is nothing to vote on. @throws XAException it was doomed, and is rolled back now */

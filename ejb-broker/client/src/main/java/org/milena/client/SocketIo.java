@@ -13,6 +13,9 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
+import org.milena.client.security.SecurityConfig;
+import org.milena.client.security.TlsChannel;
+import org.milena.client.security.TlsEngines;
 
 /**
  * The sockets of a client, all moved by one thread, which is asked for with the first connection and given back at {@link #close()}.
@@ -25,13 +28,41 @@ public final class SocketIo implements Dialer, AutoCloseable {
     private final List<Endpoint> bootstrap;
     private final Executor thread;
     private final Queue<SocketTransport> changed = new ConcurrentLinkedQueue<>();
+    private final SecurityConfig security;
+    private final TlsEngines tls;
+    private final SaslLogin login;
     private Selector selector;
     private boolean closed;
 
     /** @param thread runs one task for as long as this is open; it may not be run by the caller */
     public SocketIo(List<Endpoint> bootstrap, Executor thread) {
+        this(bootstrap, thread, SecurityConfig.PLAINTEXT);
+    }
+
+    /**
+     * @param thread also runs the steps of each login, beside that task
+     * @throws IllegalArgumentException if the security config is invalid, or a file that it names cannot be loaded
+     */
+    public SocketIo(List<Endpoint> bootstrap, Executor thread, SecurityConfig security) {
         this.bootstrap = bootstrap;
         this.thread = thread;
+        this.security = security;
+        this.tls = security.newTlsEngines();
+        this.login = security.usesSasl() ? new SaslLogin(security.newMechanism(), thread) : null;
+    }
+
+    @Override
+    public SaslLogin login() {
+        return login;
+    }
+
+    SecurityConfig security() {
+        return security;
+    }
+
+    /** Returns null without TLS. */
+    TlsChannel encrypt(SocketChannel socket, Endpoint endpoint) throws IOException {
+        return tls == null ? null : tls.open(socket, endpoint.host(), endpoint.port());
     }
 
     @Override
@@ -46,9 +77,15 @@ public final class SocketIo implements Dialer, AutoCloseable {
             throw new UnknownHostException("The host \"" + endpoint.host() + "\" is unknown");
         }
         start();
-        SocketTransport transport = new SocketTransport(this, endpoint, SocketChannel.open(), address);
-        changed(transport);
-        return transport;
+        SocketChannel socket = SocketChannel.open();
+        try {
+            SocketTransport transport = new SocketTransport(this, endpoint, socket, address);
+            changed(transport);
+            return transport;
+        } catch (IOException | RuntimeException e) {
+            socket.close();
+            throw e;
+        }
     }
 
     private synchronized void start() throws IOException {

@@ -6,6 +6,7 @@ import java.net.InetSocketAddress;
 import java.net.SocketOption;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
+import java.nio.channels.ByteChannel;
 import java.nio.channels.CancelledKeyException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
@@ -16,6 +17,9 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.milena.client.security.HandshakeException;
+import org.milena.client.security.SetupFailures;
+import org.milena.client.security.TlsChannel;
 
 /**
  * One socket. Requests are sent as they come, without waiting for the answers before them; answers come in the order of the requests.
@@ -35,6 +39,10 @@ final class SocketTransport implements Transport {
     private final SocketIo io;
     private final Endpoint endpoint;
     private final SocketChannel channel;
+    /** Null without TLS. */
+    private final TlsChannel tls;
+    /** Carries the frames: the socket itself, or TLS over it. */
+    private final ByteChannel frames;
     private final InetSocketAddress address;
     private final Deque<ByteBuffer> toSend = new ArrayDeque<>();
     private final Deque<CompletableFuture<ByteBuffer>> unanswered = new ArrayDeque<>();
@@ -42,6 +50,7 @@ final class SocketTransport implements Transport {
 
     private final ByteBuffer size = ByteBuffer.allocate(4);
     private ByteBuffer answer;
+    private long responses;
 
     SocketTransport(SocketIo io, Endpoint endpoint, SocketChannel channel, InetSocketAddress address) throws IOException {
         this.io = io;
@@ -51,6 +60,8 @@ final class SocketTransport implements Transport {
         channel.configureBlocking(false);
         channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
         keepAlive(channel);
+        this.tls = io.encrypt(channel, endpoint);
+        this.frames = tls == null ? channel : tls;
     }
 
     /** Firewalls forget an idle connection, and tell nobody. By the option's name: not every server shows {@code jdk.net} to what is deployed. */
@@ -140,10 +151,10 @@ final class SocketTransport implements Transport {
                 write(key);
                 return;
             }
-            if (key.isReadable()) {
+            if (tls != null || key.isReadable()) { // TLS may have to write before it can read, and the reverse
                 read();
             }
-            if (key.isWritable()) {
+            if (tls != null || key.isWritable()) {
                 write(key);
             }
         } catch (IOException | CancelledKeyException e) {
@@ -152,21 +163,27 @@ final class SocketTransport implements Transport {
     }
 
     private void failed(Exception e) {
-        String what = channel.isConnected() ? "The connection to " + endpoint + " broke" : endpoint + " can't be reached";
-        fail(new IOException(what + ": " + e.getMessage(), e));
+        HandshakeException refused = e instanceof HandshakeException known ? known : responses == 0 ? SetupFailures.ofTls(endpoint, e) : null;
+        if (refused != null) {
+            fail(refused);
+        } else if (channel.isConnected()) {
+            fail(new IOException("The connection to " + endpoint + " broke: " + e.getMessage() + SetupFailures.hint(io.security(), tls, responses), e));
+        } else {
+            fail(new IOException(endpoint + " can't be reached: " + e.getMessage(), e));
+        }
     }
 
     private void write(SelectionKey key) throws IOException {
         ByteBuffer head;
         while ((head = head()) != null) {
-            inPieces(head, channel::write);
+            inPieces(head, frames::write);
             if (head.hasRemaining()) {
-                key.interestOps(SelectionKey.OP_READ | SelectionKey.OP_WRITE);
-                return;
+                break;
             }
             sent(head);
         }
-        key.interestOps(SelectionKey.OP_READ);
+        boolean socketIsFull = tls == null ? head != null : tls.hasUnsentBytes();
+        key.interestOps(socketIsFull ? SelectionKey.OP_READ | SelectionKey.OP_WRITE : SelectionKey.OP_READ);
     }
 
     @FunctionalInterface
@@ -202,7 +219,7 @@ final class SocketTransport implements Transport {
     private void read() throws IOException {
         while (true) {
             ByteBuffer into = answer == null ? size : answer;
-            if (inPieces(into, channel::read) < 0) {
+            if (inPieces(into, frames::read) < 0) {
                 throw new EOFException("the broker closed it");
             }
             if (into.hasRemaining()) {
@@ -215,6 +232,9 @@ final class SocketTransport implements Transport {
             } else {
                 int bytes = size.getInt();
                 size.clear();
+                if (responses == 0) {
+                    SetupFailures.checkNotTls(endpoint, bytes);
+                }
                 if (bytes < 4 || bytes > MAX_ANSWER_BYTES) {
                     throw new IOException("an answer of " + bytes + " bytes is not Kafka's");
                 }
@@ -231,6 +251,7 @@ final class SocketTransport implements Transport {
         if (first == null) {
             throw new IOException("an answer came that nobody asked for");
         }
+        responses++;
         first.complete(bytes);
     }
 }

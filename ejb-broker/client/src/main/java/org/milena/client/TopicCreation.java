@@ -71,7 +71,8 @@ final class TopicCreation {
     }
 
     private static ClientException refused(TopicDefinition definition, String reason, Errors error) {
-        return ClientException.of("Topic " + definition.name() + " can't be made as it is declared: " + reason + " (" + error + ")", error);
+        return ClientException.of("Topic " + definition.name() + " can't be made as it is declared: " + reason + " (" + error + ")", error,
+                Needs.toCreate(definition.name()));
     }
 
     private TopicDifferences differences(TopicDefinition definition, MetadataResponseTopic there, MetadataResponseBroker broker, Deadline deadline)

@@ -149,7 +149,8 @@ public final class Transaction implements BatchOwner {
                     id.ended(new ProducerIdentity(answer.producerId(), answer.producerEpoch()));
                     return null;
                 }
-                throw ClientException.of((commit ? "The commit" : "The rollback") + " was refused with " + error + ": " + error.message(), error);
+                throw ClientException.of((commit ? "The commit" : "The rollback") + " was refused with " + error + ": " + error.message(), error,
+                        Needs.UNKNOWN.inTransaction(id.name()));
             } catch (ClientException e) {
                 unanswered |= e.outcomeUnknown();
                 failure = e.orBefore(failure);

@@ -92,7 +92,8 @@ public final class TransactionalId {
                 throw ClientException.of("The broker's transaction.max.timeout.ms allows no transaction of " + timeout + " ms", error);
             }
             if (error != Errors.NONE) {
-                throw ClientException.of("No producer id for transactional id " + name + ": " + error.message(), error);
+                throw ClientException.of("No producer id for transactional id " + name + ": " + error.message(), error,
+                        Needs.UNKNOWN.inTransaction(name));
             }
             timeoutMs = timeout;
             return new ProducerIdentity(answer.producerId(), answer.producerEpoch());

@@ -1,5 +1,6 @@
 package org.milena.tools.transactions;
 
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -9,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.milena.client.security.SecurityConfig;
 
 /**
  * What the operator has typed.
@@ -19,9 +21,10 @@ import java.util.regex.Pattern;
  * @param transactionalId null: of any
  * @param confirmed       without being asked
  * @param timeoutMs       how long to ask again while brokers say that they can't say yet
+ * @param security        from {@code --command-config}
  */
 record Arguments(Command command, List<HostPort> bootstrap, String xid, String resourceManager, String transactionalId, boolean confirmed,
-                 int timeoutMs) {
+                 int timeoutMs, SecurityConfig security) {
 
     enum Command {
         HELP, LIST, DESCRIBE, COMMIT, ROLLBACK, FORGET;
@@ -55,6 +58,7 @@ record Arguments(Command command, List<HostPort> bootstrap, String xid, String r
             rollback   rolls it back likewise
             forget     takes away the memory of such a decision, which its transaction manager, if it lived, would do
 
+            --command-config FILE    a Kafka client's properties file with security.protocol, ssl.* and sasl.*
             --xid XID                the branch, as list and the broker's log write it: format:global id:qualifier, in hexadecimal digits
             --resource-manager NAME  only branches of this resource manager
             --transactional-id ID    only the branch of this transactional id
@@ -64,7 +68,8 @@ record Arguments(Command command, List<HostPort> bootstrap, String xid, String r
 
             Exit code: 0 done, 1 not done.""";
 
-    private static final Set<String> WITH_VALUE = Set.of("--bootstrap-server", "--xid", "--resource-manager", "--transactional-id", "--timeout-ms");
+    private static final Set<String> WITH_VALUE = Set.of("--bootstrap-server", "--xid", "--resource-manager", "--transactional-id", "--timeout-ms",
+            "--command-config");
     private static final Pattern XID = Pattern.compile("-?\\d{1,10}:([0-9a-f]{2}){1,64}:([0-9a-f]{2}){0,64}");
     private static final int PATIENCE_MS = 30_000;
 
@@ -91,7 +96,7 @@ record Arguments(Command command, List<HostPort> bootstrap, String xid, String r
             }
             check(options.put(name, value) == null, name + " is given twice");
         }
-        return options.containsKey("--help") ? new Arguments(Command.HELP, List.of(), null, null, null, false, 0) : parse(words, options);
+        return options.containsKey("--help") ? new Arguments(Command.HELP, List.of(), null, null, null, false, 0, null) : parse(words, options);
     }
 
     private static Arguments parse(List<String> words, Map<String, String> options) throws ToolException {
@@ -106,7 +111,18 @@ record Arguments(Command command, List<HostPort> bootstrap, String xid, String r
         }
         check(xid != null || !command.changesSomething(), command.word() + " needs --xid");
         return new Arguments(command, bootstrap(options.get("--bootstrap-server")), xid, options.get("--resource-manager"),
-                options.get("--transactional-id"), options.containsKey("--yes"), timeout(options.get("--timeout-ms")));
+                options.get("--transactional-id"), options.containsKey("--yes"), timeout(options.get("--timeout-ms")),
+                security(options.get("--command-config")));
+    }
+
+    private static SecurityConfig security(String file) throws ToolException {
+        try {
+            SecurityConfig security = file == null ? SecurityConfig.PLAINTEXT : SecurityConfig.of(SecurityConfig.read(Path.of(file)));
+            security.verify();
+            return security;
+        } catch (IllegalArgumentException e) {
+            throw new ToolException("--command-config: " + e.getMessage());
+        }
     }
 
     private static Command command(String word) throws ToolException {

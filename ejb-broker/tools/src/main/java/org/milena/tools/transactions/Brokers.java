@@ -23,6 +23,7 @@ import org.milena.client.ClientConfig;
 import org.milena.client.ClientException;
 import org.milena.client.Endpoint;
 import org.milena.client.SocketIo;
+import org.milena.client.security.SecurityConfig;
 import org.milena.protocol.ClientSoftware;
 import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.schema.XaAdminSchemas.Action;
@@ -34,15 +35,17 @@ final class Brokers implements AutoCloseable {
 
     private static final short FIND_COORDINATOR_VERSION = 4;
     private static final long RETRY_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final String SECURITY_HINT = ". A listener also closes the connection if security.protocol in --command-config does not match it";
 
     private final List<HostPort> bootstrap;
     private final ClientConfig config;
-    private final SocketIo sockets = new SocketIo(List.of(), task -> new Thread(task, "milena-transactions-io").start());
+    private final SocketIo sockets;
 
     /** @param timeoutMs for each response, and for the retries of a request that a broker cannot serve yet */
-    Brokers(List<HostPort> bootstrap, int timeoutMs) {
+    Brokers(List<HostPort> bootstrap, int timeoutMs, SecurityConfig security) {
         ClientConfig defaults = ClientConfig.DEFAULT;
         this.bootstrap = bootstrap;
+        this.sockets = new SocketIo(List.of(), task -> new Thread(task, "milena-transactions-io").start(), security);
         this.config = new ClientConfig(ClientSoftware.TRANSACTIONS_TOOL.softwareName(), timeoutMs, timeoutMs, defaults.retryBackoffMs(),
                 defaults.metadataMaxAgeMs(), defaults.maxRequestBytes());
     }
@@ -120,7 +123,7 @@ final class Brokers implements AutoCloseable {
         } catch (ClientException | RuntimeException e) {
             Throwable cause = rootCause(e);
             throw new ToolException(address(broker) + (cause instanceof RuntimeException ? " gave an answer that can't be read: " + cause
-                    : " gave no answer: " + describe(cause) + ". Look with list what has happened"));
+                    : " gave no answer: " + describe(cause) + ". Look with list what has happened" + SECURITY_HINT));
         }
     }
 
@@ -130,11 +133,14 @@ final class Brokers implements AutoCloseable {
             broker = AdminConnection.open(sockets, new Endpoint(Endpoint.UNKNOWN, address.host(), address.port()), ClientSoftware.TRANSACTIONS_TOOL,
                     config);
         } catch (ClientException e) {
+            if (e.isAccessFailure()) {
+                throw new ToolException(e.getMessage());
+            }
             Throwable cause = rootCause(e);
             boolean unreachable = cause instanceof ConnectException || cause instanceof NoRouteToHostException
                     || cause instanceof UnknownHostException || cause instanceof TimeoutException;
             throw new ToolException(unreachable ? "Can't connect to " + address + ": " + describe(cause)
-                    : address + " is no broker: it does not answer in Kafka's protocol");
+                    : address + " is no broker: it does not answer in Kafka's protocol" + SECURITY_HINT);
         }
         if (!broker.serves(PrivateApiKey.OPERATE_XA_BRANCHES)) {
             broker.close();

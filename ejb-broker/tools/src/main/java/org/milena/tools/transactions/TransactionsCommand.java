@@ -51,7 +51,7 @@ public final class TransactionsCommand {
     }
 
     private static Brokers brokers(Arguments wanted) {
-        return new Brokers(wanted.bootstrap(), wanted.timeoutMs());
+        return new Brokers(wanted.bootstrap(), wanted.timeoutMs(), wanted.security());
     }
 
     private static int complete(Arguments wanted, Action action, WaitingBranch branch) throws ToolException {

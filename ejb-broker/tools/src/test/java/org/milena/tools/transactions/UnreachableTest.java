@@ -23,6 +23,8 @@ import org.milena.protocol.PrivateApiKey;
 /** Somebody else at the address, or nobody; or a broker that can't say. */
 class UnreachableTest {
 
+    private static final String HINT = " A listener also closes the connection if security.protocol in --command-config does not match it.\n";
+
     /** Serves one connection. */
     private interface Peer {
         void serve(DataInputStream in, OutputStream out) throws IOException;
@@ -94,9 +96,9 @@ class UnreachableTest {
         assertThat(complaint((in, out) -> {
             in.readFully(new byte[in.readInt()]);
             out.write("HTTP/1.1 400 Bad Request\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
-        })).isEqualTo("ADDRESS is no broker: it does not answer in Kafka's protocol.\n");
+        })).isEqualTo("ADDRESS is no broker: it does not answer in Kafka's protocol." + HINT);
         assertThat(complaint((in, out) -> in.readFully(new byte[in.readInt()]))).as("it hangs up")
-                .isEqualTo("ADDRESS is no broker: it does not answer in Kafka's protocol.\n");
+                .isEqualTo("ADDRESS is no broker: it does not answer in Kafka's protocol." + HINT);
     }
 
     @Test
@@ -117,7 +119,7 @@ class UnreachableTest {
         assertThat(complaint((in, out) -> {
             answer(in, out, versions(PrivateApiKey.OPERATE_XA_BRANCHES.id()));
             in.readFully(new byte[in.readInt()]);
-        })).isEqualTo("ADDRESS gave no answer: the connection was closed. Look with list what has happened.\n");
+        })).isEqualTo("ADDRESS gave no answer: the connection was closed. Look with list what has happened." + HINT);
     }
 
     @Test

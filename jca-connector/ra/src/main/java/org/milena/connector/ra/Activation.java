@@ -3,6 +3,7 @@ package org.milena.connector.ra;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,8 +11,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.apache.kafka.common.TopicIdPartition;
 import org.milena.client.Cluster;
 import org.milena.client.GroupConsumer;
+import org.milena.client.GroupOffset;
 import org.milena.client.PartitionFeed;
 import org.milena.client.UndecidedBranch;
 
@@ -39,6 +42,8 @@ final class Activation implements Runnable, GroupConsumer.Listener {
     private final CountDownLatch ended = new CountDownLatch(1);
     /** Those whose turn was long ago first. */
     private final Map<PartitionFeed, Slot> slots = new LinkedHashMap<>();
+    /** Where deliveries stood when their partitions were lost for lack of access. */
+    private final Map<TopicIdPartition, GroupOffset> interrupted = new HashMap<>();
     private volatile boolean stopping;
     private volatile boolean paused;
     private volatile int partitions;
@@ -173,6 +178,10 @@ final class Activation implements Runnable, GroupConsumer.Listener {
     public void assigned(PartitionFeed feed) {
         Slot slot = new Slot(new PartitionDelivery(feed, shared));
         synchronized (this) {
+            GroupOffset released = interrupted.remove(feed.topicPartition());
+            if (released != null) {
+                slot.delivery.resume(released);
+            }
             for (Slot other : slots.values()) {
                 if (other.busy && other.delivery.feed().toString().equals(feed.toString())) {
                     slot.before = other;
@@ -205,8 +214,12 @@ final class Activation implements Runnable, GroupConsumer.Listener {
     }
 
     private synchronized void remove(PartitionFeed feed) {
-        if (slots.remove(feed) != null) {
+        Slot slot = slots.remove(feed);
+        if (slot != null) {
             partitions--;
+            if (feed.isLostForAccess()) {
+                interrupted.put(feed.topicPartition(), slot.delivery.released());
+            }
         }
     }
 

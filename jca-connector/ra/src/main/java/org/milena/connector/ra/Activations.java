@@ -21,6 +21,7 @@ import org.milena.client.ClientException;
 import org.milena.client.Cluster;
 import org.milena.client.ResourceManager;
 import org.milena.client.UndecidedBranch;
+import org.milena.client.security.SecurityConfig;
 
 /** The message-driven beans of this resource adapter. Thread-safe. */
 final class Activations implements AutoCloseable {
@@ -37,8 +38,8 @@ final class Activations implements AutoCloseable {
     }
 
     /** With everything that ends with it. */
-    private record Running(Activation activation, Clients.Lease client, Cluster fetching, Deserialization deserialization, ObjectName control)
-            implements AutoCloseable {
+    private record Running(Activation activation, Clients.Lease client, Cluster fetching, Deserialization deserialization, ObjectName control,
+                           boolean recovers) implements AutoCloseable {
 
         @Override
         public void close() {
@@ -179,7 +180,7 @@ final class Activations implements AutoCloseable {
     }
 
     private synchronized ActivationSpec[] specs() {
-        return running.keySet().stream().map(Key::spec).toArray(ActivationSpec[]::new);
+        return running.entrySet().stream().filter(each -> each.getValue().recovers).map(each -> each.getKey().spec).toArray(ActivationSpec[]::new);
     }
 
     private XAResource[] named() throws ResourceException {
@@ -220,7 +221,9 @@ final class Activations implements AutoCloseable {
             Activation activation = new Activation(config, client.cluster(), fetching, threads, application, deliverings,
                     new PartitionDelivery.Shared(config, new DeadLetters(config, client), deserialization));
             threads.execute(activation);
-            return new Running(activation, client, fetching, deserialization, register(factory, activation));
+            // The identity of a bean without transactions need not have the right to recover.
+            boolean recovers = endpoints.isTransacted() || config.client().security().equals(SecurityConfig.PLAINTEXT);
+            return new Running(activation, client, fetching, deserialization, register(factory, activation), recovers);
         } catch (ResourceException | RuntimeException | Error e) {
             client.close();
             throw e;

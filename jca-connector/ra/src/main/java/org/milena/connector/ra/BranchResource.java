@@ -88,12 +88,22 @@ class BranchResource implements XAResource {
 
     @Override
     public int prepare(Xid xid) throws XAException {
-        return manager.prepare(cluster, xid);
+        try {
+            return manager.prepare(cluster, xid);
+        } catch (XAException e) {
+            AccessFailures.report(e);
+            throw e;
+        }
     }
 
     @Override
     public void commit(Xid xid, boolean onePhase) throws XAException {
-        manager.commit(cluster, xid, onePhase);
+        try {
+            manager.commit(cluster, xid, onePhase);
+        } catch (XAException e) {
+            AccessFailures.report(e);
+            throw e;
+        }
     }
 
     @Override
@@ -112,7 +122,7 @@ class BranchResource implements XAResource {
         if ((flags & ~(TMSTARTRSCAN | TMENDRSCAN)) != 0) {
             throw failure(XAException.XAER_INVAL, "Nothing can be recovered with flags " + flags);
         }
-        return (flags & TMSTARTRSCAN) != 0 ? manager.recover(cluster) : new Xid[0];
+        return (flags & TMSTARTRSCAN) != 0 ? PayaraDecisions.keepDuring(() -> manager.recover(cluster)) : new Xid[0];
     }
 
     /** They share branches. Another adapter's connections, of another deployment, have branches of their own. */

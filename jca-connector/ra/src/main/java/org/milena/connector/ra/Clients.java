@@ -57,7 +57,7 @@ final class Clients implements AutoCloseable {
 
     private Shared start(ClientSettings settings) {
         List<Endpoint> bootstrap = settings.bootstrapServers() == null ? List.of() : Endpoint.parse(settings.bootstrapServers());
-        SocketIo sockets = new SocketIo(bootstrap, threads);
+        SocketIo sockets = new SocketIo(bootstrap, threads, settings.security());
         Dialer dialer = settings.bootstrapServers() == null ? new InVm(new LocalBroker(), sockets) : sockets;
         return new Shared(dialer, cluster(dialer, settings), sockets);
     }
@@ -132,6 +132,11 @@ final class Clients implements AutoCloseable {
         /** Nobody else's while this is open. */
         String transactionalId() {
             return settings.config().clientId() + "-" + shared.incarnation + "-" + number;
+        }
+
+        /** Empty unless the client logs in with a password. */
+        String userName() {
+            return settings.security().userName();
         }
 
         Cluster cluster() {

@@ -29,7 +29,7 @@ public class DeclaredTopic implements MilenaTopic, ResourceAdapterAssociation, R
     private String partitions;
     private String replicationFactor;
     private String configs;
-    private String bootstrapServers;
+    private final ConnectionProperties connection = new ConnectionProperties();
 
     /** As a server sets its properties. */
     static DeclaredTopic of(Map<String, String> properties) {
@@ -39,6 +39,7 @@ public class DeclaredTopic implements MilenaTopic, ResourceAdapterAssociation, R
         declared.setReplicationFactor(properties.get("replicationFactor"));
         declared.setConfigs(properties.get("configs"));
         declared.setBootstrapServers(properties.get("bootstrapServers"));
+        declared.setClientConfigFile(properties.get("clientConfigFile"));
         return declared;
     }
 
@@ -52,7 +53,7 @@ public class DeclaredTopic implements MilenaTopic, ResourceAdapterAssociation, R
     public void setResourceAdapter(ResourceAdapter resourceAdapter) throws ResourceException {
         adapter = resourceAdapter;
         try {
-            TopicDeclaration.declare((MilenaResourceAdapter) adapter, ServerDefaults.bootstrapServers(bootstrapServers), definition());
+            TopicDeclaration.declare((MilenaResourceAdapter) adapter, connection.access(adapter).requireCredentials(), definition());
         } catch (IllegalArgumentException e) {
             throw new InvalidPropertyException(e.getMessage(), e);
         }
@@ -141,10 +142,18 @@ public class DeclaredTopic implements MilenaTopic, ResourceAdapterAssociation, R
     }
 
     public String getBootstrapServers() {
-        return bootstrapServers;
+        return connection.getBootstrapServers();
     }
 
     public void setBootstrapServers(String value) {
-        bootstrapServers = RecordActivationSpec.orBefore(value, null);
+        connection.setBootstrapServers(value);
+    }
+
+    public String getClientConfigFile() {
+        return connection.getClientConfigFile();
+    }
+
+    public void setClientConfigFile(String value) {
+        connection.setClientConfigFile(value);
     }
 }

@@ -9,7 +9,7 @@ import java.lang.reflect.Proxy;
 /**
  * Has WildFly's recovery manager ask a pool's broker for branches in doubt. IronJacamar, WildFly's connector container, does so by itself only for
  * pools that have a recovery user in the server's configuration (else IJ020016), which those of a {@code @ConnectionFactoryDefinition} can't
- * have; this adapter knows no users. So it is told here what it would have told itself, by reflection: its classes are not there at compile time.
+ * have. So it is told here what it would have told itself, by reflection: its classes are not there at compile time.
  */
 final class IronJacamarRecovery implements AutoCloseable {
 
@@ -54,8 +54,12 @@ final class IronJacamarRecovery implements AutoCloseable {
         Method create = integrationType.getMethod("createXAResourceRecovery", ManagedConnectionFactory.class, Boolean.class, Boolean.class, Boolean.class,
                 String.class, String.class, String.class, classes.loadClass(SPI + "security.SubjectFactory"), plugin,
                 classes.loadClass(SPI + "transaction.XAResourceStatistics"));
+        // Recovery signs on as the pool does. IronJacamar insists on a subject, so a pool without sign-on gets an empty user, which SignOn ignores.
+        Object securityDomain = get(pool, "getSecurityDomain");
+        Object subjects = securityDomain == null ? null : get(pool, "getSubjectFactory");
+        String noUser = subjects == null ? "" : null;
         Object created = create.invoke(integration, factory, get(pool, "getPadXid"), get(pool, "getIsSameRMOverride"), get(pool, "getWrapXAResource"),
-                "milena", "milena", null, null, classes.loadClass(VALIDATING_PLUGIN).getConstructor().newInstance(), null);
+                noUser, noUser, securityDomain, subjects, classes.loadClass(VALIDATING_PLUGIN).getConstructor().newInstance(), null);
         IronJacamarRecovery recovery = new IronJacamarRecovery(registry, created, named(created, pool), classes);
         recovery.tell("addXAResourceRecovery");
         return recovery;

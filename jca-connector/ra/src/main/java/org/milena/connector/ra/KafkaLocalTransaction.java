@@ -59,6 +59,7 @@ final class KafkaLocalTransaction implements LocalTransaction {
         try {
             ending.commit();
         } catch (ClientException e) {
+            AccessFailures.report(e);
             if (!e.outcomeUnknown()) {
                 throw new LocalTransactionException(e.getMessage(), e);
             }

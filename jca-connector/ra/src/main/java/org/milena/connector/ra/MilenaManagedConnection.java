@@ -11,6 +11,7 @@ import jakarta.resource.spi.ManagedConnection;
 import jakarta.resource.spi.ManagedConnectionMetaData;
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -37,6 +38,8 @@ final class MilenaManagedConnection implements ManagedConnection {
     private static final int XA_CHECK_MS = 5_000;
 
     private final Clients.Lease client;
+    private final SignOn signOn;
+    private final String userName;
     private final Producer producer;
     private final Set<ConnectionHandle> handles = ConcurrentHashMap.newKeySet();
     private final List<ConnectionEventListener> listeners = new CopyOnWriteArrayList<>();
@@ -46,11 +49,14 @@ final class MilenaManagedConnection implements ManagedConnection {
     private PrintWriter log;
 
     /**
+     * @param signOn               null if the factory's own identity is used
      * @param manager              whose branches it takes part in; null: it takes part in none
      * @param transactionTimeoutMs {@code transaction.timeout.ms}
      */
-    MilenaManagedConnection(Clients.Lease client, ResourceManager manager, int transactionTimeoutMs) {
+    MilenaManagedConnection(Clients.Lease client, SignOn signOn, ResourceManager manager, int transactionTimeoutMs) {
         this.client = client;
+        this.signOn = signOn;
+        this.userName = client.userName();
         this.producer = new Producer(client.cluster());
         TransactionalId id = new TransactionalId(client.transactionalId());
         this.local = new KafkaLocalTransaction(this, () -> new Transaction(client.cluster(), id, transactionTimeoutMs));
@@ -111,6 +117,7 @@ final class MilenaManagedConnection implements ManagedConnection {
      * within a transaction it is needed to roll back, and clean after that.
      */
     private MilenaException told(ConnectionHandle handle, ClientException e) {
+        AccessFailures.report(e);
         String code = e.error() == null ? null : e.error().name();
         MilenaException told = new MilenaException(e.getMessage(), code, e.outcomeUnknown(), e);
         if (transaction() != null || branch() != null) {
@@ -139,6 +146,10 @@ final class MilenaManagedConnection implements ManagedConnection {
 
     boolean isUsable() {
         return usable;
+    }
+
+    boolean isSignedOnAs(SignOn identity) {
+        return Objects.equals(signOn, identity);
     }
 
     /** Finds the classes of the server's connector container. */
@@ -221,7 +232,7 @@ final class MilenaManagedConnection implements ManagedConnection {
 
     @Override
     public ManagedConnectionMetaData getMetaData() {
-        return MetaData.INSTANCE;
+        return new MetaData(userName);
     }
 
     @Override
@@ -234,8 +245,7 @@ final class MilenaManagedConnection implements ManagedConnection {
         log = writer;
     }
 
-    private enum MetaData implements ManagedConnectionMetaData {
-        INSTANCE;
+    private record MetaData(String userName) implements ManagedConnectionMetaData {
 
         @Override
         public String getEISProductName() {
@@ -255,7 +265,7 @@ final class MilenaManagedConnection implements ManagedConnection {
 
         @Override
         public String getUserName() {
-            return "";
+            return userName;
         }
     }
 }

@@ -19,14 +19,18 @@ import org.milena.client.ClientConfig;
 import org.milena.client.ResourceManager;
 
 /** A connection factory's configuration, by properties with Kafka's names in Java's spelling; the server makes the pool around it. */
-public class MilenaManagedConnectionFactory implements ManagedConnectionFactory, ValidatingManagedConnectionFactory,
-        ResourceAdapterAssociation {
+public class MilenaManagedConnectionFactory extends ConnectionProperties
+        implements ManagedConnectionFactory, ValidatingManagedConnectionFactory, ResourceAdapterAssociation {
 
     private static final long serialVersionUID = 1L;
 
+    private static final System.Logger LOG = System.getLogger(MilenaManagedConnectionFactory.class.getName());
+
     private transient MilenaResourceAdapter adapter;
+    private transient volatile boolean warnedOfUnusedSignOn;
+    /** Payara creates a connection factory for each injection, and keystores are slow to load. */
+    private transient volatile boolean verified;
     private transient PrintWriter log;
-    private String bootstrapServers;
     private String clientId = ClientSettings.DEFAULT_CLIENT_ID;
     private Integer requestTimeoutMs = ClientConfig.DEFAULT.requestTimeoutMs();
     private Integer deliveryTimeoutMs = ClientConfig.DEFAULT.deliveryTimeoutMs();
@@ -38,11 +42,23 @@ public class MilenaManagedConnectionFactory implements ManagedConnectionFactory,
 
     @Override
     public Object createConnectionFactory(ConnectionManager manager) throws ResourceException {
+        verifySecurity();
         PayaraTopics.ofSender(manager, adapter);
         if (adapter != null) {
             adapter.closeAtStop(IronJacamarRecovery.of(manager, this));
         }
         return new ConnectionFactoryHandle(this, manager);
+    }
+
+    private void verifySecurity() throws InvalidPropertyException {
+        try {
+            if (!verified) {
+                access(adapter).security().verify();
+                verified = true;
+            }
+        } catch (IllegalArgumentException e) {
+            throw new InvalidPropertyException(e.getMessage(), e);
+        }
     }
 
     @Override
@@ -56,23 +72,38 @@ public class MilenaManagedConnectionFactory implements ManagedConnectionFactory,
         if (clients == null) {
             throw new ResourceAllocationException("Milena's resource adapter is not started");
         }
-        ClientSettings settings;
-        ResourceManager manager;
         try {
-            settings = settings();
-            manager = manager(settings.bootstrapServers());
+            SignOn signOn = SignOn.of(subject, this);
+            ClientSettings settings = settings(signOn);
+            ResourceManager manager = manager(settings.bootstrapServers());
+            return new MilenaManagedConnection(clients.acquire(settings), signOn, manager, transactionTimeoutMs);
         } catch (IllegalArgumentException e) {
             throw new InvalidPropertyException(e.getMessage(), e);
         }
-        return new MilenaManagedConnection(clients.acquire(settings), manager, transactionTimeoutMs);
     }
 
-    private ClientSettings settings() {
+    private ClientSettings settings(SignOn signOn) {
         if (transactionTimeoutMs < 1) {
             throw new IllegalArgumentException("transactionTimeoutMs must be at least 1, not " + transactionTimeoutMs);
         }
-        return new ClientSettings(ServerDefaults.bootstrapServers(bootstrapServers),
-                new ClientConfig(clientId, requestTimeoutMs, deliveryTimeoutMs, retryBackoffMs, metadataMaxAgeMs, maxRequestSize));
+        return signedOn(access(adapter), signOn)
+                .with(new ClientConfig(clientId, requestTimeoutMs, deliveryTimeoutMs, retryBackoffMs, metadataMaxAgeMs, maxRequestSize));
+    }
+
+    /** Without SASL the container's identity is no error: a pool on WildFly may have a recovery user only to enable recovery. */
+    private BrokerAccess signedOn(BrokerAccess access, SignOn signOn) {
+        if (signOn == null) {
+            return access;
+        }
+        if (access.security().usesSasl()) {
+            return new BrokerAccess(access.bootstrapServers(), access.security().withPassword(signOn.userName(), signOn.password()));
+        }
+        if (!warnedOfUnusedSignOn) {
+            warnedOfUnusedSignOn = true;
+            LOG.log(System.Logger.Level.WARNING, "The container signs on as " + signOn + ", but this connection factory does not log in, so the broker"
+                    + " does not see that user. Set bootstrapServers, securityProtocol and saslMechanism, or remove the credentials");
+        }
+        return access;
     }
 
     /** Null: nobody has said a name. @param servers null: the broker in this server */
@@ -82,12 +113,13 @@ public class MilenaManagedConnectionFactory implements ManagedConnectionFactory,
         return name == null ? null : ResourceManagers.of(servers, name);
     }
 
-    /** Any free one will do: they differ in nothing that an application can ask for. */
+    /** Any free connection of the same identity will do. A connection never changes its identity. */
     @Override
     @SuppressWarnings("rawtypes")
     public ManagedConnection matchManagedConnections(Set candidates, Subject subject, ConnectionRequestInfo info) {
+        SignOn signOn = SignOn.of(subject, this);
         for (Object candidate : candidates) {
-            if (candidate instanceof MilenaManagedConnection connection && connection.isUsable()) {
+            if (candidate instanceof MilenaManagedConnection connection && connection.isUsable() && connection.isSignedOnAs(signOn)) {
                 return connection;
             }
         }
@@ -123,15 +155,6 @@ public class MilenaManagedConnectionFactory implements ManagedConnectionFactory,
     }
 
     // ---- configuration
-
-    public String getBootstrapServers() {
-        return bootstrapServers;
-    }
-
-    /** Empty: the server's default, else the broker in this server. */
-    public void setBootstrapServers(String servers) {
-        bootstrapServers = servers == null || servers.isBlank() ? null : servers;
-    }
 
     public String getClientId() {
         return clientId;
@@ -202,7 +225,7 @@ public class MilenaManagedConnectionFactory implements ManagedConnectionFactory,
     @Override
     public boolean equals(Object other) {
         return other instanceof MilenaManagedConnectionFactory that && adapter == that.adapter
-                && Objects.equals(bootstrapServers, that.bootstrapServers) && Objects.equals(clientId, that.clientId)
+                && hasSameConnectionProperties(that) && Objects.equals(clientId, that.clientId)
                 && Objects.equals(requestTimeoutMs, that.requestTimeoutMs) && Objects.equals(deliveryTimeoutMs, that.deliveryTimeoutMs)
                 && Objects.equals(retryBackoffMs, that.retryBackoffMs) && Objects.equals(metadataMaxAgeMs, that.metadataMaxAgeMs)
                 && Objects.equals(transactionTimeoutMs, that.transactionTimeoutMs)
@@ -211,6 +234,6 @@ public class MilenaManagedConnectionFactory implements ManagedConnectionFactory,
 
     @Override
     public int hashCode() {
-        return Objects.hash(bootstrapServers, clientId);
+        return Objects.hash(getBootstrapServers(), clientId);
     }
 }

@@ -13,7 +13,9 @@ import java.util.concurrent.Executor;
 import javax.transaction.xa.XAResource;
 
 /** The resource adapter as the server sees it: gives clients and message-driven beans threads, and ends what is left at its end. */
-public class MilenaResourceAdapter implements ResourceAdapter {
+public class MilenaResourceAdapter extends ConnectionProperties implements ResourceAdapter {
+
+    private static final long serialVersionUID = 1L;
 
     private final transient OwnThreads threads;
     private transient volatile Clients clients;
@@ -114,7 +116,7 @@ public class MilenaResourceAdapter implements ResourceAdapter {
         return started.recoverable(specs);
     }
 
-    /** By identity: a server has one instance for each archive, none of them configured. */
+    /** By identity: each instance has its own threads and clients. */
     @Override
     public boolean equals(Object other) {
         return this == other;

@@ -57,6 +57,8 @@ final class PartitionDelivery {
     private boolean condemned;
     private Throwable cause;
     private int prevented;
+    /** The access failure that was last logged, until a delivery succeeds. */
+    private String accessFailure;
     private volatile long waitUntil = System.nanoTime();
 
     PartitionDelivery(PartitionFeed feed, Shared shared) {
@@ -75,6 +77,25 @@ final class PartitionDelivery {
         singly = note.held() && config.isBatch() ? Math.max(note.singly(), config.batch()) : note.singly();
         noted = false;
         owing = !feed.hadOffset(); // what comes from now on is not to be missed, whatever auto.offset.reset says the next time
+    }
+
+    /** What the group would have been told if this member had released the partition. */
+    GroupOffset released() {
+        return here(false);
+    }
+
+    /**
+     * Withdraws the attempt that a takeover counts, if this member itself lost the partition for lack of access. Another member that had begun a
+     * delivery meanwhile would have committed a higher count.
+     *
+     * @param released of the delivery that was lost
+     */
+    void resume(GroupOffset released) {
+        DeliveryNote known = DeliveryNote.parse(released.metadata());
+        if (released.offset() == position && DeliveryNote.parse(start.metadata()).attempts() <= known.attempts()) {
+            attempts = known.attempts();
+            singly = known.singly();
+        }
     }
 
     PartitionFeed feed() {
@@ -179,7 +200,7 @@ final class PartitionDelivery {
             }
         }
         GroupOffset next = after(records.size(), records.get(records.size() - 1).record());
-        Outcome outcome = delivering.deliver(feed, records, next);
+        Outcome outcome = AccessFailures.excuse(() -> delivering.deliver(feed, records, next));
         switch (outcome.kind()) {
             case DONE -> goOn(next, true);
             case NOT_COMMITTED -> {
@@ -214,6 +235,10 @@ final class PartitionDelivery {
         singly = note.singly();
         noted = committed;
         owing = !committed;
+        if (committed && accessFailure != null) {
+            accessFailure = null;
+            LOG.log(Level.INFO, "Delivery of {0} to group {1} has resumed", feed, config.consumer().groupId());
+        }
         condemned = false;
         cause = null;
         prevented = 0;
@@ -290,7 +315,13 @@ final class PartitionDelivery {
     /** Waits without a thread, so that other partitions go on. */
     private void prevented(Throwable why) {
         prevented++;
-        if (!feed.isLost() && prevented == TELL_AFTER) {
+        if (why instanceof ClientException denied && denied.isAccessFailure()) {
+            if (!denied.accessFailure().equals(accessFailure)) {
+                accessFailure = denied.accessFailure();
+                LOG.log(Level.WARNING, "Delivery of " + feed + " to group " + config.consumer().groupId() + " waits at offset " + position
+                        + ". No attempt is counted, and it resumes by itself: " + denied.getMessage());
+            }
+        } else if (!feed.isLost() && prevented == TELL_AFTER) {
             LOG.log(Level.WARNING, feed + " waits, group " + config.consumer().groupId() + " can't go on at offset " + position + ": " + why.getMessage(), why);
         }
         waitFor(Math.min(10_000, (long) config.clientConfig().retryBackoffMs() << Math.min(prevented - 1, 10)));

@@ -40,6 +40,8 @@ final class PromptRecovery implements AutoCloseable {
     private static final int MOST_PASSES = 8;
     /** A question that is not answered has taken some seconds itself. */
     private static final long ASK_AGAIN_MS = 500;
+    /** The broker logs each denial. */
+    private static final long DENIED_PAUSE_MS = 5_000;
 
     private final Passes passes;
     private final Executor threads;
@@ -144,7 +146,7 @@ final class PromptRecovery implements AutoCloseable {
                 if (e.error() == Errors.UNSUPPORTED_VERSION) {
                     return 0;
                 }
-                pause(ASK_AGAIN_MS);
+                pause(e.isAccessFailure() ? DENIED_PAUSE_MS : ASK_AGAIN_MS);
             }
         }
         return 0;

@@ -4,7 +4,6 @@ import jakarta.resource.spi.ActivationSpec;
 import jakarta.resource.spi.InvalidPropertyException;
 import jakarta.resource.spi.ResourceAdapter;
 import java.beans.PropertyDescriptor;
-import java.io.Serializable;
 import java.util.Arrays;
 import java.util.List;
 import org.milena.client.ClientConfig;
@@ -17,7 +16,7 @@ import org.milena.client.OffsetReset;
  *
  * <p>Numbers come as texts: of a property with another type WildFly drops what it can't convert, without a word.
  */
-public class RecordActivationSpec implements ActivationSpec, Serializable {
+public class RecordActivationSpec extends ConnectionProperties implements ActivationSpec {
 
     private static final long serialVersionUID = 1L;
 
@@ -28,7 +27,6 @@ public class RecordActivationSpec implements ActivationSpec, Serializable {
     private static final int MAX_DEAD_LETTER_BYTES = 128 * 1024 * 1024;
 
     private transient ResourceAdapter adapter;
-    private String bootstrapServers;
     private String clientId = ClientSettings.DEFAULT_CLIENT_ID;
     private String requestTimeoutMs = String.valueOf(ClientConfig.DEFAULT.requestTimeoutMs());
     private String deliveryTimeoutMs = String.valueOf(ClientConfig.DEFAULT.deliveryTimeoutMs());
@@ -70,7 +68,8 @@ public class RecordActivationSpec implements ActivationSpec, Serializable {
 
     /** @throws IllegalArgumentException naming the property that is wrong, and what it may be */
     InboundConfig config() {
-        String servers = ServerDefaults.bootstrapServers(bootstrapServers);
+        BrokerAccess access = access(adapter).requireCredentials();
+        String servers = access.bootstrapServers();
         ResourceManagers.check("resourceManager", resourceManager);
         if (deadLetterTopic == null) {
             throw new IllegalArgumentException("deadLetterTopic must be set; deliveryCountLimit=0 keeps records that fail");
@@ -78,7 +77,7 @@ public class RecordActivationSpec implements ActivationSpec, Serializable {
         ClientConfig client = new ClientConfig(clientId, number("requestTimeoutMs", 1, requestTimeoutMs), number("deliveryTimeoutMs", 1, deliveryTimeoutMs),
                 number("retryBackoffMs", 1, retryBackoffMs), number("metadataMaxAgeMs", 1, metadataMaxAgeMs), MAX_DEAD_LETTER_BYTES);
         String name = resourceManager == null ? ResourceManagers.nameOfThisServer(servers != null) : resourceManager;
-        InboundConfig config = new InboundConfig(new ClientSettings(servers, client), consumer(servers != null, name), batchSize(),
+        InboundConfig config = new InboundConfig(access.with(client), consumer(servers != null, name), batchSize(),
                 number("maxConcurrency", 1, maxConcurrency), number("deliveryCountLimit", 0, deliveryCountLimit),
                 number("redeliveryBackoffMs", 0, redeliveryBackoffMs), number("redeliveryBackoffMaxMs", 0, redeliveryBackoffMaxMs), deadLetterTopic,
                 number("transactionTimeoutMs", 1, transactionTimeoutMs), name);
@@ -151,14 +150,6 @@ public class RecordActivationSpec implements ActivationSpec, Serializable {
     }
 
     // ---- configuration
-
-    public String getBootstrapServers() {
-        return bootstrapServers;
-    }
-
-    public void setBootstrapServers(String value) {
-        bootstrapServers = orNull(value);
-    }
 
     public String getClientId() {
         return clientId;

@@ -10,6 +10,7 @@ import org.milena.client.Endpoint;
 final class ServerDefaults {
 
     static final String BOOTSTRAP_SERVERS = "milena.connector.bootstrap.servers";
+    static final String CLIENT_CONFIG_FILE = "milena.connector.client.config.file";
     static final String SERVER_NAME = "milena.connector.server.name";
 
     private ServerDefaults() {
@@ -39,7 +40,7 @@ final class ServerDefaults {
         return name;
     }
 
-    private static String value(String key) {
+    static String value(String key) {
         String property = System.getProperty(key);
         String value = property == null ? System.getenv(key.replace('.', '_').toUpperCase(Locale.ROOT)) : property;
         return value == null || value.isBlank() ? null : value.strip();

@@ -27,6 +27,8 @@ final class TopicDeclaration implements AutoCloseable, Runnable {
     /** A deployment waits so long for a broker. */
     private static final int PATIENCE_MS = 5_000;
     private static final long PAUSE_MS = 500;
+    /** The broker logs each denial. */
+    private static final long DENIED_PAUSE_MS = 5_000;
 
     /** The adapter is in it, since WildFly has one for each declaration: a topic that two applications declare is declared until both are gone. */
     private record Key(MilenaResourceAdapter adapter, String bootstrapServers, TopicDefinition topic) {
@@ -39,27 +41,26 @@ final class TopicDeclaration implements AutoCloseable, Runnable {
     private final Clients.Lease client;
     private final CountDownLatch closed = new CountDownLatch(1);
 
-    private TopicDeclaration(Key key, Executor threads) {
+    private TopicDeclaration(Key key, BrokerAccess access, Executor threads) {
         this.key = key;
         this.clients = new Clients(threads, null, null); // the adapter has none before it is started; nor are there transactions
-        this.client = clients.acquire(new ClientSettings(key.bootstrapServers, ClientConfig.DEFAULT));
+        this.client = clients.acquire(access.with(ClientConfig.DEFAULT));
     }
 
     /**
      * Makes the topic where it is missing. Returns without it where the broker can't be reached, and goes on trying. Payara declares it again with
      * each injection: nothing happens then.
      *
-     * @param bootstrapServers null: the broker in this server
      * @throws ResourceException the broker refuses it
      */
-    static void declare(MilenaResourceAdapter adapter, String bootstrapServers, TopicDefinition topic) throws ResourceException {
-        Key key = new Key(adapter, bootstrapServers, topic);
+    static void declare(MilenaResourceAdapter adapter, BrokerAccess access, TopicDefinition topic) throws ResourceException {
+        Key key = new Key(adapter, access.bootstrapServers(), topic);
         TopicDeclaration declaration;
         synchronized (ALL) {
             if (ALL.containsKey(key)) {
                 return;
             }
-            declaration = new TopicDeclaration(key, adapter.threads());
+            declaration = new TopicDeclaration(key, access, adapter.threads());
             ALL.put(key, declaration);
         }
         declaration.begin();
@@ -95,7 +96,7 @@ final class TopicDeclaration implements AutoCloseable, Runnable {
 
     /** Brokers that are still starting can't hold as many copies as they will. */
     private static boolean isTemporary(ClientException e) {
-        return e.isTemporary() || e.error() == Errors.INVALID_REPLICATION_FACTOR;
+        return e.isTemporary() || e.isAccessFailure() || e.error() == Errors.INVALID_REPLICATION_FACTOR;
     }
 
     private void make() throws ClientException {
@@ -111,12 +112,14 @@ final class TopicDeclaration implements AutoCloseable, Runnable {
     @Override
     public void run() {
         boolean waiting = true;
-        while (waiting && !isClosedAfter(PAUSE_MS)) {
+        long pauseMs = PAUSE_MS;
+        while (waiting && !isClosedAfter(pauseMs)) {
             try {
                 make();
                 waiting = false;
             } catch (ClientException e) {
                 waiting = isTemporary(e);
+                pauseMs = e.isAccessFailure() ? DENIED_PAUSE_MS : PAUSE_MS;
                 if (!waiting && closed.getCount() > 0) {
                     LOG.log(Level.ERROR, e.getMessage() + ". Sends to it fail, and message-driven beans wait for it,"
                             + " until it is made otherwise or declared rightly");

@@ -79,6 +79,10 @@ final class TransactedDelivering implements Delivering {
         if (end == DeliveryResource.End.COMMITTED) {
             return Outcome.DONE;
         }
+        if (branch.timedOutByThrottling()) {
+            return new Outcome(Outcome.Kind.PREVENTED, new IllegalStateException("The transaction timed out while a quota throttled its sends."
+                    + " Raise the quota or the transaction timeout"));
+        }
         if (end == null) {
             return new Outcome(Outcome.Kind.UNKNOWN, atEnd);
         }

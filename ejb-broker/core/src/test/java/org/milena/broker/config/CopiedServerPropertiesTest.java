@@ -79,7 +79,7 @@ class CopiedServerPropertiesTest {
         assertThat(config.advertisedListeners()).containsExactly(new Endpoint("PLAINTEXT", "localhost", 9092));
         assertThat(config.logDirs()).containsExactly(Path.of("/tmp/kraft-combined-logs"));
         assertThat(KeysWithoutEffect.notice(read(KAFKA_4))).contains("These keys of Apache Kafka have no effect in Milena, and may stay: "
-                + "controller.listener.names, controller.quorum.bootstrap.servers, inter.broker.listener.name, "
+                + "controller.listener.names, controller.quorum.bootstrap.servers, "
                 + "process.roles, share.coordinator.state.topic.min.isr, "
                 + "share.coordinator.state.topic.replication.factor");
     }
@@ -130,8 +130,7 @@ class CopiedServerPropertiesTest {
 
     /** Whoever set it would rely on what is not there. */
     @ParameterizedTest
-    @CsvSource({"authorizer.class.name, org.apache.kafka.metadata.authorizer.StandardAuthorizer", "ssl.client.auth, required",
-        "sasl.enabled.mechanisms, PLAIN", "super.users, User:admin", "log.cleaner.enable, false", "remote.log.storage.system.enable, true",
+    @CsvSource({"delegation.token.secret.key, secret", "log.cleaner.enable, false", "remote.log.storage.system.enable, true",
         "create.topic.policy.class.name, Policy", "zokeeper.connect, localhost"})
     void aKeyThatProtectsOrKeepsSomethingIsRefused(String key, String value) throws IOException {
         Map<String, String> file = read(KAFKA_4);

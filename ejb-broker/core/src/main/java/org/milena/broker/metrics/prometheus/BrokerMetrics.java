@@ -7,6 +7,7 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
+import java.util.Map;
 import java.util.function.DoubleSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
@@ -27,6 +28,7 @@ import org.milena.broker.network.ConnectedClient;
 import org.milena.broker.network.EventLoops;
 import org.milena.broker.network.RequestListener;
 import org.milena.broker.network.Server;
+import org.milena.broker.network.tls.TlsListeners;
 import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.replication.TopicCounters;
 import org.milena.broker.replication.TopicMetrics;
@@ -86,6 +88,16 @@ public final class BrokerMetrics implements RequestListener, TopicMetrics, Flush
         registry.register(new ClusterMetrics(brokerId, replicas, members, health, fetchedBytes));
     }
 
+    /** @param encryption by the id of the other broker */
+    public void observeLinks(Supplier<Map<Integer, Boolean>> encryption) {
+        registry.register((MultiCollector) () -> {
+            Snapshots out = new Snapshots();
+            encryption.get().forEach((broker, encrypted) -> out.gauge("milena_inter_broker_link_encrypted",
+                    "1 if this broker's connections to the other broker use TLS", encrypted ? 1 : 0, "peer", String.valueOf(broker)));
+            return out.build();
+        });
+    }
+
     /** Control loops stand for Kafka's network threads, data loops for its request handlers. Call it once the log directories are open. */
     public void observe(EventLoops loops, BrokerClock clock) {
         gauge("kafka_network_socketserver_networkprocessoravgidle_percent", "Share of time, 0 to 1, in which the network threads used no CPU",
@@ -103,6 +115,10 @@ public final class BrokerMetrics implements RequestListener, TopicMetrics, Flush
                     clients.stream().filter(client -> name.equals(client.listener())).count(), "listener", name));
             return out.build();
         });
+    }
+
+    public void observe(TlsListeners tls) {
+        registry.register(new TlsMetrics(tls));
     }
 
     public void observe(SegmentCache cache) {

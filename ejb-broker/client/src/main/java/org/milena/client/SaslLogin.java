@@ -83,7 +83,8 @@ public final class SaslLogin {
             return step.get(deadline.remainingNanos(), TimeUnit.NANOSECONDS);
         } catch (ExecutionException e) {
             Throwable cause = e.getCause();
-            throw failed(broker, cause instanceof HandshakeException ? cause.getMessage() : cause.toString(), Errors.SASL_AUTHENTICATION_FAILED, cause);
+            String reason = cause instanceof HandshakeException ? cause.getMessage() : cause.toString();
+            throw failed(broker, reason, Errors.SASL_AUTHENTICATION_FAILED, cause);
         } catch (TimeoutException | RejectedExecutionException e) {
             throw ClientException.loginPending("The " + mechanism.name() + " credentials for " + broker.endpoint() + " are not ready yet", e);
         } catch (InterruptedException e) {

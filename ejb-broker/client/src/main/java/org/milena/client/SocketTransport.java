@@ -167,7 +167,8 @@ final class SocketTransport implements Transport {
         if (refused != null) {
             fail(refused);
         } else if (channel.isConnected()) {
-            fail(new IOException("The connection to " + endpoint + " broke: " + e.getMessage() + SetupFailures.hint(io.security(), tls, responses), e));
+            String hint = SetupFailures.hint(io.security(), tls, responses);
+            fail(new IOException("The connection to " + endpoint + " broke: " + e.getMessage() + hint, e));
         } else {
             fail(new IOException(endpoint + " can't be reached: " + e.getMessage(), e));
         }

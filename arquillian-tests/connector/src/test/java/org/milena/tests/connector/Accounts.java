@@ -31,6 +31,9 @@ import org.milena.connector.OutboundRecord;
 public class Accounts {
 
     static final String TOPIC = "accounts";
+    /** If this system property names a connection factory, each record also goes through that to {@link #COPIES}. */
+    static final String COPYING_FACTORY = "accounts.copying.factory";
+    static final String COPIES = "account-copies";
 
     @Resource(lookup = "java:app/xa")
     MilenaConnectionFactory milena;
@@ -116,6 +119,12 @@ public class Accounts {
     private void send(String id) throws Exception {
         try (MilenaConnection connection = milena.getConnection()) {
             connection.send(OutboundRecord.to(TOPIC).partition(0).value(id));
+        }
+        String copying = System.getProperty(COPYING_FACTORY);
+        if (copying != null) {
+            try (MilenaConnection connection = InitialContext.<MilenaConnectionFactory>doLookup(copying).getConnection()) {
+                connection.send(OutboundRecord.to(COPIES).partition(0).value(id));
+            }
         }
     }
 

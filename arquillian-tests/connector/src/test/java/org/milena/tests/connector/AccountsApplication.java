@@ -19,11 +19,17 @@ final class AccountsApplication implements AutoCloseable {
     final AppServer server;
     /** Whether the application has a message-driven bean when it is deployed next. */
     private boolean withBookings;
+    private SignedOnPool signedOn;
 
     AccountsApplication(String label, boolean withBookings) throws IOException {
         this.withBookings = withBookings;
         this.server = Servers.dedicated(label);
         server.jvmOptions().add("-XX:SoftRefLRUPolicyMSPerMB=0"); // soft references would keep class loaders until the memory is needed
+    }
+
+    /** Before {@link #install}: the application also sends over SASL_SSL, in a branch of its own. */
+    void addSignedOnPool() throws IOException {
+        signedOn = new SignedOnPool(server, EAR);
     }
 
     /** Its database is on disk when a commit returns, or it would forget what it had promised (rules 21). */
@@ -71,11 +77,12 @@ final class AccountsApplication implements AutoCloseable {
 
     private EnterpriseArchive archive() {
         Class<?>[] beans = withBookings ? new Class<?>[] {Accounts.class, Halt.class, Bookings.class} : new Class<?>[] {Accounts.class, Halt.class};
-        return ShrinkWrap.create(EnterpriseArchive.class, EAR)
+        EnterpriseArchive ear = ShrinkWrap.create(EnterpriseArchive.class, EAR)
                 .addAsModule(Servers.RAR.toFile(), "milena-connector.rar")
                 .addAsModule(ShrinkWrap.create(JavaArchive.class, "accounts-ejb.jar").addClasses(beans)
                         .setManifest(new StringAsset("Dependencies: org.jboss.ironjacamar.impl\n"))) // WildFly's, for Halt
                 .addAsModule(ShrinkWrap.create(WebArchive.class, "accounts.war").addClass(AccountsServlet.class));
+        return signedOn == null ? ear : signedOn.addTo(ear);
     }
 
     void undeploy() throws Exception {

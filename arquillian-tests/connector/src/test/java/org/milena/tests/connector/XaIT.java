@@ -39,13 +39,12 @@ import org.milena.tests.server.Recovery;
 
 /**
  * A topic and a database in one JTA transaction, in an application beside the broker: both or neither, also when the server is halted at whatever
- * point of the protocol.
+ * point of the protocol. Each transaction has a further branch over SASL_SSL, with container-managed sign-on ({@link SignedOnPool}).
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class XaIT {
 
     private static final boolean LONG = Seeds.isLongRun();
-    private static final TopicPartition PARTITION = new TopicPartition(Accounts.TOPIC, 0);
 
     private static AccountsApplication accounts;
     private static AppServer server;
@@ -54,6 +53,7 @@ class XaIT {
     static void start() throws Exception {
         accounts = new AccountsApplication("xa", false);
         server = accounts.server;
+        accounts.addSignedOnPool();
         accounts.install();
         accounts.awaitReady();
     }
@@ -82,16 +82,17 @@ class XaIT {
                 Arguments.of("commit", 1, "topic"), Arguments.of("commit", 1, "database"), Arguments.of("commit", 2, "topic")));
     }
 
-    private static List<String> read(boolean committed) {
+    private static List<String> read(String topic) {
+        TopicPartition partition = new TopicPartition(topic, 0);
         List<String> values = new ArrayList<>();
         try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(Map.of("bootstrap.servers", server.bootstrap(),
-                "isolation.level", committed ? "read_committed" : "read_uncommitted"), new StringDeserializer(), new StringDeserializer())) {
-            consumer.assign(List.of(PARTITION));
-            consumer.seekToBeginning(List.of(PARTITION));
-            long end = consumer.endOffsets(List.of(PARTITION)).get(PARTITION);
-            Wait.until("the end of " + PARTITION, () -> {
+                "isolation.level", "read_committed"), new StringDeserializer(), new StringDeserializer())) {
+            consumer.assign(List.of(partition));
+            consumer.seekToBeginning(List.of(partition));
+            long end = consumer.endOffsets(List.of(partition)).get(partition);
+            Wait.until("the end of " + partition, () -> {
                 consumer.poll(Duration.ofMillis(200)).forEach(r -> values.add(r.value()));
-                return consumer.position(PARTITION) >= end;
+                return consumer.position(partition) >= end;
             });
         }
         return values;
@@ -115,10 +116,11 @@ class XaIT {
     private static void assertBoth(String id, boolean there) throws Exception {
         server.await("the end of all transactions", XaIT::nothingIsOpen);
         List<String> rows = rows();
-        List<String> records = read(true);
+        List<String> records = read(Accounts.TOPIC);
         assertThat(rows.contains(id)).as("row %s of %s", id, rows).isEqualTo(there);
         assertThat(records.stream().filter(id::equals).count()).as("record %s of %s", id, records).isEqualTo(there ? 1 : 0);
         assertThat(new TreeSet<>(records)).as("records are rows").isEqualTo(new TreeSet<>(rows));
+        assertThat(read(Accounts.COPIES)).as("records of the signed-on pool").isEqualTo(records);
     }
 
     @ParameterizedTest
@@ -217,7 +219,7 @@ class XaIT {
     @Order(6)
     void aRecordWithoutATransactionIsSentAtOnce() throws Exception {
         assertThat(accounts.call("id=outside&end=outside").statusCode()).isEqualTo(200);
-        assertThat(read(true)).endsWith("outside");
+        assertThat(read(Accounts.TOPIC)).endsWith("outside");
         assertThat(rows()).doesNotContain("outside");
     }
 }

@@ -18,7 +18,8 @@ record PasswordMechanism(String name, String remedy, Supplier<Exchange> exchange
                 throw new HandshakeException("There are no credentials. " + remedy);
             });
         }
-        SecurityConfig.check(user != null && !user.isEmpty() && password != null && !password.isEmpty(), name + " needs both a user name and a password");
+        SecurityConfig.check(user != null && !user.isEmpty() && password != null && !password.isEmpty(),
+                name + " needs both a user name and a password");
         SecurityConfig.check((user + password).indexOf('\0') < 0, "The user name and the password must not contain a NUL character");
         String remedy = "Check the password of user " + user;
         if (name.equals(SaslKeys.PLAIN)) {

@@ -23,7 +23,8 @@ public final class SetupFailures {
     /** Returns null if the failure may be transient. */
     public static HandshakeException ofTls(Object broker, Exception failure) {
         String remedy = failure instanceof SSLException ? remedy(failure) : null;
-        return remedy == null ? null : new HandshakeException("TLS with " + broker + " failed: " + remedy + " (" + failure.getMessage() + ")", failure);
+        return remedy == null ? null
+                : new HandshakeException("TLS with " + broker + " failed: " + remedy + " (" + failure.getMessage() + ")", failure);
     }
 
     private static String remedy(Throwable failure) {
@@ -59,7 +60,8 @@ public final class SetupFailures {
      */
     public static String hint(SecurityConfig config, TlsChannel tls, long responses) {
         if (responses > 0) {
-            return responses == 1 && !config.usesSasl() ? ". If the listener requires a login, set security.protocol to SASL_SSL or SASL_PLAINTEXT" : "";
+            return responses == 1 && !config.usesSasl()
+                    ? ". If the listener requires a login, set security.protocol to SASL_SSL or SASL_PLAINTEXT" : "";
         }
         if (tls == null) {
             return ". If the listener uses TLS, set security.protocol to SSL or SASL_SSL";

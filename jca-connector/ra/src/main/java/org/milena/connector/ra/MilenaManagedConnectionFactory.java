@@ -100,8 +100,8 @@ public class MilenaManagedConnectionFactory extends ConnectionProperties
         }
         if (!warnedOfUnusedSignOn) {
             warnedOfUnusedSignOn = true;
-            LOG.log(System.Logger.Level.WARNING, "The container signs on as " + signOn + ", but this connection factory does not log in, so the broker"
-                    + " does not see that user. Set bootstrapServers, securityProtocol and saslMechanism, or remove the credentials");
+            LOG.log(System.Logger.Level.WARNING, "The container signs on as " + signOn + ", but this connection factory does not log in, so the"
+                    + " broker does not see that user. Set bootstrapServers, securityProtocol and saslMechanism, or remove the credentials");
         }
         return access;
     }

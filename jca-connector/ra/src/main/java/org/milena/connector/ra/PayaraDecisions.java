@@ -37,8 +37,9 @@ final class PayaraDecisions {
                     throw e;
                 }
                 if (first) {
-                    LOG.log(Level.ERROR, "Payara's transaction recovery waits, because it would otherwise lose commit decisions. It continues when the"
-                            + " broker accepts the connector; to change the connector's credentials, kill the server first: " + refusal.getMessage());
+                    LOG.log(Level.ERROR, "Payara's transaction recovery waits, because it would otherwise lose commit decisions. It continues when"
+                            + " the broker accepts the connector. To change the connector's credentials, kill the server first: "
+                            + refusal.getMessage());
                 }
                 try {
                     TimeUnit.SECONDS.sleep(RETRY_SECONDS);

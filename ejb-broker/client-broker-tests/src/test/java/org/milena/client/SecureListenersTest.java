@@ -37,7 +37,7 @@ class SecureListenersTest {
 
     private static final String PASSWORD = "pässword, of shop";
     private static final String PLAIN_USERS = "org.apache.kafka.common.security.plain.PlainLoginModule required user_root=\"root-secret\";";
-    private static final ClientConfig HASTY = new ClientConfig("c", 30_000, 30_000, 10, 300_000, 1_000_000);
+    private static final ClientConfig CONFIG = new ClientConfig("c", 30_000, 30_000, 10, 300_000, 1_000_000);
     private static final CertificateAuthority AUTHORITY = new CertificateAuthority();
     private static final Map<String, String> ADDRESSES = new HashMap<>();
 
@@ -64,7 +64,8 @@ class SecureListenersTest {
         config.put("listener.name.misnamed.ssl.keystore.location", CertificateAuthority.writePemKeystore(
                 AUTHORITY.issue("CN=other", builder -> builder.addSanDnsName("other.example")), dir.resolve("other.pem")).toString());
         config.put("listener.name.expiring.plain.connections.max.reauth.ms", "1000");
-        List.of("sasl_ssl", "sasl_plaintext", "expiring").forEach(name -> config.put("listener.name." + name + ".plain.sasl.jaas.config", PLAIN_USERS));
+        List.of("sasl_ssl", "sasl_plaintext", "expiring")
+                .forEach(name -> config.put("listener.name." + name + ".plain.sasl.jaas.config", PLAIN_USERS));
         broker = EmbeddedBroker.start(dir.resolve("data"), new InMemoryMetadataStore(), config);
         admin = Admin.create(Map.of("bootstrap.servers", ADDRESSES.get("SASL_PLAINTEXT"), "security.protocol", "SASL_PLAINTEXT",
                 "sasl.mechanism", "PLAIN",
@@ -89,7 +90,7 @@ class SecureListenersTest {
     }
 
     private Cluster client(String listener, Map<String, String> security) {
-        return client(listener, security, HASTY);
+        return client(listener, security, CONFIG);
     }
 
     private Cluster client(String listener, Map<String, String> security, ClientConfig config) {

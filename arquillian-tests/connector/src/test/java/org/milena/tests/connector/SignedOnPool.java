@@ -26,8 +26,9 @@ final class SignedOnPool {
         CertificateAuthority authority = new CertificateAuthority();
         Path directory = server.directory();
         String address = "127.0.0.1:" + Ports.reserve();
+        Path keystore = CertificateAuthority.writePemKeystore(authority.issue("CN=broker"), directory.resolve("broker.pem"));
         server.config().putAll(Map.of("listeners", "PLAINTEXT://" + server.bootstrap() + ",SASL_SSL://" + address, "ssl.keystore.type", "PEM",
-                "ssl.keystore.location", CertificateAuthority.writePemKeystore(authority.issue("CN=broker"), directory.resolve("broker.pem")).toString(),
+                "ssl.keystore.location", keystore.toString(),
                 "sasl.enabled.mechanisms", "PLAIN", "listener.name.sasl_ssl.plain.sasl.jaas.config",
                 "org.apache.kafka.common.security.plain.PlainLoginModule required user_%s=\"%s\";".formatted(USER, PASSWORD)));
         clientConfig = Files.writeString(directory.resolve("client.properties"), """

@@ -28,7 +28,8 @@ class CommandConfigTest {
     @Test
     void logsInAsTheFileSays() throws IOException {
         try (EmbeddedBroker broker = EmbeddedBroker.start(dir.resolve("data"), new InMemoryMetadataStore(), Map.of(
-                "listeners", "SASL_PLAINTEXT://127.0.0.1:0", "sasl.enabled.mechanisms", "PLAIN", "milena.acl.mode", "enforce", "super.users", "User:root",
+                "listeners", "SASL_PLAINTEXT://127.0.0.1:0", "sasl.enabled.mechanisms", "PLAIN", "milena.acl.mode", "enforce",
+                "super.users", "User:root",
                 "listener.name.sasl_plaintext.plain.sasl.jaas.config", MODULE + "user_root=\"r-secret\" user_shop=\"s-secret\";"))) {
             assertThat(list(broker, "root", "r-secret").ok()).contains("No branch waits");
             assertThat(list(broker, "root", "wrong-secret").failed()).contains("Check the password of user root").doesNotContain("wrong-secret");

@@ -82,7 +82,8 @@ class SecuredBrokerTest {
         }
         Map<String, AclBinding> acls = Map.of("topic", acl(AclOperation.READ, ResourceType.TOPIC, name),
                 "group", acl(AclOperation.READ, ResourceType.GROUP, "g-" + name), "out", acl(AclOperation.WRITE, ResourceType.TOPIC, name + "-out"),
-                "dlt", acl(AclOperation.WRITE, ResourceType.TOPIC, name + ".DLT"), "name", acl(AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, name),
+                "dlt", acl(AclOperation.WRITE, ResourceType.TOPIC, name + ".DLT"),
+                "name", acl(AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, name),
                 "ids", acl(AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, name + "#"));
         admin.createAcls(acls.values()).all().get();
         return acls;
@@ -241,7 +242,8 @@ class SecuredBrokerTest {
             fixture.deploy((RecordListener<String, String>) record -> counts.add(record.deliveryCount()), true);
             awaitCommit(name, 1);
             revoke(acl);
-            Wait.until("the end of the session", () -> admin.describeConsumerGroups(List.of("g-" + name)).all().get().get("g-" + name).members().isEmpty());
+            Wait.until("the end of the session",
+                    () -> admin.describeConsumerGroups(List.of("g-" + name)).all().get().get("g-" + name).members().isEmpty());
             InboundFixture.send(broker, name, 0, "second");
             grant(acl);
             awaitCommit(name, 2);

@@ -3,12 +3,8 @@ package org.milena.client;
 import java.util.List;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
-import org.apache.kafka.common.message.EndTxnRequestData;
-import org.apache.kafka.common.message.EndTxnResponseData;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.types.Struct;
-import org.apache.kafka.common.record.internal.RecordBatch;
 import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.schema.XaBranchSchemas.Action;
 
@@ -60,7 +56,8 @@ final class BranchRequests {
         Struct request = BranchMessages.request(action, process, branch, acknowledged);
         Deadline patience = Deadline.after(cluster.config().deliveryTimeoutMs());
         try {
-            int code = code(Uninterrupted.ask(patience, () -> repeat(patience, deadline -> askCoordinator(branch.transactionalId(), request, deadline))));
+            Attempt attempt = deadline -> askCoordinator(branch.transactionalId(), request, acknowledged, deadline);
+            int code = code(Uninterrupted.ask(patience, () -> repeat(patience, attempt)));
             accessFailures.ended();
             return new Result(code, null);
         } catch (ClientException e) {
@@ -75,16 +72,21 @@ final class BranchRequests {
 
     /** The same, but only once. @throws ClientException nobody can say now */
     int askOnce(Action action, BranchName branch, Deadline deadline) throws ClientException {
-        return code(askCoordinator(branch.transactionalId(), BranchMessages.request(action, process, branch), deadline));
+        return code(askCoordinator(branch.transactionalId(), BranchMessages.request(action, process, branch), BranchContents.NONE, deadline));
     }
 
     private static int code(BranchMessages.Response response) {
         return response.code() != XAResource.XA_OK ? response.code() : response.branches().get(0).code();
     }
 
-    private BranchMessages.Response askCoordinator(String transactionalId, Struct request, Deadline deadline) throws ClientException {
+    private BranchMessages.Response askCoordinator(String transactionalId, Struct request, BranchContents contents, Deadline deadline)
+            throws ClientException {
         try {
-            return check(send(cluster.transactionCoordinator(transactionalId, deadline), request, deadline));
+            BranchMessages.Response response = send(cluster.transactionCoordinator(transactionalId, deadline), request, deadline);
+            if (response.code() == XAException.XAER_RMFAIL) {
+                new BranchRights(cluster).checkVote(contents, deadline);
+            }
+            return check(response);
         } catch (ClientException e) {
             cluster.forgetTransactionalId(transactionalId); // it may have moved
             throw e;
@@ -174,23 +176,9 @@ final class BranchRequests {
         }
         BranchMessages.Response response = broker.send(PrivateApiKey.XA_BRANCHES, request, BranchMessages::response).await(deadline);
         if (response.code() == XAException.XAER_RMFAIL) {
-            checkAuthorized(broker, deadline);
+            BranchRights.checkName(broker, process.server(), deadline);
         }
         return response;
-    }
-
-    /**
-     * The broker reports a denial as XAER_RMFAIL, like an unavailable coordinator, so that released adapters keep their branches. An EndTxn without
-     * a producer id distinguishes the two: it needs the same ACL, and changes nothing.
-     */
-    private void checkAuthorized(BrokerConnection broker, Deadline deadline) throws ClientException {
-        EndTxnRequestData probe = new EndTxnRequestData().setTransactionalId(process.server()).setProducerId(RecordBatch.NO_PRODUCER_ID)
-                .setProducerEpoch(RecordBatch.NO_PRODUCER_EPOCH);
-        EndTxnResponseData response = (EndTxnResponseData) broker.send(ApiKeys.END_TXN, broker.version(ApiKeys.END_TXN, 5, 5), probe).await(deadline);
-        if (response.errorCode() == Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED.code()) {
-            throw ClientException.of("XA requests of resource manager " + process.server() + " are not authorized",
-                    Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED, Needs.UNKNOWN.inTransaction(process.server()));
-        }
     }
 
     private static BranchMessages.Response check(BranchMessages.Response response) throws ClientException {

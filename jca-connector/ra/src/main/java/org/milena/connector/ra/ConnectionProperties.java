@@ -32,6 +32,18 @@ public class ConnectionProperties implements Serializable {
      * @throws IllegalArgumentException naming what is unknown or contradictory
      */
     final BrokerAccess access(Object adapter) {
+        Map<String, String> config = merged(adapter);
+        return new BrokerAccess(ServerDefaults.bootstrapServers(stripped(config.get(BOOTSTRAP_SERVERS))), SecurityConfig.of(config));
+    }
+
+    /** Checks the security settings, if there are any, and loads the files that they name. */
+    final void verifySecurity(Object adapter) {
+        if (!SecurityConfig.of(merged(adapter)).equals(SecurityConfig.PLAINTEXT)) {
+            access(adapter).security().verify();
+        }
+    }
+
+    private Map<String, String> merged(Object adapter) {
         Map<String, String> config = read(ServerDefaults.value(ServerDefaults.CLIENT_CONFIG_FILE));
         if (ServerDefaults.value(ServerDefaults.BOOTSTRAP_SERVERS) != null) {
             config.remove(BOOTSTRAP_SERVERS); // the system property wins over the server's file
@@ -39,8 +51,7 @@ public class ConnectionProperties implements Serializable {
         if (adapter instanceof ConnectionProperties defaults) {
             config = defaults.over(config);
         }
-        config = over(config);
-        return new BrokerAccess(ServerDefaults.bootstrapServers(stripped(config.get(BOOTSTRAP_SERVERS))), SecurityConfig.of(config));
+        return over(config);
     }
 
     private Map<String, String> over(Map<String, String> inherited) {

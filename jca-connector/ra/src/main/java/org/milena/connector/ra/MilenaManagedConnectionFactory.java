@@ -42,7 +42,7 @@ public class MilenaManagedConnectionFactory extends ConnectionProperties
 
     @Override
     public Object createConnectionFactory(ConnectionManager manager) throws ResourceException {
-        verifySecurity();
+        verifyOnce();
         PayaraTopics.ofSender(manager, adapter);
         if (adapter != null) {
             adapter.closeAtStop(IronJacamarRecovery.of(manager, this));
@@ -50,10 +50,10 @@ public class MilenaManagedConnectionFactory extends ConnectionProperties
         return new ConnectionFactoryHandle(this, manager);
     }
 
-    private void verifySecurity() throws InvalidPropertyException {
+    private void verifyOnce() throws InvalidPropertyException {
         try {
             if (!verified) {
-                access(adapter).security().verify();
+                verifySecurity(adapter);
                 verified = true;
             }
         } catch (IllegalArgumentException e) {

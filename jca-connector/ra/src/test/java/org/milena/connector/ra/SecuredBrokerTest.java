@@ -217,6 +217,26 @@ class SecuredBrokerTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"topic", "group"})
+    void aDenialOfTheVoteIsNotCounted(String right) throws Exception {
+        String name = "vote-" + right;
+        AclBinding acl = grantAll(name).get(right);
+        InboundFixture.send(broker, name, 0, "v");
+        try (InboundFixture fixture = bean(name); Logged log = new Logged(PartitionDelivery.class.getName())) {
+            FakeEndpoints beans = new FakeEndpoints((RecordListener<String, String>) record -> counts.add(record.deliveryCount()), true);
+            beans.beforeVote = () -> {
+                beans.beforeVote = () -> { };
+                admin.deleteAcls(List.of(acl.toFilter())).all().toCompletionStage().toCompletableFuture().join();
+            };
+            fixture.deploy(beans);
+            Wait.until("the warning", () -> !grants(log).isEmpty());
+            grant(acl);
+            awaitCommit(name, 1);
+            assertThat(counts).containsOnly(1);
+        }
+    }
+
     @Test
     void aDeadLetterWaitsForItsAcl() throws Exception {
         AclBinding acl = revoke(grantAll("dead").get("dlt"));

@@ -106,7 +106,8 @@ final class Kerberos implements Mechanism {
             module.commit();
             return renewed;
         } catch (LoginException | ReflectiveOperationException e) {
-            throw new HandshakeException("No Kerberos ticket for " + principal + ": " + e.getMessage() + ". Check that " + keytab
+            String reason = String.valueOf(e.getMessage()).strip();
+            throw new HandshakeException("No Kerberos ticket for " + principal + ": " + reason + ". Check that " + keytab
                     + " has its current key, and that the JVM's krb5.conf names a reachable KDC", e);
         }
     }

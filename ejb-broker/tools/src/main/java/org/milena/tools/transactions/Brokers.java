@@ -35,7 +35,7 @@ final class Brokers implements AutoCloseable {
 
     private static final short FIND_COORDINATOR_VERSION = 4;
     private static final long RETRY_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final String SECURITY_HINT = ". A listener also closes the connection if security.protocol in --command-config does not match it";
+    private static final String SECURITY_HINT = ". Check security.protocol in --command-config, and the ACLs of its principal";
 
     private final List<HostPort> bootstrap;
     private final ClientConfig config;

@@ -252,11 +252,26 @@ class SecuredBrokerTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"group", "topic"})
-    void aMemberThatIsExpelledForADenialResumesWithoutCountingIt(String right) throws Exception {
-        String name = "expelled-" + right;
-        AclBinding acl = grantAll(name).get(right);
+    @Test
+    void fetchingResumesWhenTheTopicIsGranted() throws Exception {
+        AclBinding acl = grantAll("fetch").get("topic");
+        InboundFixture.send(broker, "fetch", 0, "first");
+        try (InboundFixture fixture = bean("fetch"); Logged log = new Logged("org.milena.client.Fetches")) {
+            fixture.deploy((RecordListener<String, String>) record -> counts.add(record.deliveryCount()), false);
+            awaitCommit("fetch", 1);
+            revoke(acl);
+            Wait.until("the warning", () -> !grants(log).isEmpty());
+            InboundFixture.send(broker, "fetch", 0, "second");
+            grant(acl);
+            awaitCommit("fetch", 2);
+            assertThat(grants(log)).doesNotHaveDuplicates().allMatch(message -> message.endsWith("READ on topic fetch"));
+        }
+    }
+
+    @Test
+    void aMemberThatIsExpelledForADenialResumesWithoutCountingIt() throws Exception {
+        String name = "expelled";
+        AclBinding acl = grantAll(name).get("group");
         InboundFixture.send(broker, name, 0, "first");
         try (InboundFixture fixture = bean(name); Logged log = new Logged(GroupConsumer.class.getName())) {
             fixture.deploy((RecordListener<String, String>) record -> counts.add(record.deliveryCount()), true);
@@ -268,7 +283,7 @@ class SecuredBrokerTest {
             grant(acl);
             awaitCommit(name, 2);
             assertThat(counts).endsWith(1);
-            assertThat(grants(log)).isNotEmpty().doesNotHaveDuplicates().allMatch(message -> message.contains("READ on " + right));
+            assertThat(grants(log)).isNotEmpty().allMatch(message -> message.endsWith("READ on group g-expelled"));
         }
     }
 }

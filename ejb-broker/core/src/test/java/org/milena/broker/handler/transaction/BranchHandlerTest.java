@@ -39,6 +39,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.milena.broker.api.operation.Caller;
+import org.milena.broker.api.security.Acl;
+import org.milena.broker.api.security.AclMode;
+import org.milena.broker.api.security.AclOperations;
 import org.milena.broker.network.WireClient;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.transaction.BranchContent;
@@ -107,6 +111,33 @@ class BranchHandlerTest {
                 + "0000000000000005" + "0007" + "00020005" + "00000002" + "0102" + "00000001" + "03"
                 + "00000001" + "00000000000000010000000000000002" + "00000003" + "00000004"
                 + "00000001" + "0001" + "67" + "0001" + "74" + "00000006" + "0000000000000008");
+    }
+
+    @Test
+    void aBranchPreparedBeforeEnforcementIsRecoveredWithWriteOnTheResourceManager() throws Exception {
+        Caller admin = new Caller("anna", Caller.Origin.CONSOLE, null);
+        AclOperations acls = broker.broker().operations().acls();
+        try (KafkaProducer<String, String> producer = producer()) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>("t", "v")).get();
+            BranchRequest branch = new BranchRequest("id", producerId(), (short) 0, XID, "crm");
+            assertThat(code(call(Action.PREPARE, branch))).isZero();
+            acls.setMode(admin, AclMode.ENFORCE).toCompletableFuture().get();
+            assertThat(call(Action.RECOVER).getInt(XaBranchSchemas.CODE.name)).isEqualTo(XAException.XAER_RMFAIL);
+
+            acls.create(admin, List.of(writeTransactionalId("crm"))).toCompletableFuture().get();
+            assertThat(call(Action.RECOVER).getArray("branches")).hasSize(1);
+            assertThat(code(call(Action.FORGET, new BranchRequest("crm#1", 7, (short) 0, XID, "crm")))).isEqualTo(XAException.XAER_NOTA);
+            assertThat(code(call(Action.COMMIT, branch))).as("an id of another name").isEqualTo(XAException.XAER_RMFAIL);
+
+            acls.create(admin, List.of(writeTransactionalId("id"))).toCompletableFuture().get();
+            assertThat(settled(Action.COMMIT, branch)).as("without any ACL on its topic").isZero();
+        }
+    }
+
+    private static Acl writeTransactionalId(String id) {
+        return Acl.allow("User:ANONYMOUS", Acl.Operation.WRITE, Acl.ResourceType.TRANSACTIONAL_ID, Acl.PatternType.LITERAL, id);
     }
 
     /** Records of a Kafka producer, prepared under its feet: its id, its records, our two phases. */

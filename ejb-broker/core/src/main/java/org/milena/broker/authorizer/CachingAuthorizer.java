@@ -1,5 +1,6 @@
 package org.milena.broker.authorizer;
 
+import java.lang.ref.WeakReference;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.milena.broker.api.security.AclMode;
@@ -19,8 +20,8 @@ final class CachingAuthorizer implements Authorizer {
     private record Key(Operation operation, Resource resource) {
     }
 
-    /** What was decided under one policy and one version of the users. */
-    private record Cache(AclPolicy policy, long userVersion, boolean isSuperUser, Map<Key, Verdict> verdicts) {
+    /** What was decided under one policy and one version of the users. An idle connection must not keep outdated ACLs in memory. */
+    private record Cache(WeakReference<AclPolicy> policy, long userVersion, boolean isSuperUser, Map<Key, Verdict> verdicts) {
     }
 
     private final AclAuthorizer authorizer;
@@ -33,12 +34,11 @@ final class CachingAuthorizer implements Authorizer {
         this.owner = owner;
     }
 
-    private Cache current() {
+    private Cache current(AclPolicy policy) {
         Cache known = cache;
-        AclPolicy policy = authorizer.policy();
         long userVersion = authorizer.userVersion();
-        if (known == null || known.policy() != policy || known.userVersion() != userVersion) {
-            known = new Cache(policy, userVersion, authorizer.asSuperUser(policy, owner) != null, new ConcurrentHashMap<>());
+        if (known == null || !known.policy().refersTo(policy) || known.userVersion() != userVersion) {
+            known = new Cache(new WeakReference<>(policy), userVersion, authorizer.asSuperUser(policy, owner) != null, new ConcurrentHashMap<>());
             cache = known;
         }
         return known;
@@ -46,26 +46,28 @@ final class CachingAuthorizer implements Authorizer {
 
     @Override
     public boolean allowsEverything(Principal principal) {
-        return principal == owner ? authorizer.policy().mode() == AclMode.OFF || current().isSuperUser() : authorizer.allowsEverything(principal);
+        AclPolicy policy = authorizer.policy();
+        return principal == owner ? policy.mode() == AclMode.OFF || current(policy).isSuperUser() : authorizer.allowsEverything(principal);
     }
 
     @Override
     public Decision authorize(Principal principal, Operation operation, Resource resource) {
+        AclPolicy policy = authorizer.policy();
         boolean isCacheable = principal == owner && (resource.name() == null || resource.name().length() <= MAX_NAME_LENGTH);
-        if (!isCacheable || authorizer.policy().mode() == AclMode.OFF) {
+        if (!isCacheable || policy.mode() == AclMode.OFF) {
             return authorizer.authorize(principal, operation, resource);
         }
-        Cache now = current();
+        Cache now = current(policy);
         Key key = new Key(operation, resource);
         Verdict verdict = now.verdicts().get(key);
         if (verdict == null) {
             if (now.verdicts().size() >= MAX_VERDICTS) {
                 now.verdicts().clear();
             }
-            verdict = authorizer.verdict(now.policy(), principal, operation, resource);
+            verdict = authorizer.verdict(policy, principal, operation, resource);
             now.verdicts().put(key, verdict);
         }
-        return authorizer.apply(now.policy(), verdict, principal, operation, resource);
+        return authorizer.apply(policy, verdict, principal, operation, resource);
     }
 
     @Override

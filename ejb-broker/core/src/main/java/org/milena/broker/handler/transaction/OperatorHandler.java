@@ -3,6 +3,7 @@ package org.milena.broker.handler.transaction;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.types.Struct;
 import org.apache.kafka.common.resource.ResourceType;
 import org.milena.broker.authorizer.Operation;
@@ -44,7 +45,7 @@ public final class OperatorHandler implements RequestHandler<StructMessage> {
     Api<StructMessage, StructMessage> api() {
         return new Api<>(ApiSpec.of(PrivateApiKey.OPERATE_XA_BRANCHES),
                 Routing.transactionCoordinator(OperatorHandler::firstTransactionalId),
-                AccessRule.of(OperatorHandler::authorize),
+                AccessRule.of(this::authorize),
                 OperatorHandler::filter,
                 Audit.always(OperatorHandler::audited),
                 Throttling.REQUEST,
@@ -57,7 +58,8 @@ public final class OperatorHandler implements RequestHandler<StructMessage> {
     }
 
     /** A decision does not name the partitions of its branch, so it needs the operation on all topics. */
-    private static void authorize(StructMessage request, AccessCheck<StructMessage> check) {
+    private void authorize(StructMessage request, AccessCheck<StructMessage> check) {
+        check.refuseWith(refusal -> new StructMessage(request.api(), OperatorMessages.refusal(clock.millis())));
         if (OperatorMessages.action(request.struct()) == Action.LIST) {
             check.require(Operation.MONITOR, Resource.CLUSTER);
         } else {
@@ -77,6 +79,9 @@ public final class OperatorHandler implements RequestHandler<StructMessage> {
     }
 
     private static List<Outcome> outcomes(Struct request, Struct response) {
+        if (OperatorMessages.isRefusal(response)) {
+            return failed(request, Errors.CLUSTER_AUTHORIZATION_FAILED.name());
+        }
         XaAnswer whole = OperatorMessages.answer(response);
         if (whole != XaAnswer.OK) {
             return failed(request, whole.xaName());

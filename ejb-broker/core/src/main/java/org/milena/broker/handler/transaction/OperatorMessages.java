@@ -18,6 +18,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
+import javax.transaction.xa.XAException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.transaction.BranchRequest;
@@ -59,6 +60,15 @@ public final class OperatorMessages {
     /** An answer to the request as a whole: nothing can be said of any branch. */
     static Struct response(XaAnswer answer, long nowMs) {
         return new Struct(RESPONSE).set(CODE.name, answer.code()).set(TIME.name, nowMs).set(RESULTS.name, new Object[0]);
+    }
+
+    /** The response to a client that is not authorized. No other response has this code. */
+    static Struct refusal(long nowMs) {
+        return response(XaAnswer.OK, nowMs).set(CODE.name, XAException.XAER_RMERR);
+    }
+
+    static boolean isRefusal(Struct response) {
+        return response.getInt(CODE.name) == XAException.XAER_RMERR;
     }
 
     static Struct response(List<BranchRequest> branches, List<XaAnswer> answers, long nowMs) {

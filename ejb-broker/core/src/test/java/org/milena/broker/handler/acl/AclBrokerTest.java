@@ -190,7 +190,7 @@ class AclBrokerTest {
     }
 
     @Test
-    void anonymousCannotChangeTheModeNorRemoveItByOmission() throws Exception {
+    void anonymousCannotChangeTheModeAndOmittingItKeepsIt() throws Exception {
         await(acls.create(ADMIN, List.of(Acl.allow(ANONYMOUS, Acl.Operation.ALL, CLUSTER, LITERAL, Acl.CLUSTER_NAME))));
         for (AclMode mode : AclMode.values()) {
             await(acls.setMode(ADMIN, mode));
@@ -200,6 +200,10 @@ class AclBrokerTest {
             try (WireClient wire = new WireClient(broker.port())) {
                 AlterConfigsRequestData replaceAll = new AlterConfigsRequestData();
                 replaceAll.resources().add(new AlterConfigsRequestData.AlterConfigsResource().setResourceType(ConfigResource.Type.BROKER.id()));
+                assertThat(((AlterConfigsResponseData) wire.call(ApiKeys.ALTER_CONFIGS, 2, replaceAll)).responses().get(0).errorCode())
+                        .isEqualTo(Errors.NONE.code());
+                replaceAll.resources().iterator().next().configs().add(new AlterConfigsRequestData.AlterableConfig().setName("milena.acl.mode")
+                        .setValue(mode == AclMode.OFF ? "shadow" : "off"));
                 assertThat(((AlterConfigsResponseData) wire.call(ApiKeys.ALTER_CONFIGS, 2, replaceAll)).responses().get(0).errorCode())
                         .isEqualTo(Errors.CLUSTER_AUTHORIZATION_FAILED.code());
             }

@@ -14,6 +14,8 @@ import org.apache.kafka.common.message.DescribeAclsRequestData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.milena.broker.authorizer.Authorization;
+import org.milena.broker.authorizer.Resource;
 import org.milena.broker.cluster.ClusterView;
 import org.milena.broker.cluster.Member;
 import org.milena.broker.cluster.SecurityLevel;
@@ -25,8 +27,8 @@ import org.milena.broker.handler.RequestProcessor;
 import org.milena.broker.handler.TestRequest;
 import org.milena.broker.testing.TestAuthorizers;
 
-/** A broker of an earlier release would ignore ACLs and their mode. */
-class AclLevelTest {
+/** What keeps an otherwise valid change of ACLs or security configs from being made. */
+class SecurityChangeGuardsTest {
 
     private static Member member(int id, int level) {
         return new Member(id, id, 1, Member.State.ACTIVE, List.of(), null, level);
@@ -51,5 +53,20 @@ class AclLevelTest {
         enforce.resources().add(defaults);
         assertThat(broker.admin.alterConfigs(enforce, TestAuthorizers.UNRESTRICTED).join().responses().get(0).errorMessage())
                 .contains("brokers [2] run an earlier release");
+    }
+
+    @Test
+    void alterConfigsNeedsThePermissionToRemoveASecurityKeyByOmission(@TempDir Path dir) {
+        AdminFixture broker = new AdminFixture(dir);
+        broker.store.alterConfigs("broker", "1", Map.of("ssl.keystore.location", dir.resolve("next.p12").toString()));
+        broker.start();
+        AlterConfigsRequestData omitAll = new AlterConfigsRequestData();
+        omitAll.resources().add(new AlterConfigsRequestData.AlterConfigsResource().setResourceType(ConfigResource.Type.BROKER.id())
+                .setResourceName("1"));
+        Authorization sender = new Authorization(TestAuthorizers.denying(Resource.CLUSTER), TestAuthorizers.client("app"));
+
+        assertThat(broker.admin.alterConfigs(omitAll, sender).join().responses().get(0).errorMessage())
+                .startsWith("The request would change or remove [ssl.keystore.location]");
+        assertThat(broker.image().brokerConfigs()).containsKey("1");
     }
 }

@@ -80,7 +80,7 @@ public class QuotaPage {
         notices.done(Texts.of("Quotas", "removed", row.getEntity()), CurrentUrl.of("quotas"));
     }
 
-    QuotaRow find(String id) {
+    public QuotaRow find(String id) {
         return Answers.of(quotas.list(me.caller())).stream().map(QuotaRow::new).filter(row -> row.getId().equals(id)).findAny()
                 .orElseThrow(() -> new InputException(Texts.of("Quotas", "gone")));
     }

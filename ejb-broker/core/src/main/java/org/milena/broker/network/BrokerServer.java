@@ -51,6 +51,7 @@ public final class BrokerServer implements Server {
     private final PooledByteBufAllocator allocator;
     private final AtomicLong connectionNumber = new AtomicLong();
     private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
+    private final OpenSockets sockets = new OpenSockets();
     private final List<Channel> bound = new ArrayList<>();
     private ScheduledFuture<?> sweeper;
     private long badInputMinute;
@@ -68,7 +69,7 @@ public final class BrokerServer implements Server {
         this.loops = loops;
         this.metrics = metrics;
         this.memory = new RequestMemory(Math.min(config.queuedRequestBytes(), PlatformDependent.maxDirectMemory() / 3));
-        this.limits = new ConnectionLimits(config.maxConnections(), config.maxConnectionsPerIp(), descriptorsLeft);
+        this.limits = new ConnectionLimits(config.maxConnections(), config.maxConnectionsPerIp(), descriptorsLeft, policies.throttler());
         this.allocator = new PooledByteBufAllocator(true);
         List<EventLoops.DataLoops> data = directories.stream().map(EventLoops.DataLoops.class::cast).toList();
         // With several directories nobody knows which of them a connection will touch next, and one that lived with a directory
@@ -123,6 +124,10 @@ public final class BrokerServer implements Server {
         return bootstrap.childHandler(new ChannelInitializer<SocketChannel>() {
             @Override
             protected void initChannel(SocketChannel channel) {
+                if (!sockets.track(channel)) {
+                    channel.close();
+                    return;
+                }
                 policies.encryption().install(channel, endpoint.name());
                 FrameDecoder decoder = new FrameDecoder(config.maxRequestBytes(), memory, System::nanoTime);
                 channel.pipeline().addLast(decoder, new Connection(BrokerServer.this, endpoint.name(), decoder));
@@ -243,7 +248,7 @@ public final class BrokerServer implements Server {
         }
     }
 
-    /** Closes listeners and connections. The loops belong to whoever made them. */
+    /** Closes listeners and connections, and waits until the sockets' handlers are removed. The event loops keep running. */
     @Override
     public void close() {
         stopped = true;
@@ -253,6 +258,7 @@ public final class BrokerServer implements Server {
         bound.forEach(c -> c.close().awaitUninterruptibly(10, TimeUnit.SECONDS));
         bound.clear();
         connections.forEach(Connection::close);
+        sockets.closeAll();
         NettyTraces.removeFromThisThread();
     }
 
@@ -299,7 +305,7 @@ public final class BrokerServer implements Server {
 
     /** False when the connection is to be closed. */
     boolean admit(Connection connection, InetAddress address) {
-        String refused = limits.admit(address);
+        String refused = limits.admit(connection, address);
         if (refused != null) {
             metrics.connectionRejected(refused);
             LOG.log(Level.DEBUG, () -> "Refused connection " + connection.id() + ": " + refused);
@@ -312,7 +318,7 @@ public final class BrokerServer implements Server {
 
     void closed(Connection connection, InetAddress address) {
         if (connections.remove(connection)) {
-            limits.left(address);
+            limits.left(connection, address);
             metrics.connectionClosed();
         }
     }

@@ -18,7 +18,8 @@ import org.milena.broker.replication.TopicMetrics;
  * @param context of the request
  * @param metadata to find new leaders by
  */
-record FetchAnswer(FetchSession session, boolean full, RequestContext context, TopicMetrics metrics, Supplier<MetadataImage> metadata) {
+record FetchAnswer(FetchSessionCache sessions, FetchSession session, boolean full, RequestContext context, TopicMetrics metrics,
+                   Supplier<MetadataImage> metadata) {
 
     private static final short NEW_LEADERS_SINCE = 16;
 
@@ -43,7 +44,7 @@ record FetchAnswer(FetchSession session, boolean full, RequestContext context, T
             FetchResponseData.PartitionData data = result.toResponse(key.index(), context.apiVersion());
             topic.partitions().add(data);
             if (isLedElsewhere(result.error())) {
-                leaders = leaders == null ? new NewLeaders(metadata.get()) : leaders;
+                leaders = leaders == null ? new NewLeaders(context, metadata.get()) : leaders;
                 leaders.find(key.topic(), key.topicId(), key.index(),
                         (broker, epoch) -> data.currentLeader().setLeaderId(broker).setLeaderEpoch(epoch));
             }
@@ -53,10 +54,22 @@ record FetchAnswer(FetchSession session, boolean full, RequestContext context, T
             }
         }
         if (leaders != null) {
-            leaders.endpoints(context.listenerName(), (broker, host, port, rack) -> response.nodeEndpoints()
+            leaders.endpoints((broker, host, port, rack) -> response.nodeEndpoints()
                     .add(new FetchResponseData.NodeEndpoint().setNodeId(broker).setHost(host).setPort(port).setRack(rack)));
         }
         return response;
+    }
+
+    /**
+     * Releases the results, and returns an empty response. The session counts nothing as sent. A session that this request has opened is closed,
+     * because the client starts over with a full request.
+     */
+    FetchResponseData throttled(PartitionReads reads) {
+        reads.release();
+        if (session != null && full) {
+            sessions.close(session.id());
+        }
+        return new FetchResponseData().setSessionId(session == null || full ? 0 : session.id());
     }
 
     private boolean isLedElsewhere(Errors error) {

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
@@ -20,9 +21,13 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.access.RoleAuthorizer;
+import org.milena.broker.acl.AclSet;
 import org.milena.broker.api.access.Role;
 import org.milena.broker.api.access.User;
 import org.milena.broker.api.operation.Caller;
+import org.milena.broker.api.security.AclMode;
+import org.milena.broker.authorizer.AclAuthorizer;
+import org.milena.broker.authorizer.AclPolicy;
 import org.milena.broker.authorizer.Authorizer;
 import org.milena.broker.authorizer.Operation;
 import org.milena.broker.authorizer.Principal;
@@ -42,6 +47,7 @@ import org.milena.broker.network.EventLoops;
 import org.milena.broker.network.NetworkConfig;
 import org.milena.broker.network.RequestListener;
 import org.milena.broker.network.WireClient;
+import org.milena.broker.network.tls.TlsProvider;
 import org.milena.broker.testing.TestApis;
 import org.milena.broker.testing.TestAuthorizers;
 import org.milena.broker.time.BrokerClock;
@@ -79,7 +85,8 @@ class EnvelopeTest {
         server.start();
         MetadataImage image = new MetadataImage(1, CLUSTER, RECEIVER, List.of(new BrokerImage(RECEIVER, "127.0.0.1", port(), null)),
                 Map.of(), Map.of(), Map.of(), Map.of());
-        peers = new PeerClient(new PeerClient.Settings(1, "PLAINTEXT", 1 << 20), loops, Runnable::run, () -> image, SECRET, new PeerListener() {
+        peers = new PeerClient(new PeerClient.Settings(1, "PLAINTEXT", false, 1 << 20), loops, Runnable::run, () -> image, SECRET,
+                new InterBrokerTls(TlsProvider.JDK), new PeerListener() {
             @Override
             public void refused(int broker) {
                 // the request fails, too
@@ -126,9 +133,11 @@ class EnvelopeTest {
 
     @Test
     void aUserWhomTheReceiverHasNotReadYetHasTheRightsKnownToTheSender() throws Exception {
-        start(new RoleAuthorizer(name -> Optional.empty()), true);
+        start(new AclAuthorizer(new RoleAuthorizer(principal -> Optional.empty(), () -> 0), new AclPolicy(AclMode.OFF, AclSet.EMPTY, Set.of(), false),
+                BrokerClock.SYSTEM), true);
         User user = new User("anna", Role.OPERATOR, List.of("open"), List.of("shop"), true);
-        Principal anna = new RoleAuthorizer(name -> Optional.of(user)).forForwarding(Principal.of(new Caller("anna", Caller.Origin.REST, null)));
+        Principal anna = new RoleAuthorizer(principal -> Optional.of(user), () -> 0)
+                .forForwarding(Principal.of(new Caller("anna", Caller.Origin.REST, null)));
         assertThat(delete(peers.onBehalfOf(anna), "open")).isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION);
         assertThat(delete(peers.onBehalfOf(anna), "secret")).isEqualTo(Errors.TOPIC_AUTHORIZATION_FAILED);
         assertThat(received.get(0).authorization().principal().user()).isEqualTo(user);

@@ -32,9 +32,6 @@ import org.milena.testing.Ports;
  */
 class AuthorizationAsKafkaTest {
 
-    /** The users for whom a probe's outcome differs on purpose. docs/security/acls.md gives the reasons. */
-    private static final Map<String, Set<String>> DELIBERATE = Map.of();
-
     /** They need no ACL. */
     private static final Set<ApiKeys> OPEN = Set.of(ApiKeys.API_VERSIONS, ApiKeys.SASL_HANDSHAKE, ApiKeys.SASL_AUTHENTICATE,
             ApiKeys.GET_TELEMETRY_SUBSCRIPTIONS, ApiKeys.PUSH_TELEMETRY);
@@ -91,18 +88,17 @@ class AuthorizationAsKafkaTest {
         ApiVersion other = kafka.versions().find(ours.key().id);
         int oldest = Math.max(ours.minVersion(), Math.max(own.minVersion(), other.minVersion()));
         int newest = Math.min(ours.maxVersion(), Math.min(own.maxVersion(), other.maxVersion()));
-        Set<String> deliberate = DELIBERATE.getOrDefault(ours.toString(), Set.of());
-        Map<String, List<String>> surprises = new LinkedHashMap<>();
+        Map<String, List<String>> differences = new LinkedHashMap<>();
         for (int version : IntStream.of(oldest, newest).distinct().toArray()) {
             for (Grants grants : Grants.all()) {
                 String expected = kafka.send(grants.user(), theirs, version);
                 String actual = milena.send(grants.user(), ours, version);
-                if (actual.equals(expected) == deliberate.contains(grants.user())) {
-                    surprises.computeIfAbsent("%n%s v%d%n  Kafka:  %s%n  Milena: %s%n  users".formatted(ours, version, expected, actual),
+                if (!actual.equals(expected)) {
+                    differences.computeIfAbsent("%n%s v%d%n  Kafka:  %s%n  Milena: %s%n  users".formatted(ours, version, expected, actual),
                             text -> new ArrayList<>()).add(grants.user());
                 }
             }
         }
-        assertThat(surprises).withFailMessage(surprises::toString).isEmpty();
+        assertThat(differences).withFailMessage(differences::toString).isEmpty();
     }
 }

@@ -290,8 +290,8 @@ final class Probes {
         add(ApiKeys.HEARTBEAT, "", version -> new HeartbeatRequestData().setGroupId(group).setMemberId("m"));
         add(ApiKeys.LEAVE_GROUP, "", 0, 2, version -> new LeaveGroupRequestData().setGroupId(group).setMemberId("m"));
         for (List<String> topics : List.of(List.of(TOPIC), List.of(TOPIC, OTHER_TOPIC))) {
-            add(ApiKeys.CONSUMER_GROUP_HEARTBEAT, topics.toString(), version -> new ConsumerGroupHeartbeatRequestData().setGroupId(group)
-                    .setMemberId("m").setMemberEpoch(1).setSubscribedTopicNames(topics));
+            add(ApiKeys.CONSUMER_GROUP_HEARTBEAT, topics.toString(), version -> new ConsumerGroupHeartbeatRequestData()
+                    .setGroupId(GROUP + "-live").setMemberId("m").setMemberEpoch(1).setSubscribedTopicNames(topics));
         }
         add(ApiKeys.DESCRIBE_GROUPS, "", version -> new DescribeGroupsRequestData().setGroups(GROUPS).setIncludeAuthorizedOperations(version >= 3));
         add(ApiKeys.CONSUMER_GROUP_DESCRIBE, "", version -> new ConsumerGroupDescribeRequestData().setIncludeAuthorizedOperations(true)

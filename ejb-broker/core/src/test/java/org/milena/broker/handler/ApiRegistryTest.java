@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import javax.transaction.xa.XAException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -342,6 +343,7 @@ class ApiRegistryTest {
             return switch (message.api()) {
                 case DESCRIBE_BACKLOGS -> isDenial(BacklogMessages.backlogs(message.struct()).get(0).error());
                 case XA_BRANCHES -> message.struct().getInt(XaBranchSchemas.CODE.name) == XaAnswer.UNAVAILABLE.code();
+                case OPERATE_XA_BRANCHES -> message.struct().getInt(XaBranchSchemas.CODE.name) == XAException.XAER_RMERR;
                 case RESET_GROUP_OFFSETS -> isDenial(OffsetResetMessages.error(message.struct()));
                 default -> false;
             };

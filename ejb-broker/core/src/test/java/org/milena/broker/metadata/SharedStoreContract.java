@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
@@ -22,6 +23,8 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.milena.broker.acl.StoredAcl;
+import org.milena.broker.api.security.Acl;
 import org.milena.broker.cluster.ClusterView;
 import org.milena.broker.cluster.Member;
 import org.milena.broker.cluster.MemberStore;
@@ -109,6 +112,23 @@ public abstract class SharedStoreContract {
             told = next.changes();
         }
         assertThat(b.metadata.changesSince(told)).isEqualTo(new Changes(told, false, List.of(), Set.of(), null, a.metadata.load().deleted()));
+    }
+
+    @Test
+    void aFollowerReadsOnlyTheAclsThatHaveChanged() {
+        a.metadata.createTopic(topic(Map.of())); // the first read of an empty store is a complete one
+        List<String> keys = List.of(UUID.randomUUID().toString(), UUID.randomUUID().toString());
+        Acl acl = Acl.allow("User:app", Acl.Operation.READ, Acl.ResourceType.TOPIC, Acl.PatternType.LITERAL, "orders");
+        for (String value : new String[] {StoredAcl.encode(acl), null}) {
+            for (String key : keys) {
+                long told = now(b);
+                Map<String, String> change = Collections.singletonMap(key, value);
+                a.metadata.alterConfigs(AclMetadata.TYPE, AclMetadata.NAME, change);
+                Changes next = b.metadata.changesSince(told);
+                assertThat(next.settings()).isNull();
+                assertThat(next.acls()).isEqualTo(change);
+            }
+        }
     }
 
     @Test

@@ -14,6 +14,7 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.requests.ApiError;
 import org.milena.broker.authorizer.Authorization;
+import org.milena.broker.config.AuthorizerKeys;
 import org.milena.broker.config.BrokerKeys;
 import org.milena.broker.config.ConfigChange;
 import org.milena.broker.config.ConfigChange.OpType;
@@ -134,6 +135,9 @@ public final class ConfigAlteration {
         checkBroker(name);
         Map<String, String> current = context.image().brokerConfigs().getOrDefault(name, Map.of());
         Map<String, String> next = next(alteration, BrokerKeys.KEYS, current);
+        if (alteration.replace() && current.containsKey(AuthorizerKeys.MODE)) { // omitting the mode must not turn enforcement off
+            next.putIfAbsent(AuthorizerKeys.MODE, current.get(AuthorizerKeys.MODE));
+        }
         boolean changesSecurity = SecurityConfigGuard.check(name,
                 alteration.replace() ? ConfigChange.difference(current, next) : changes(alteration, current, next), sender, registered);
         ConfigValidation.broker(name, next, context.config().get());

@@ -79,7 +79,10 @@ public final class SaslLogin {
             }
         });
         try {
-            threads.execute(step);
+            threads.execute(() -> {
+                step.run();
+                Thread.interrupted(); // a cancellation must not reach the thread's next task
+            });
             return step.get(deadline.remainingNanos(), TimeUnit.NANOSECONDS);
         } catch (ExecutionException e) {
             Throwable cause = e.getCause();

@@ -58,7 +58,7 @@ class SecuredBrokerTest {
         Map<String, String> config = new HashMap<>(InboundFixture.BROKER);
         config.putAll(Map.of("listeners", "PLAINTEXT://127.0.0.1:0,SASL_PLAINTEXT://127.0.0.1:0", "sasl.enabled.mechanisms", "PLAIN",
                 "listener.name.sasl_plaintext.plain.sasl.jaas.config", MODULE + "user_root=\"r-secret\" user_shop=\"s-secret\";",
-                "milena.acl.mode", "enforce", "super.users", "User:root;User:ANONYMOUS"));
+                "milena.acl.mode", "enforce", "super.users", "User:root;User:ANONYMOUS", "group.consumer.session.timeout.ms", "4000"));
         broker = EmbeddedBroker.start(dir, new InMemoryMetadataStore(), config);
         admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrap("SASL_PLAINTEXT"), "security.protocol", "SASL_PLAINTEXT",
                 "sasl.mechanism", "PLAIN", "sasl.jaas.config", MODULE + "username=root password=\"r-secret\";"));

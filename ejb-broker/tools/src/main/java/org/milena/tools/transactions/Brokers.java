@@ -35,7 +35,7 @@ final class Brokers implements AutoCloseable {
 
     private static final short FIND_COORDINATOR_VERSION = 4;
     private static final long RETRY_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final String SECURITY_HINT = ". Check security.protocol in --command-config, and the ACLs of its principal";
+    private static final String SECURITY_HINT = ". Check security.protocol in --command-config";
 
     private final List<HostPort> bootstrap;
     private final ClientConfig config;
@@ -100,6 +100,10 @@ final class Brokers implements AutoCloseable {
                 broker.call(PrivateApiKey.OPERATE_XA_BRANCHES, OperatorMessages.request(action, branches)));
         if (response.code() == XAException.XAER_RMFAIL) {
             return null;
+        }
+        if (response.code() == XAException.XAER_RMERR) {
+            throw new ToolException(address(broker) + " does not authorize the request. The principal needs an ACL for "
+                    + (action == Action.LIST ? "DESCRIBE" : "ALTER") + " on the cluster");
         }
         if (response.code() != XAResource.XA_OK) {
             throw new ToolException(address(broker) + " refuses the request: XA code " + response.code());

@@ -33,7 +33,7 @@ class CommandConfigTest {
                 "listener.name.sasl_plaintext.plain.sasl.jaas.config", MODULE + "user_root=\"r-secret\" user_shop=\"s-secret\";"))) {
             assertThat(list(broker, "root", "r-secret").ok()).contains("No branch waits");
             assertThat(list(broker, "root", "wrong-secret").failed()).contains("Check the password of user root").doesNotContain("wrong-secret");
-            assertThat(list(broker, "shop", "s-secret").failed()).contains("ACL");
+            assertThat(list(broker, "shop", "s-secret").failed()).contains("ACL for DESCRIBE on the cluster");
             assertThat(Ran.with("", "--bootstrap-server", broker.bootstrap(), "list").failed()).contains("--command-config");
         }
     }

@@ -23,7 +23,7 @@ import org.milena.protocol.PrivateApiKey;
 /** Somebody else at the address, or nobody; or a broker that can't say. */
 class UnreachableTest {
 
-    private static final String HINT = " Check security.protocol in --command-config, and the ACLs of its principal.\n";
+    private static final String HINT = " Check security.protocol in --command-config.\n";
 
     /** Serves one connection. */
     private interface Peer {

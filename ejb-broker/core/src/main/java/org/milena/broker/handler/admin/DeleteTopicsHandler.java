@@ -4,6 +4,7 @@ import org.apache.kafka.common.message.DeleteTopicsRequestData;
 import org.apache.kafka.common.message.DeleteTopicsResponseData;
 import org.apache.kafka.common.message.DeleteTopicsResponseData.DeletableTopicResult;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.resource.ResourceType;
 import org.milena.broker.authorizer.Decision;
 import org.milena.broker.authorizer.Operation;
@@ -57,9 +58,15 @@ final class DeleteTopicsHandler implements RequestHandler<DeleteTopicsRequestDat
                 (response, topic, denial) -> response.responses().add(refused(topic.name(), denial).setTopicId(topic.topicId())));
     }
 
-    private static Decision decide(AccessCheck<?> check, String topic) {
+    /** As in Kafka, a client that may only describe a topic learns that it does not exist. */
+    private Decision decide(AccessCheck<?> check, String topic) {
         Decision delete = check.authorizeTopic(Operation.DELETE, topic);
-        return delete.isAllowed() ? check.authorizeTopic(Operation.DESCRIBE, topic) : delete;
+        if (delete.isAllowed()) {
+            return check.authorizeTopic(Operation.DESCRIBE, topic);
+        }
+        boolean isVisiblyAbsent = !check.isAllOrNothing() && topic != null && cache.image().topic(topic) == null
+                && check.allows(Operation.DESCRIBE, Resource.topic(topic));
+        return isVisiblyAbsent ? new Decision(Errors.UNKNOWN_TOPIC_OR_PARTITION, Errors.UNKNOWN_TOPIC_OR_PARTITION.message()) : delete;
     }
 
     private static DeletableTopicResult refused(String name, Decision denial) {

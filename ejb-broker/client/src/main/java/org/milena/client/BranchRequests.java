@@ -21,11 +21,21 @@ final class BranchRequests {
 
     private final Cluster cluster;
     private final ServerProcess process;
+    private final AccessFailureLog accessFailures;
 
     /** @param process whose branches go by its server's name */
     BranchRequests(Cluster cluster, ServerProcess process) {
+        this(cluster, process, new AccessFailureLog(process.server()));
+    }
+
+    BranchRequests(Cluster cluster, ServerProcess process, AccessFailureLog accessFailures) {
+        this.accessFailures = accessFailures;
         this.cluster = cluster;
         this.process = process;
+    }
+
+    /** @param accessFailure if that is why the code is XAER_RMFAIL; else null */
+    record Result(int code, ClientException accessFailure) {
     }
 
     private interface Attempt {
@@ -38,33 +48,45 @@ final class BranchRequests {
      * @return XA_OK or the code of an XAException; XAER_RMFAIL: nobody knows
      */
     int ask(Action action, BranchName branch) {
-        return ask(action, branch, BranchContents.NONE);
+        return ask(action, branch, BranchContents.NONE).code();
     }
 
     /** The same, of a branch that is to hold all this: for prepare and commit in one phase. */
-    int ask(Action action, BranchName branch, BranchContents acknowledged) {
+    Result ask(Action action, BranchName branch, BranchContents acknowledged) {
         Struct request = BranchMessages.request(action, process, branch, acknowledged);
         Deadline patience = Deadline.after(cluster.config().deliveryTimeoutMs());
         try {
-            return code(Uninterrupted.ask(patience, () -> repeat(patience, deadline -> askCoordinator(branch.transactionalId(), request, deadline))));
+            Attempt attempt = deadline -> askCoordinator(branch.transactionalId(), request, acknowledged, deadline);
+            int code = code(Uninterrupted.ask(patience, () -> repeat(patience, attempt)));
+            accessFailures.ended();
+            return new Result(code, null);
         } catch (ClientException e) {
+            if (e.isAccessFailure()) {
+                accessFailures.report(e);
+                return new Result(XAException.XAER_RMFAIL, e);
+            }
             LOG.log(System.Logger.Level.WARNING, "{0} of branch {1} of {2} has no outcome yet: {3}", action, branch, process.server(), e.getMessage());
-            return XAException.XAER_RMFAIL;
+            return new Result(XAException.XAER_RMFAIL, null);
         }
     }
 
     /** The same, but only once. @throws ClientException nobody can say now */
     int askOnce(Action action, BranchName branch, Deadline deadline) throws ClientException {
-        return code(askCoordinator(branch.transactionalId(), BranchMessages.request(action, process, branch), deadline));
+        return code(askCoordinator(branch.transactionalId(), BranchMessages.request(action, process, branch), BranchContents.NONE, deadline));
     }
 
     private static int code(BranchMessages.Response response) {
         return response.code() != XAResource.XA_OK ? response.code() : response.branches().get(0).code();
     }
 
-    private BranchMessages.Response askCoordinator(String transactionalId, Struct request, Deadline deadline) throws ClientException {
+    private BranchMessages.Response askCoordinator(String transactionalId, Struct request, BranchContents contents, Deadline deadline)
+            throws ClientException {
         try {
-            return check(send(cluster.transactionCoordinator(transactionalId, deadline), request, deadline));
+            BranchMessages.Response response = send(cluster.transactionCoordinator(transactionalId, deadline), request, deadline);
+            if (response.code() == XAException.XAER_RMFAIL) {
+                new BranchRights(cluster).checkVote(contents, deadline);
+            }
+            return check(response);
         } catch (ClientException e) {
             cluster.forgetTransactionalId(transactionalId); // it may have moved
             throw e;
@@ -78,7 +100,32 @@ final class BranchRequests {
      * @throws ClientException not all coordinators could be asked
      */
     List<BranchName> recover(boolean patient) throws ClientException {
-        return listed(patient).stream().map(BranchMessages.Answer::branch).toList();
+        try {
+            List<BranchName> branches = listed(patient).stream().map(BranchMessages.Answer::branch).toList();
+            checkAccess(branches);
+            accessFailures.ended();
+            return branches;
+        } catch (ClientException e) {
+            if (e.isAccessFailure()) {
+                accessFailures.report(e);
+            }
+            throw e;
+        }
+    }
+
+    /** A transaction manager that recovers only once must not hear of a branch whose coordinator this client may not look up. */
+    private void checkAccess(List<BranchName> branches) throws ClientException {
+        Deadline deadline = Deadline.after(RECOVER_MS);
+        for (BranchName branch : branches) {
+            try {
+                cluster.transactionCoordinator(branch.transactionalId(), deadline);
+            } catch (ClientException e) {
+                if (e.isAccessFailure()) {
+                    throw e;
+                }
+                return; // the commit or rollback retries
+            }
+        }
     }
 
     /** Of those, what former runs of this server have left undecided. @throws ClientException not all coordinators could be asked */
@@ -123,11 +170,15 @@ final class BranchRequests {
         }
     }
 
-    private static BranchMessages.Response send(BrokerConnection broker, Struct request, Deadline deadline) throws ClientException {
+    private BranchMessages.Response send(BrokerConnection broker, Struct request, Deadline deadline) throws ClientException {
         if (!broker.servesBranches()) {
             throw ClientException.noBranches(broker.endpoint());
         }
-        return broker.send(PrivateApiKey.XA_BRANCHES, request, BranchMessages::response).await(deadline);
+        BranchMessages.Response response = broker.send(PrivateApiKey.XA_BRANCHES, request, BranchMessages::response).await(deadline);
+        if (response.code() == XAException.XAER_RMFAIL) {
+            BranchRights.checkName(broker, process.server(), deadline);
+        }
+        return response;
     }
 
     private static BranchMessages.Response check(BranchMessages.Response response) throws ClientException {

@@ -262,6 +262,12 @@ class ApiRegistryTest {
                 .setTopics(Stream.of("open", "absent").map(name -> new MetadataRequestTopic().setName(name)).toList()));
         assertThat(response.topics().find("open").topicAuthorizedOperations()).isEqualTo(1 << AclOperation.DESCRIBE.code());
         assertThat(response.topics().find("absent").errorCode()).isEqualTo(TOPIC_AUTHORIZATION_FAILED.code());
+
+        response = (MetadataResponseData) call(describeOnly, new MetadataRequestData().setIncludeTopicAuthorizedOperations(true)
+                .setAllowAutoTopicCreation(false).setTopics(List.of(new MetadataRequestTopic().setName("absent"))));
+        assertThat(response.topics().find("absent").topicAuthorizedOperations()).isEqualTo(1 << AclOperation.DESCRIBE.code());
+        assertThat(errors(call(describeOnly, new DeleteTopicsRequestData().setTopicNames(List.of("open", "absent")), 5), 5))
+                .containsExactlyInAnyOrder(TOPIC_AUTHORIZATION_FAILED, Errors.UNKNOWN_TOPIC_OR_PARTITION);
     }
 
     @Test

@@ -174,8 +174,9 @@ final class MetadataHandler implements RequestHandler<MetadataRequestData> {
             if (valid && create && context.quota().admitAutoCreation()) {
                 toCreate.add(name);
             }
-            response.topics().add(new MetadataResponseTopic().setName(name).setIsInternal(Topic.isInternal(name)).setErrorCode(
-                    (valid ? Errors.UNKNOWN_TOPIC_OR_PARTITION : Errors.INVALID_TOPIC_EXCEPTION).code()));
+            MetadataResponseTopic absent = new MetadataResponseTopic().setName(name).setIsInternal(Topic.isInternal(name)).setErrorCode(
+                    (valid ? Errors.UNKNOWN_TOPIC_OR_PARTITION : Errors.INVALID_TOPIC_EXCEPTION).code());
+            response.topics().add(operations ? absent.setTopicAuthorizedOperations(AuthorizedOperations.TOPIC) : absent);
         }
         if (!toCreate.isEmpty()) {
             create(toCreate);

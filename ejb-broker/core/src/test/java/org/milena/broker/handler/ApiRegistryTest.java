@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import javax.transaction.xa.XAException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -261,6 +262,12 @@ class ApiRegistryTest {
                 .setTopics(Stream.of("open", "absent").map(name -> new MetadataRequestTopic().setName(name)).toList()));
         assertThat(response.topics().find("open").topicAuthorizedOperations()).isEqualTo(1 << AclOperation.DESCRIBE.code());
         assertThat(response.topics().find("absent").errorCode()).isEqualTo(TOPIC_AUTHORIZATION_FAILED.code());
+
+        response = (MetadataResponseData) call(describeOnly, new MetadataRequestData().setIncludeTopicAuthorizedOperations(true)
+                .setAllowAutoTopicCreation(false).setTopics(List.of(new MetadataRequestTopic().setName("absent"))));
+        assertThat(response.topics().find("absent").topicAuthorizedOperations()).isEqualTo(1 << AclOperation.DESCRIBE.code());
+        assertThat(errors(call(describeOnly, new DeleteTopicsRequestData().setTopicNames(List.of("open", "absent")), 5), 5))
+                .containsExactlyInAnyOrder(TOPIC_AUTHORIZATION_FAILED, Errors.UNKNOWN_TOPIC_OR_PARTITION);
     }
 
     @Test
@@ -342,6 +349,7 @@ class ApiRegistryTest {
             return switch (message.api()) {
                 case DESCRIBE_BACKLOGS -> isDenial(BacklogMessages.backlogs(message.struct()).get(0).error());
                 case XA_BRANCHES -> message.struct().getInt(XaBranchSchemas.CODE.name) == XaAnswer.UNAVAILABLE.code();
+                case OPERATE_XA_BRANCHES -> message.struct().getInt(XaBranchSchemas.CODE.name) == XAException.XAER_RMERR;
                 case RESET_GROUP_OFFSETS -> isDenial(OffsetResetMessages.error(message.struct()));
                 default -> false;
             };

@@ -26,7 +26,6 @@ public final class PageTests {
         tests.put("non-ASCII and garbled credentials log in", NonAsciiText::credentialsLogIn);
         tests.put("REST: an expiring token creates no lasting credentials", RestApi::anExpiringTokenCreatesNoLastingCredentials);
         tests.put("REST: the server tells no paths to strangers", RestApi::theServerTellsNoPathsToStrangers);
-        tests.put("security: an ACL is added, checked and deleted", SecurityPages::anAclIsAddedCheckedAndDeleted);
         tests.put("security: REST has the same operations", SecurityRestApi::hasTheOperationsOfThePages);
         return tests;
     }
@@ -57,6 +56,7 @@ public final class PageTests {
         tests.put("a group is made, moved and deleted", GroupPages::aGroupIsMadeMovedAndDeleted);
         tests.put("what holds readers back is ended", TransactionPages::whatHoldsReadersBackIsEnded);
         tests.put("dead letters are sent again", TransactionPages::deadLettersAreSentAgain);
+        tests.put("security: an ACL is added, checked and deleted", SecurityPages::anAclIsAddedCheckedAndDeleted);
         tests.put("security: a shadow denial warns before enforcing, and is granted", SecurityPages::aShadowDenialIsGranted);
         tests.put("security: a preset is previewed and applied", SecurityPages::aPresetIsPreviewedAndApplied);
         tests.put("security: a viewer gets only the client configuration", SecurityPages::aViewerGetsOnlyTheClientConfig);

@@ -22,6 +22,9 @@ import org.milena.web.security.AclWarnings;
 @RequestScoped
 public class AclHints {
 
+    /** The broker creates its internal topics on first use. */
+    private static final String INTERNAL_PREFIX = "__";
+
     @EJB
     private TopicOperations topics;
 
@@ -37,7 +40,7 @@ public class AclHints {
 
     private boolean matchesNoTopic(Acl acl) {
         String name = acl.resourceName();
-        if (acl.resourceType() != Acl.ResourceType.TOPIC || name.equals(Acl.WILDCARD)) {
+        if (acl.resourceType() != Acl.ResourceType.TOPIC || name.equals(Acl.WILDCARD) || name.startsWith(INTERNAL_PREFIX)) {
             return false;
         }
         try {

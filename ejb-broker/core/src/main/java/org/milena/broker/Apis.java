@@ -25,7 +25,7 @@ import org.milena.broker.handler.producer.DescribeProducersHandler;
 import org.milena.broker.handler.transaction.TransactionApis;
 import org.milena.broker.transaction.TransactionTopic;
 
-/** Everything this broker serves, and to whom. Quotas, SASL and share groups have their place here when they work. */
+/** Registers the APIs that this broker serves to clients. */
 final class Apis {
 
     /** Where there are several log directories, records are copied to be sent: so much of the heap at most. */

@@ -36,9 +36,9 @@ final class Peer {
 
     /** How the connections to the broker are protected. Each change is logged. */
     enum Protection {
-        ENCRYPTED(Level.INFO, "The connections to broker {0} are encrypted"),
-        NOT_REQUIRED(Level.INFO, "The connections to broker {0} are not encrypted, because no broker has a TLS listener"),
-        NOT_SUPPORTED(Level.WARNING, "The connections to broker {0} are not encrypted, because it runs an earlier release. Records cross the "
+        ENCRYPTED(Level.INFO, "encrypted"),
+        NOT_REQUIRED(Level.INFO, "not encrypted, because no broker has a TLS listener"),
+        NOT_SUPPORTED(Level.WARNING, "not encrypted, because it runs an earlier release. Records cross the "
                 + "network in plaintext until it is upgraded. It can connect to this broker only through a listener without TLS");
 
         private final Level level;
@@ -172,7 +172,7 @@ final class Peer {
                 : route.tlsWanted() ? Protection.NOT_SUPPORTED : Protection.NOT_REQUIRED;
         if (now != protection) {
             protection = now;
-            LOG.log(now.level, now.message, String.valueOf(id));
+            LOG.log(now.level, "The connections to broker {0} are {1}", String.valueOf(id), now.message);
         }
     }
 

@@ -56,7 +56,7 @@ public enum TlsProvider {
             throw new ConfigException(KEY, choice, "BoringSSL cannot be loaded (" + OpenSsl.unavailabilityCause() + "). Use auto or jdk");
         }
         LOG.log(Level.INFO, "BoringSSL cannot be loaded ({0}). TLS uses the implementation of the JDK, which needs more CPU",
-                OpenSsl.unavailabilityCause());
+                String.valueOf(OpenSsl.unavailabilityCause()));
         return JDK;
     }
 

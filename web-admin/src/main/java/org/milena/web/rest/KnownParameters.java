@@ -28,7 +28,8 @@ public class KnownParameters implements ContainerRequestFilter {
         }
         Set<String> known = of(resource.getResourceMethod());
         request.getUriInfo().getQueryParameters().keySet().stream().filter(name -> !known.contains(name)).findFirst().ifPresent(name -> {
-            throw new InvalidFieldException(name, "is no parameter here: there " + (known.isEmpty() ? "is none" : "are " + String.join(", ", known)));
+            throw new InvalidFieldException(name, "is not a parameter of this request. "
+                    + (known.isEmpty() ? "It has no parameters" : "Known parameters: " + String.join(", ", known)));
         });
     }
 

@@ -124,7 +124,7 @@ public final class JsonInput {
     private static Object record(String path, JsonObject object, Class<?> type) {
         Components components = Components.of(type);
         object.keySet().stream().filter(name -> !components.has(name)).findFirst().ifPresent(name -> {
-            throw new InvalidFieldException(inside(path, name), "is not known here: there are "
+            throw new InvalidFieldException(inside(path, name), "is not a field of this object. Known fields: "
                     + components.all().stream().map(RecordComponent::getName).collect(Collectors.joining(", ")));
         });
         Object[] values = components.all().stream()

@@ -50,7 +50,7 @@ class JsonTest {
 
     @Test
     void namesTheFieldThatIsWrong() {
-        assertRefused("{\"nmae\": \"x\"}", "nmae", "is not known here: there are name, count, yes");
+        assertRefused("{\"nmae\": \"x\"}", "nmae", "is not a field of this object. Known fields: name, count, yes");
         assertRefused("{\"name\": 1}", "name", "must be a text");
         assertRefused("{\"count\": \"1\"}", "count", "must be a whole number of up to 32 bits");
         assertRefused("{\"count\": 2147483648}", "count", "must be a whole number of up to 32 bits");

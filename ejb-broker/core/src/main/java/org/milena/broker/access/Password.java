@@ -103,6 +103,17 @@ final class Password {
         return exposed && (legacyHash == null || keys(ScramMechanism.SCRAM_SHA_256).isEmpty());
     }
 
+    /**
+     * The successor of a password that {@linkplain #needsRenewal needs renewal}. A legacy hash stays as it is, because a broker of release 700cb6f2
+     * takes any other for a changed password.
+     *
+     * @param derived from the same text, with new salts
+     */
+    Password renewedBy(Password derived) {
+        return legacyHash == null ? derived
+                : of(origin, List.of(primary(), derived.keys(ScramMechanism.SCRAM_SHA_256).orElseThrow()), legacyHash);
+    }
+
     Password withoutLegacyHash() {
         return new Password(origin, keys, null, exposed);
     }

@@ -130,7 +130,7 @@ final class PasswordChanges {
     /** Slow. Derives new keys from a password that has just been verified; see {@link Password#needsRenewal}. */
     void renew(Account account, String text) {
         try {
-            replace(account, derive(text, account.password().origin()));
+            replace(account, account.password().renewedBy(derive(text, account.password().origin())));
         } catch (RuntimeException e) {
             LOG.log(Level.WARNING, "The password of user " + account.name() + " could not be stored with new salts. It keeps working, but perhaps "
                     + "not with SCRAM-SHA-256. Set it again when the metadata database is available", e);

@@ -57,8 +57,10 @@ class PasswordUpgradeTest {
 
     @Test
     void anOldPasswordWorksAtOnceAndWithSha256AfterAPasswordLogin() throws Exception {
+        String hash = stored().password();
         assertThat(broker.accepting("anna", PASSWORD)).containsExactly("SCRAM-SHA-512", "PLAIN");
         assertThat(broker.accepting("anna", PASSWORD)).isEqualTo(ALL);
+        assertThat(stored().password()).as("an old broker must not see a changed password").isEqualTo(hash);
         broker.users.passwordChanges().convertLegacyHashes();
         assertOldBrokerAccepts(PASSWORD);
     }

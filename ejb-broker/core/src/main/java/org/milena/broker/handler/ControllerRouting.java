@@ -2,6 +2,7 @@ package org.milena.broker.handler;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 import org.apache.kafka.common.errors.NotControllerException;
 import org.apache.kafka.common.errors.TimeoutException;
@@ -15,10 +16,12 @@ final class ControllerRouting<T extends ApiMessage> implements Routing<T> {
 
     private final ControllerRequests controller;
     private final ToIntFunction<T> timeoutMs;
+    private final Consumer<T> beforeForwarding;
 
-    ControllerRouting(ControllerRequests controller, ToIntFunction<T> timeoutMs) {
+    ControllerRouting(ControllerRequests controller, ToIntFunction<T> timeoutMs, Consumer<T> beforeForwarding) {
         this.controller = controller;
         this.timeoutMs = timeoutMs;
+        this.beforeForwarding = beforeForwarding;
     }
 
     @Override
@@ -28,6 +31,7 @@ final class ControllerRouting<T extends ApiMessage> implements Routing<T> {
         } else if (context.member() >= 0) { // the sending broker retries, so a request never travels in a circle
             throw new NotControllerException("This broker is not the controller");
         } else {
+            beforeForwarding.accept(request);
             forward(context, request, handler);
         }
     }

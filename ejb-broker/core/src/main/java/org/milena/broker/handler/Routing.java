@@ -1,5 +1,6 @@
 package org.milena.broker.handler;
 
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import org.apache.kafka.common.TopicPartition;
@@ -44,7 +45,12 @@ public sealed interface Routing<Q extends ApiMessage> permits Routing.AnyBroker,
 
     /** Any broker accepts the request and forwards it to the controller, for at most {@code timeoutMs}. */
     static <Q extends ApiMessage> Routing<Q> controller(ControllerRequests controller, ToIntFunction<Q> timeoutMs) {
-        return new ControllerRouting<>(controller, timeoutMs);
+        return controller(controller, timeoutMs, request -> { });
+    }
+
+    /** @param beforeForwarding throws if the controller may run a release that would not understand the request */
+    static <Q extends ApiMessage> Routing<Q> controller(ControllerRequests controller, ToIntFunction<Q> timeoutMs, Consumer<Q> beforeForwarding) {
+        return new ControllerRouting<>(controller, timeoutMs, beforeForwarding);
     }
 
     /** Serves a request that has arrived at this broker. The handlers of leaders and coordinators themselves reject what is not theirs. */

@@ -2,6 +2,7 @@ package org.milena.broker.handler.admin;
 
 import java.util.HashMap;
 import java.util.Map;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.AlterConfigsRequestData;
 import org.apache.kafka.common.message.AlterConfigsRequestData.AlterConfigsResource;
 import org.apache.kafka.common.message.AlterConfigsResponseData;
@@ -10,6 +11,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.resource.ResourceType;
 import org.milena.broker.authorizer.Operation;
 import org.milena.broker.authorizer.Resource;
+import org.milena.broker.config.BrokerKeys;
 import org.milena.broker.controller.TopicAdministration;
 import org.milena.broker.controller.channel.ControllerRequests;
 import org.milena.broker.handler.AccessCheck;
@@ -36,12 +38,18 @@ final class AlterConfigsHandler implements RequestHandler<AlterConfigsRequestDat
 
     Api<AlterConfigsRequestData, AlterConfigsResponseData> api() {
         return new Api<>(ApiSpec.of(ApiKeys.ALTER_CONFIGS, 0, 2),
-                Routing.controller(administration.controller(), request -> ControllerRequests.PATIENCE_MS),
+                Routing.controller(administration.controller(), request -> ControllerRequests.PATIENCE_MS, this::requireSecurityLevel),
                 AccessRule.of(AlterConfigsHandler::authorize),
                 ResponseFilter.none(),
                 Audit.always(AlterConfigsHandler::changes, AlterConfigsHandler::results),
                 Throttling.REQUEST,
                 this);
+    }
+
+    private void requireSecurityLevel(AlterConfigsRequestData request) {
+        request.resources().stream().filter(resource -> resource.resourceType() == ConfigResource.Type.BROKER.id())
+                .flatMap(resource -> resource.configs().stream()).map(config -> config.name()).filter(BrokerKeys.KEYS::isSecurity).findFirst()
+                .ifPresent(key -> administration.securityLevel().require("Changing " + key));
     }
 
     private static void authorize(AlterConfigsRequestData request, AccessCheck<AlterConfigsResponseData> check) {

@@ -3,6 +3,7 @@ package org.milena.broker.handler.admin;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterConfigsResource;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterableConfig;
@@ -12,6 +13,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.resource.ResourceType;
 import org.milena.broker.authorizer.Operation;
 import org.milena.broker.authorizer.Resource;
+import org.milena.broker.config.BrokerKeys;
 import org.milena.broker.controller.TopicAdministration;
 import org.milena.broker.controller.channel.ControllerRequests;
 import org.milena.broker.handler.AccessCheck;
@@ -38,12 +40,18 @@ final class IncrementalAlterConfigsHandler implements RequestHandler<Incremental
 
     Api<IncrementalAlterConfigsRequestData, IncrementalAlterConfigsResponseData> api() {
         return new Api<>(ApiSpec.of(ApiKeys.INCREMENTAL_ALTER_CONFIGS, 0, 1),
-                Routing.controller(administration.controller(), request -> ControllerRequests.PATIENCE_MS),
+                Routing.controller(administration.controller(), request -> ControllerRequests.PATIENCE_MS, this::requireSecurityLevel),
                 AccessRule.of(IncrementalAlterConfigsHandler::authorize),
                 ResponseFilter.none(),
                 Audit.always(IncrementalAlterConfigsHandler::changes, IncrementalAlterConfigsHandler::results),
                 Throttling.REQUEST,
                 this);
+    }
+
+    private void requireSecurityLevel(IncrementalAlterConfigsRequestData request) {
+        request.resources().stream().filter(resource -> resource.resourceType() == ConfigResource.Type.BROKER.id())
+                .flatMap(resource -> resource.configs().stream()).map(config -> config.name()).filter(BrokerKeys.KEYS::isSecurity).findFirst()
+                .ifPresent(key -> administration.securityLevel().require("Changing " + key));
     }
 
     private static void authorize(IncrementalAlterConfigsRequestData request, AccessCheck<IncrementalAlterConfigsResponseData> check) {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.milena.broker.testing.TestAuthorizers.client;
 import static org.milena.broker.testing.TestAuthorizers.denying;
 
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -238,7 +239,7 @@ class ProduceAndFetchAuthorizationTest {
                 (proxy, method, arguments) -> switch (method.getName()) {
                     case "reply" -> response.complete(arguments[0]);
                     case "fail" -> response.completeExceptionally((Throwable) arguments[0]);
-                    default -> values.get(method.getName());
+                    default -> method.isDefault() ? InvocationHandler.invokeDefault(proxy, method, arguments) : values.get(method.getName());
                 });
         loop.submit(() -> handler.handle(context, request)).get(30, TimeUnit.SECONDS);
         return (R) response.get(30, TimeUnit.SECONDS);

@@ -77,8 +77,11 @@ class DynamicKeysTest {
     void whatActsWithoutARestartIsShownTo() {
         Set<String> defaults = TopicKeys.KEYS.all().values().stream().flatMap(key -> key.synonyms().stream()).collect(Collectors.toSet());
         Set<String> inClusters = Set.of("milena.segment.cache.bytes", "milena.move.bytes.per.second"); // ReplicatedCacheTest, GrowingClusterTest
+        // AclBrokerTest, TlsBrokerTest, QuotaManagerTest, ThrottlingTest
+        Set<String> security = Set.of("milena.acl.mode", "ssl.keystore.location", "max.connection.creation.rate", "max.connections.per.ip.overrides");
         assertThat(BrokerKeys.KEYS.all().values()).filteredOn(ConfigKey::actsWithoutRestart).isNotEmpty().extracting(ConfigKey::name)
-                .filteredOn(key -> !defaults.contains(key) && !inClusters.contains(key)).containsExactlyInAnyOrderElementsOf(OperatorsKeysTest.KEYS);
+                .filteredOn(key -> !defaults.contains(key) && !inClusters.contains(key) && !security.contains(key))
+                .containsExactlyInAnyOrderElementsOf(OperatorsKeysTest.KEYS);
     }
 
     @Test
@@ -102,7 +105,8 @@ class DynamicKeysTest {
             for (ConfigKey key : BrokerKeys.KEYS.all().values()) {
                 if (!key.actsWithoutRestart() && !key.sensitive() && before.get(key.name()) != null) {
                     assertThatThrownBy(() -> broker.alter(Type.BROKER, "1", key.name(), before.get(key.name())))
-                            .hasMessageContaining("Cannot update these configs dynamically: [" + key.name() + "]");
+                            .hasMessageContaining((BrokerKeys.KEYS.isSecurity(key.name()) ? "The request would change or remove [" // by ANONYMOUS
+                                    : "Cannot update these configs dynamically: [") + key.name() + "]");
                 }
             }
             assertThat(broker.describe(Type.BROKER, "1")).isEqualTo(before);

@@ -156,6 +156,8 @@ class OtherDirectoryTest {
                     return -1;
                 case "connectionId":
                     return connection;
+                case "quota":
+                    return RequestQuota.UNLIMITED;
                 case "waited":
                     return null;
                 case "closeConnection":

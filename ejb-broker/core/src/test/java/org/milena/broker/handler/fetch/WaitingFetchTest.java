@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.LogConfigs;
 import org.milena.broker.handler.RequestContext;
+import org.milena.broker.handler.RequestQuota;
 import org.milena.broker.log.DirectoryExecutor;
 import org.milena.broker.log.LogDirectory;
 import org.milena.broker.log.LogManager;
@@ -93,6 +94,7 @@ class WaitingFetchTest {
             case "authorization" -> TestAuthorizers.UNRESTRICTED;
             case "principal" -> TestAuthorizers.UNRESTRICTED.principal().identity();
             case "member" -> -1;
+            case "quota" -> RequestQuota.UNLIMITED;
             case "executor" -> (Executor) onTheLoop::add;
             case "schedule" -> {
                 if ((long) args[0] < 1000) {

@@ -1,7 +1,8 @@
 #!/bin/bash
 # compare.sh BOOTSTRAP [WORKLOADS=bars] [ROUNDS=3]: this broker against Apache Kafka, on one machine, in one run.
 #
-# Needs a running broker of ours at BOOTSTRAP on this machine. What every column means: peer/README.md.
+# Needs a running broker of ours at BOOTSTRAP on this machine, with group.initial.rebalance.delay.ms=0 as Kafka gets it here: with the
+# default, each of our consumers waits three seconds, which counts against its rate. What every column means: peer/README.md.
 # Starts a fresh Kafka beside it, runs each workload on both, interleaved, and stops Kafka again. Afterwards
 # every bar is judged: medians of rate and of broker CPU per record, ours by Kafka's.
 #
@@ -10,7 +11,7 @@
 # Give both JVMs the same JDK and the same heap (PEER_JAVA, PEER_HEAP for Kafka; a server's own scripts for ours).
 set -eu
 PEER_DIR=${PEER_DIR:-$(cd "$(dirname "$0")/peer" && pwd)}
-[ $# -ge 1 ] || { sed -n '2,12p' "$0" >&2; exit 2; }
+[ $# -ge 1 ] || { sed -n '2,11p' "$0" >&2; exit 2; }
 BOOTSTRAP=$1 WHAT=${2:-bars} ROUNDS=${3:-3} PORT=${KAFKA_PORT:-19292} TOLERANCE=${TOLERANCE:-1.10} KAFKA=kafka${KAFKA_PORT:-19292}
 BARS='p12-100b-all-nobatch p500-1k-all-l5-b16 p12-1k-all-l5-b128-lz4 p12-100b-all-l5-b16 p12x3-1k-all-l5-b16 sync-all'
 [ "$WHAT" = bars ] && WHAT="^(${BARS// /|})\$"

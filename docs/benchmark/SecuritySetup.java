@@ -7,6 +7,7 @@ import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLSession;
 import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
@@ -86,7 +87,8 @@ public class SecuritySetup {
     private static String negotiate(String address, Properties config) throws IOException {
         try (DefaultSslEngineFactory factory = new DefaultSslEngineFactory()) {
             factory.configure(new AdminClientConfig(config).values());
-            try (SSLSocket socket = (SSLSocket) factory.sslContext().getSocketFactory().createSocket(Utils.getHost(address), Utils.getPort(address))) {
+            SSLSocketFactory sockets = factory.sslContext().getSocketFactory();
+            try (SSLSocket socket = (SSLSocket) sockets.createSocket(Utils.getHost(address), Utils.getPort(address))) {
                 socket.startHandshake();
                 SSLSession session = socket.getSession();
                 return session.getProtocol() + " with " + session.getCipherSuite();

@@ -2,11 +2,11 @@
 # security.sh [ROUNDS=5]: this build beside Apache Kafka, both with SASL_SSL, SCRAM-SHA-512 and 10,000 ACLs, on one machine, in one run.
 #
 # Starts a WildFly and a Kafka with the same security configs, certificate, JDK and heap. In each round a client that is no super user produces a
-# gigabyte to each broker and consumes it again; the broker that begins alternates. The first PEER_WARM (2) rounds are not counted.
+# gigabyte to each broker and consumes it again; the broker that begins alternates. PEER_WARM (4) rounds before them are for the JIT compilers.
 # The targets, producing and consuming: at least 1.2 times Kafka's rate, at most 0.6 of its CPU per GB. Exits with 1 if one is missed.
 #
-# SERVER (the home of a stock WildFly; default: the provisioned one), EAR (the build's), HEAP (1g), PEER_JAVA, PEER_SCALE (100 percent of the records),
-# KAFKA_PORT (19292), NODE_OPTS (for our JVM, such as -Dmilena.tls.provider=jdk), KEEP=1 keeps the logs. Needs port 19091, and 2 GB in TMPDIR.
+# SERVER (the home of a stock WildFly; default: the provisioned one), EAR (the build's), HEAP (1g), PEER_JAVA, PEER_SCALE (100 percent of the
+# records), KAFKA_PORT (19292), NODE_OPTS (for our JVM, such as -Dmilena.tls.provider=jdk), KEEP=1 keeps the logs. Needs port 19091 and 2 GB of disk.
 here=$(cd "$(dirname "$0")" && pwd)
 rounds=${1:-5} workload=p12-1k-all-l5-b16 acls=10000 port=${KAFKA_PORT:-19292}
 [[ $rounds =~ ^[1-9][0-9]*$ ]] || { sed -n '2,9p' "$0" >&2; exit 2; }
@@ -79,8 +79,8 @@ provider[kafka]="the JDK" # Kafka has no other unless ssl.provider names one
 
 echo "Both brokers: $("$PEER_JAVA/bin/java" --version | head -1), $PEER_HEAP, $acls ACLs; $(nproc) cores for brokers and clients"
 for l in ours kafka; do
-  tls=$("$PEER_CLIENT_JAVA/bin/java" -XX:TieredStopAtLevel=1 -Dlog4j2.configurationFile="$PEER_DIR/log4j2-quiet.properties" -cp "$(cp_of tools-lib)" \
-    "$here/SecuritySetup.java" "${address[$l]}" "$dir/operator.properties" application $acls <<< "$password") || exit 1
+  tls=$("$PEER_CLIENT_JAVA/bin/java" -XX:TieredStopAtLevel=1 -Dlog4j2.configurationFile="$PEER_DIR/log4j2-quiet.properties" \
+    -cp "$(cp_of tools-lib)" "$here/SecuritySetup.java" "${address[$l]}" "$dir/operator.properties" application $acls <<< "$password") || exit 1
   printf '  %-6s %s by %s\n' $l "$tls" "${provider[$l]}"
   PEER_CLIENT_OPTS="$PEER_CLIENT_OPTS -Dpeer.config=$dir/application.properties" client_start $l "${address[$l]}" "${pid[$l]}"
   ask $l create forbidden 1 1
@@ -89,7 +89,7 @@ done
 
 RESULTS=$PEER_OUT/security.jsonl
 : > "$RESULTS"
-for round in $(seq $((1 - ${PEER_WARM:-2})) "$rounds"); do
+for round in $(seq $((1 - ${PEER_WARM:-4})) "$rounds"); do
   for l in $([ $((round % 2)) != 0 ] && echo ours kafka || echo kafka ours); do run_one $l $workload; done > "$dir/round"
   ! grep '"err"' "$dir/round" >&2 || fail "A workload has failed. See $PEER_OUT/client-*.err."
   if [ "$round" -gt 0 ]; then cat "$dir/round" >> "$RESULTS"; echo "round $round done" >&2; fi

@@ -58,6 +58,15 @@ public final class Nodes implements AutoCloseable {
         return IntStream.rangeClosed(1, count).mapToObj(node -> "10.98.0." + node + ":" + (19090 + node)).collect(Collectors.joining(","));
     }
 
+    public String console(int node) {
+        return "http://10.98.0." + node + ":" + (18080 + 100 * node) + "/milena";
+    }
+
+    /** Of a WildFly. Listeners in its {@code milena.properties} replace the plaintext one at the next start. */
+    public Path dataDir(int node) {
+        return dir.resolve("node-" + node + "/data/milena");
+    }
+
     public String databaseUrl() {
         return "jdbc:postgresql://10.98.0.254:20990/postgres";
     }

@@ -84,12 +84,17 @@ public final class EmbeddedBroker implements AutoCloseable {
 
     /** Does what the singleton beans do in an application server. The only user is the administrator {@code anna}. */
     public static void startAllStages(Broker broker) {
+        startAllStages(broker, InMemoryAccessStore.withAdministrator("anna"));
+    }
+
+    /** @param users the brokers of a cluster may share them */
+    public static void startAllStages(Broker broker, InMemoryAccessStore users) {
         broker.openLogs();
         broker.lead();
         broker.coordinate();
         broker.coordinateTransactions();
         broker.keepHouse();
-        broker.admit(InMemoryAccessStore.withAdministrator("anna"), "/milena/");
+        broker.admit(users, "/milena/");
         try {
             broker.listen();
         } catch (IOException e) {

@@ -138,9 +138,11 @@ public final class GssapiMechanism implements Mechanism {
                 return new Step.Refusal("Authentication failed: the broker has no rule that maps " + proved + " to a user name",
                         "no rule in " + RULES + " maps " + proved + " to a user name");
             }
-            if (!ids.getAuthorizationID().equals(proved) && !ids.getAuthorizationID().equals(name)) {
+            String requested = ids.getAuthorizationID();
+            boolean namesTheBroker = requested.startsWith(identity.service() + "@"); // kafka-python sends service@host; it is ignored
+            if (!requested.equals(proved) && !requested.equals(name) && !namesTheBroker) {
                 return new Step.Refusal("Authentication failed: the authorization id differs from the Kerberos principal",
-                        proved + " requested the authorization id " + ids.getAuthorizationID());
+                        proved + " requested the authorization id " + requested);
             }
             return new Step.Success(null, Login.external(name, Login.NEVER));
         }

@@ -28,12 +28,17 @@ public final class QuotaLimits {
         Optional<BigDecimal> limit;
         if (unit.isEmpty() || unit.equals("%") && type == QuotaType.REQUEST_PERCENTAGE) {
             limit = Optional.of(number);
-        } else if (type.isByteRate() && !text.matches(".*[KMGT]i?b.*")) { // "Mb" means megabits
+        } else if (type.isByteRate() && !isInBits(type, text)) {
             limit = Amounts.sizeUnit(unit).map(bytes -> new BigDecimal(number.multiply(BigDecimal.valueOf(bytes)).toBigInteger()));
         } else {
             limit = Optional.empty();
         }
         return limit.map(BigDecimal::doubleValue).filter(value -> value > 0);
+    }
+
+    /** {@code Mb} means megabits, so {@link #parse} refuses it. A unit in lowercase throughout is read as bytes. */
+    public static boolean isInBits(QuotaType type, String text) {
+        return type.isByteRate() && text.strip().matches(".*[KMGT]i?b.*");
     }
 
     /** A text that {@link #parse} reads back without rounding. */

@@ -19,6 +19,7 @@ import org.milena.web.page.CurrentUrl;
 import org.milena.web.page.InputException;
 import org.milena.web.page.Notices;
 import org.milena.web.page.QuotaLimits;
+import org.milena.web.page.QuotaNameMistake;
 import org.milena.web.page.Texts;
 import org.omnifaces.util.Faces;
 
@@ -78,6 +79,9 @@ public class QuotaForm {
         if (entity.names().containsKey(Entity.IP) != (type == QuotaType.CONNECTION_CREATION_RATE)) {
             throw new InputException(Texts.of("Quotas", "wrong.ip"));
         }
+        if (QuotaLimits.isInBits(type, text)) {
+            throw new InputException(Texts.of("Quotas", "wrong.bits", Texts.of("Quotas", type.key()), text));
+        }
         return QuotaLimits.parse(type, text).orElseThrow(() -> new InputException(
                 Texts.of("Quotas", "wrong.limit", Texts.of("Quotas", type.key()), text, Texts.of("Quotas", type.key() + ".help"))));
     }
@@ -90,12 +94,13 @@ public class QuotaForm {
             if (!name.isEmpty() && !scope.isEmpty()) {
                 throw new InputException(Texts.of("Quotas", "wrong.both", Texts.of("Quotas", type)));
             }
-            if (name.equals("<default>") || name.equals("*")) {
-                throw new InputException(Texts.of("Quotas", "wrong.default", name));
-            }
-            if (type.equals(Entity.USER) && name.startsWith("User:")) {
-                throw new InputException(Texts.of("Quotas", "wrong.prefix"));
-            }
+            QuotaNameMistake.of(type, name).ifPresent(mistake -> {
+                throw new InputException(Texts.of("Quotas", switch (mistake) {
+                    case PADDED -> "wrong.padded";
+                    case WILDCARD -> "wrong.default";
+                    case PRINCIPAL -> "wrong.prefix";
+                }, name));
+            });
             if (!name.isEmpty() || !scope.isEmpty()) {
                 entity.put(type, scope.equals("default") ? null : name);
             }

@@ -28,6 +28,12 @@ final class Problems {
         return Optional.empty();
     }
 
+    /** Names the field if the user's name was refused. Only the message distinguishes that from a refusal during a rolling upgrade. */
+    static Problem ofNewUser(OperationException refused) {
+        boolean isAboutName = refused.error().equals("DUPLICATE_RESOURCE") || refused.getMessage().startsWith("A user name ");
+        return isAboutName ? known(refused).with("name") : known(refused);
+    }
+
     private static Problem known(Throwable cause) {
         if (cause instanceof ProblemException ready) {
             return ready.problem();

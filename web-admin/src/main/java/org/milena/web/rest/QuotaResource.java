@@ -52,9 +52,11 @@ public class QuotaResource {
         Set<QuotaType> remove = EnumSet.noneOf(QuotaType.class);
         change.limits().forEach((key, text) -> {
             QuotaType type = QuotaType.forKey(key).orElseThrow(() -> new InvalidFieldException("limits." + key,
-                    "is not a quota: there are " + Arrays.stream(QuotaType.values()).map(QuotaType::key).toList()));
+                    "is not a quota. Known quotas: " + Arrays.stream(QuotaType.values()).map(QuotaType::key).toList()));
             if (text == null) {
                 remove.add(type);
+            } else if (QuotaLimits.isInBits(type, text)) {
+                throw new InvalidFieldException("limits." + key, "has a lowercase b, which means bits. Give bytes, such as \"10 MB\"");
             } else {
                 set.put(type, QuotaLimits.parse(type, text).orElseThrow(() -> new InvalidFieldException("limits." + key,
                         "must be a number above 0" + (type.isByteRate() ? ", a size such as \"10 MB\"" : "") + ", or null to remove the limit")));

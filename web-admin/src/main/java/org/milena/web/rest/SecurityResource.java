@@ -11,6 +11,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -69,21 +70,25 @@ public class SecurityResource {
     /** The mode is set before the impact is assessed, so that a refused attempt is audited. */
     @PUT
     @Path("mode")
-    public CompletionStage<AclModeChangeView> setMode(@QueryParam("dryRun") String dryRun, NewAclModeInput wanted) {
+    public CompletionStage<AclModeChangeView> setMode(@QueryParam("dryRun") String dryRun, @QueryParam("since") String since,
+                                                      NewAclModeInput wanted) {
         AclMode mode = Typed.keyword("mode", wanted.mode(), AclMode.class);
         boolean change = !Parameters.truth("dryRun", dryRun, false);
+        Instant start = Parameters.time("since", since);
         Caller caller = me.caller();
         List<ClientConnections> connected = connected();
-        CompletionStage<EnforcementImpact> impact = !change ? EnforcementImpact.assess(acls, caller, connected, users)
-                : acls.setMode(caller, mode).thenComposeAsync(done -> EnforcementImpact.assess(acls, caller, connected, users), replies.threads());
+        CompletionStage<EnforcementImpact> impact = !change ? EnforcementImpact.assess(acls, caller, connected, users, start)
+                : acls.setMode(caller, mode)
+                        .thenComposeAsync(done -> EnforcementImpact.assess(acls, caller, connected, users, start), replies.threads());
         return replies.of(impact, found -> AclModeChangeView.of(mode, change, found));
     }
 
     @GET
     @Path("denials")
-    public CompletionStage<DenialPageView> denials(@QueryParam("q") String search, @BeanParam Paging paging) {
+    public CompletionStage<DenialPageView> denials(@QueryParam("q") String search, @QueryParam("since") String since, @BeanParam Paging paging) {
+        Instant start = Parameters.time("since", since);
         Function<Page<Denial>, Listed<DenialView>> listed = paging.of(DenialView::of);
-        return replies.of(acls.denials(me.caller()),
+        return replies.of(acls.denials(me.caller()).thenApply(all -> DenialSearch.since(all, start, Instant.now())),
                 recent -> DenialPageView.of(listed.apply(paging.cut(DenialSearch.filter(recent.denials(), search))), recent.missingBrokers()));
     }
 

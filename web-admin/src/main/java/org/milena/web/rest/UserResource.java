@@ -18,6 +18,7 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import org.milena.broker.api.access.User;
 import org.milena.broker.api.access.Users;
+import org.milena.broker.api.operation.OperationException;
 import org.milena.web.login.CurrentUser;
 import org.milena.web.rest.view.CreatedTokenView;
 import org.milena.web.rest.view.GeneratedPasswordView;
@@ -54,7 +55,12 @@ public class UserResource {
     /** Creates a user without a role, and returns its generated password. */
     @POST
     public Response createApplicationUser(NewApplicationUserInput wanted, @Context UriInfo address) {
-        String password = users.createApplicationUser(me.caller(), wanted.name(), me.loginExpiry());
+        String password;
+        try {
+            password = users.createApplicationUser(me.caller(), wanted.name(), me.loginExpiry());
+        } catch (OperationException e) {
+            throw new ProblemException(Problems.ofNewUser(e));
+        }
         return Response.status(Response.Status.CREATED).header(HttpHeaders.LOCATION, Links.below(address, wanted.name()))
                 .entity(new GeneratedPasswordView(wanted.name(), password)).build();
     }

@@ -1,5 +1,6 @@
 package org.milena.web.security;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -18,17 +19,23 @@ import org.milena.broker.api.security.RecentDenials;
  * What would be refused if ACLs were enforced now.
  *
  * @param withoutRights  the principals that are connected to this broker and have no ALLOW ACL, no role and no super user status
- * @param shadowDenials  the accesses that were served in shadow mode and are still not allowed
+ * @param shadowDenials  the accesses that were recently served in shadow mode and are still not allowed
  * @param missingBrokers the brokers whose denials are unknown
  */
 public record EnforcementImpact(List<String> withoutRights, List<Denial> shadowDenials, List<Integer> missingBrokers) {
 
-    /** Needs the administrator role. */
-    public static CompletionStage<EnforcementImpact> assess(AclOperations acls, Caller caller, List<ClientConnections> connected, Users users) {
+    /**
+     * Needs the administrator role.
+     *
+     * @param since see {@link DenialSearch#since}
+     */
+    public static CompletionStage<EnforcementImpact> assess(AclOperations acls, Caller caller, List<ClientConnections> connected, Users users,
+                                                            Instant since) {
         Set<String> withRole = users.list(caller).stream().filter(user -> user.role() != Role.NONE).map(user -> Typed.USER + user.name())
                 .collect(Collectors.toSet());
         return acls.status(caller).thenCompose(status -> AllAcls.matching(acls, caller, "")
-                .thenCombine(acls.denials(caller), (all, denials) -> of(status, all, denials, connected, withRole)));
+                .thenCombine(acls.denials(caller),
+                        (all, denials) -> of(status, all, DenialSearch.since(denials, since, Instant.now()), connected, withRole)));
     }
 
     static EnforcementImpact of(AclStatus status, List<Acl> acls, RecentDenials denials, List<ClientConnections> connected, Set<String> withRole) {

@@ -22,6 +22,8 @@ public final class Typed {
     private static final String IPV4 = OCTET + "(\\." + OCTET + "){3}";
     private static final String IPV6 = "(\\p{XDigit}{0,4}:){2,7}(\\p{XDigit}{0,4}|" + IPV4 + ")";
     private static final Pattern HOST = Pattern.compile("\\*|" + IPV4 + "(/(3[0-2]|[12]?\\d))?|" + IPV6 + "(/(12[0-8]|1[01]\\d|[1-9]?\\d))?");
+    private static final Pattern BRACKETED = Pattern.compile("^\\[([\\p{XDigit}.]*:[\\p{XDigit}.:]*)](/\\d+)?$");
+    private static final Pattern HOST_NAME = Pattern.compile("(?=[^:]*\\p{L})[^:/]+(:\\d+)?");
     private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\u2028\\u2029]");
 
     private Typed() {
@@ -55,11 +57,11 @@ public final class Typed {
         return USER + text("principal", typed.group(2));
     }
 
-    /** An empty field stands for every host. */
+    /** An empty field stands for every host. The brackets around an IPv6 address are dropped. */
     public static String host(String text) {
-        String host = isEmpty(text) ? Acl.WILDCARD : text.strip();
+        String host = isEmpty(text) ? Acl.WILDCARD : BRACKETED.matcher(text.strip()).replaceFirst("$1$2");
         if (!isHost(host)) {
-            throw new FieldException("host", "invalid.host", host);
+            throw new FieldException("host", HOST_NAME.matcher(host).matches() ? "invalid.host" : "invalid.address", text.strip());
         }
         return host;
     }

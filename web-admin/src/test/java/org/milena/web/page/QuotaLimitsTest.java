@@ -27,6 +27,8 @@ class QuotaLimitsTest {
             assertThat(QuotaLimits.parse(PRODUCER_BYTE_RATE, text)).as(text).isEmpty();
         }
         assertThat(QuotaLimits.parse(CONTROLLER_MUTATION_RATE, "10 MB")).isEmpty();
+        assertThat(QuotaLimits.isInBits(PRODUCER_BYTE_RATE, "10Mb")).isTrue();
+        assertThat(QuotaLimits.isInBits(PRODUCER_BYTE_RATE, "10 mb")).isFalse();
     }
 
     @Test

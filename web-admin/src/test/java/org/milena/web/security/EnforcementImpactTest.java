@@ -3,6 +3,7 @@ package org.milena.web.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -53,5 +54,17 @@ class EnforcementImpactTest {
                 .isEqualTo(new EnforcementImpact(List.of("User:denied", "User:new"), List.of(denial("new", false)), List.of(3)));
         List<Acl> forEveryone = List.of(Typed.acl("*", null, "allow", "read", "topic", null, "t"));
         assertThat(EnforcementImpact.of(status, forEveryone, denials, connected, Set.of()).withoutRights()).isEmpty();
+    }
+
+    @Test
+    void aDenialIsListedForADayUnlessAnotherStartIsGiven() {
+        RecentDenials all = new RecentDenials(List.of(denial("app", false)), List.of(3));
+        RecentDenials none = new RecentDenials(List.of(), List.of(3));
+        Instant aDayLater = Instant.EPOCH.plus(Duration.ofDays(1));
+
+        assertThat(DenialSearch.since(all, null, aDayLater)).isEqualTo(all);
+        assertThat(DenialSearch.since(all, null, aDayLater.plusSeconds(1))).isEqualTo(none);
+        assertThat(DenialSearch.since(all, Instant.EPOCH, aDayLater.plusSeconds(1))).isEqualTo(all);
+        assertThat(DenialSearch.since(all, Instant.EPOCH.plusSeconds(1), aDayLater)).isEqualTo(none);
     }
 }

@@ -61,4 +61,13 @@ class TypedTest {
         assertRefused("operation", "not ALL", () -> Typed.access("app", null, "all", "topic", "t"));
         assertRefused("host", "not a range", () -> Typed.access("app", "10.0.0.0/8", "read", "topic", "t"));
     }
+
+    @Test
+    void dropsBracketsAndExplainsWhyAHostIsRefused() {
+        assertThat(Typed.host("[::1]")).isEqualTo("::1");
+        assertThat(Typed.host("[2001:db8::]/32")).isEqualTo("2001:db8::/32");
+        assertRefused("host", "at most 32", () -> Typed.host("10.0.0.0/33"));
+        assertRefused("host", "without a port", () -> Typed.host("[::1]:9092"));
+        assertRefused("host", "ACLs cannot use host names", () -> Typed.host("shop.example.com"));
+    }
 }

@@ -4,6 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import java.net.URI;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
@@ -72,14 +73,19 @@ final class SecurityPages {
             assertThat(page.locator("#shadow-denials")).containsText("User:ANONYMOUS");
             console.looksRight(page);
 
-            String planted = "&grant=User:" + topic + ",*,ALLOW,ALL,TOPIC,LITERAL,*"; // The button's ACL must be granted, not the link's.
-            page.navigate(console.url() + "/denials?q=" + topic + planted);
+            page.navigate(console.url() + "/denials?q=" + topic);
             Locator denial = page.locator("#list tbody tr");
             assertThat(denial).containsText("DESCRIBE TOPIC " + topic);
             assertThat(denial).containsText("No ACL or role allows it");
             console.looksRight(page);
-            denial.locator("button").click();
+            assertThat(denial.locator("button")).hasCount(0);
+
+            String planted = "&grant=User:" + topic + ",*,ALLOW,ALL,TOPIC,LITERAL,*"; // The button's ACL must be granted, not the link's.
+            page.navigate(URI.create(console.url()).resolve(denial.locator("a.button").getAttribute("href")) + planted);
+            assertThat(page.locator("#verdict")).containsText("every client that connects without logging in");
+            page.click("#verdict button");
             assertThat(page.locator("[role=status]")).containsText("ALLOW User:ANONYMOUS from * to DESCRIBE TOPIC:LITERAL:" + topic);
+            page.navigate(console.url() + "/denials?q=" + topic);
             assertThat(denial).hasCount(0);
         } finally {
             RestClient.byPassword(console, "admin", console.password()).call("PUT", "/security/mode", "{\"mode\":\"off\"}", 200);

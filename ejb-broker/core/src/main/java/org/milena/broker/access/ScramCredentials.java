@@ -39,6 +39,7 @@ final class ScramCredentials {
         require(upsertion.saltedPassword().length == ScramKeys.keyLength(mechanism), "The salted password has the wrong length for this mechanism");
         ScramKeys keys = ScramKeys.of(mechanism, upsertion.iterations(), upsertion.salt(), upsertion.saltedPassword());
         alter(name, byAdministrator, stored -> {
+            require(stored != null || !UserChanges.isMisleading(name), UserChanges.MISLEADING_NAMES);
             StoredUser user = stored != null ? stored : changes.newUser(new User(name, Role.NONE, List.of(), List.of(), false));
             require(!user.user().company(), "User " + name + " logs in through the company's login, and cannot have a password");
             Password before = Account.of(user).password();

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.access.AccessStore.StoredUser;
@@ -24,10 +25,16 @@ final class UserChanges {
     static final Set<String> OPERATIONS = Set.of("CreateUser", "AlterUser", "DeleteUser", "SetPassword", "CreateToken", "RevokeToken",
             "AlterUserScramCredentials");
 
+    /** The wildcard of ACLs, the segments that clients remove from a URL's path, and the labels that the broker shows in place of a user. */
+    static final List<String> RESERVED_NAMES = List.of("*", ".", "..", "<default>", "(application)", "(broker)", "(others)");
+
     static final int LONGEST_NAME = 512;
     static final String USER_NAMES = "A user name has 1 to " + LONGEST_NAME
             + " characters, no control characters and no blank at its ends, and is not " + Caller.ANONYMOUS;
+    static final String MISLEADING_NAMES = "A user name must not begin or end with an invisible character, and must not be one of the reserved names "
+            + String.join(" ", RESERVED_NAMES);
 
+    private static final Pattern INVISIBLE_END = Pattern.compile("^[\\p{Z}\\p{Cf}]|[\\p{Z}\\p{Cf}]\\z");
     private static final int LONGEST_LIMITS = 100_000;
     private static final Logger LOG = System.getLogger(UserChanges.class.getName());
 
@@ -84,6 +91,9 @@ final class UserChanges {
     /** A user without credentials that is not stored yet. */
     StoredUser newUser(User user) {
         checkUserName(user.name());
+        if (isMisleading(user.name()) && accounts.get(user.name()) == null) {
+            throw Refusals.invalid(MISLEADING_NAMES);
+        }
         checkRole(user.role());
         return new StoredUser(user, null, now(), Secrets.randomId(), false, null);
     }
@@ -142,6 +152,11 @@ final class UserChanges {
 
     static boolean isUserName(String name) {
         return !name.isBlank() && name.length() <= LONGEST_NAME && name.equals(name.strip()) && !name.equals(Caller.ANONYMOUS) && isPlain(name);
+    }
+
+    /** Such a name is refused only for a new user, because earlier releases accepted it. */
+    static boolean isMisleading(String name) {
+        return RESERVED_NAMES.contains(name) || INVISIBLE_END.matcher(name).find();
     }
 
     static void checkTokenName(String name) {

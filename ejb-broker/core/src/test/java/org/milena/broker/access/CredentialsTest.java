@@ -129,4 +129,18 @@ class CredentialsTest {
                 .contains(new User(GARBLED_NAME, Role.OPERATOR, List.of("orders."), List.of(), true));
         assertThat(users.find(NAME)).isEmpty();
     }
+
+    @Test
+    void aMisleadingNameIsRefusedForANewUserAndKeepsWorkingForAStoredOne() throws Exception {
+        for (String name : List.of("*", "..", "(application)", "anna\u00a0", "\u200banna")) {
+            assertThatThrownBy(() -> create(name, PASSWORD)).hasMessage(UserChanges.MISLEADING_NAMES);
+            assertThatThrownBy(() -> users.createApplicationUser(ADMIN, name, null)).hasMessage(UserChanges.MISLEADING_NAMES);
+            assertThat(users.find(name)).isEmpty();
+
+            User stored = new User(name, Role.READER, List.of(), List.of(), false);
+            store.update(name, none -> new AccessStore.StoredUser(stored, null, Instant.EPOCH));
+            users.update(ADMIN, new Update(name, Role.VIEWER, null, null, PASSWORD), null);
+            assertThat(users.login(name, PASSWORD, HERE).role()).isEqualTo(Role.VIEWER);
+        }
+    }
 }

@@ -85,6 +85,7 @@ class ScramCredentialsTest {
         broker.users.loginByOidc("kim", Set.of("ops"), LoginFixture.HERE);
         ScramCredentialUpsertion valid = upsertion("app", SHA_256, "secret");
         for (ScramCredentialUpsertion invalid : List.of(valid.duplicate().setName(""), valid.duplicate().setName("ANONYMOUS"),
+                valid.duplicate().setName("*"),
                 valid.duplicate().setName("kim"), valid.duplicate().setIterations(4095), valid.duplicate().setIterations(16_385),
                 valid.duplicate().setSalt(new byte[0]), valid.duplicate().setSaltedPassword(new byte[3]))) {
             assertRefused(Errors.UNACCEPTABLE_CREDENTIAL, () -> broker.credentials.upsert(invalid, true));

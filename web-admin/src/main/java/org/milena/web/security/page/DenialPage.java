@@ -4,15 +4,18 @@ import jakarta.ejb.EJB;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import org.milena.broker.api.operation.Page;
+import org.milena.broker.api.security.Access;
 import org.milena.broker.api.security.AclMode;
 import org.milena.broker.api.security.AclOperations;
 import org.milena.broker.api.security.Denial;
 import org.milena.broker.api.security.RecentDenials;
 import org.milena.web.login.CurrentUser;
 import org.milena.web.page.Answers;
+import org.milena.web.page.CurrentUrl;
 import org.milena.web.page.ListParameters;
 import org.milena.web.security.DenialSearch;
 
@@ -36,10 +39,17 @@ public class DenialPage {
 
     public void load() {
         off = Answers.of(acls.status(me.caller())).mode() == AclMode.OFF;
-        RecentDenials recent = Answers.of(acls.denials(me.caller()));
+        RecentDenials recent = DenialSearch.since(Answers.of(acls.denials(me.caller())), null, Instant.now());
         missingBrokers = recent.missingBrokers();
         page = Pages.cut(DenialSearch.filter(recent.denials(), asked.getSearch()).stream()
                 .sorted(Comparator.comparing(Denial::first).reversed().thenComparing(denial -> denial.access().toString())).toList(), asked);
+    }
+
+    /** The access check, which shows a warning next to the Grant button for ANONYMOUS. */
+    public String checkUrl(Denial denial) {
+        Access access = denial.access();
+        return CurrentUrl.of("access-check", "principal", access.principal(), "operation", access.operation().name(),
+                "resourceType", access.resourceType().name(), "resourceName", access.resourceName());
     }
 
     public boolean isOff() {

@@ -64,7 +64,7 @@ public class SecurityPage {
         listeners = configuration.listeners();
         connected = ClientConnections.of(listeners, configuration.connections());
         if (isChanging() && wanted == AclMode.ENFORCE) {
-            impact = Answers.of(EnforcementImpact.assess(acls, me.caller(), connected, users));
+            impact = Answers.of(EnforcementImpact.assess(acls, me.caller(), connected, users, null));
         }
     }
 

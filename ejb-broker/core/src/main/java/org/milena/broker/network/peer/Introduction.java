@@ -11,6 +11,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.types.Struct;
+import org.milena.broker.api.Monitoring;
 import org.milena.broker.handler.member.Meeting;
 import org.milena.broker.handler.member.Meeting.Side;
 import org.milena.broker.handler.member.MemberMessages;
@@ -40,7 +41,7 @@ record Introduction(int called, int self, String clusterId, List<byte[]> secrets
 
     /** Gives what the other broker serves. Fails with the reason, as a part of a sentence, when somebody else is there. */
     CompletableFuture<ApiVersionsResponseData> run(Consumer<Call<?>> connection) {
-        String version = Introduction.class.getPackage().getImplementationVersion();
+        String version = Monitoring.class.getPackage().getImplementationVersion(); // This module's manifest has no version.
         ApiVersionsRequestData name = new ApiVersionsRequestData().setClientSoftwareName(ClientSoftware.BROKER.softwareName())
                 .setClientSoftwareVersion(version == null ? "unknown" : version);
         Call<ApiMessage> hello = Call.of(ApiKeys.API_VERSIONS, API_VERSIONS_VERSION, name, due);

@@ -127,9 +127,15 @@ final class ServerKeys {
         if (!config.flag("ssl.allow.dn.changes") && !next.subjects().equals(subjects())) {
             throw new CertificateException("its subject " + next.subjects() + " differs from " + subjects() + ", and ssl.allow.dn.changes is false");
         }
-        if (!config.flag("ssl.allow.san.changes") && !next.alternativeNames().containsAll(alternativeNames())) {
+        if (!config.flag("ssl.allow.san.changes") && !namesMissingIn(next).isEmpty()) {
             throw new CertificateException("it lacks alternative names of the current certificate, and ssl.allow.san.changes is false");
         }
+    }
+
+    /** The alternative names of these certificates that the next ones lack, in order. */
+    List<String> namesMissingIn(ServerKeys next) throws CertificateException {
+        Set<String> kept = next.alternativeNames();
+        return alternativeNames().stream().filter(name -> !kept.contains(name)).sorted().toList();
     }
 
     private Set<String> subjects() {
@@ -141,7 +147,7 @@ final class ServerKeys {
         for (List<X509Certificate> chain : chains) {
             Collection<List<?>> own = chain.get(0).getSubjectAlternativeNames();
             if (own != null) {
-                own.forEach(name -> names.add(Arrays.deepToString(name.toArray())));
+                own.forEach(name -> names.add(name.get(1) instanceof String text ? text : Arrays.deepToString(name.toArray())));
             }
         }
         return names;

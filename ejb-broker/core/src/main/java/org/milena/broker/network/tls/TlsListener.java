@@ -12,6 +12,7 @@ import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -117,6 +118,7 @@ final class TlsListener implements AutoCloseable {
     /** Follows the files and the dynamic config. Blocks on the disk. */
     void reload(BrokerConfig current) {
         truststore.ifPresent(watcher -> watcher.poll(content -> use(keys, KeyStores.trustManagers(content, config))));
+        ServerKeys before = keys;
         StoreSource selected = selectedKeystore(current);
         if (selected.equals(keystore.source())) {
             requested = null;
@@ -127,7 +129,11 @@ final class TlsListener implements AutoCloseable {
             keystore = requested;
             requested = null;
         } else {
-            keystore.poll(this::useKeystore);
+            keystore.poll(this::renew);
+        }
+        if (keys != before) {
+            LOG.log(Level.INFO, "The certificate {0} of listener {1} is valid until {2}", certificate().subject(), config.name(),
+                    certificate().notAfter());
         }
         warnOfExpiry();
     }
@@ -142,6 +148,17 @@ final class TlsListener implements AutoCloseable {
 
     private void useKeystore(byte[] content) throws GeneralSecurityException, SSLException {
         use(new ServerKeys(content, config, now()), trust);
+    }
+
+    /** A replaced file is used even if it drops names, because a restart would use it too. */
+    private void renew(byte[] content) throws GeneralSecurityException, SSLException {
+        ServerKeys next = new ServerKeys(content, config, now());
+        List<String> missing = keys.namesMissingIn(next);
+        use(next, trust);
+        if (!missing.isEmpty()) {
+            LOG.log(Level.WARNING, "The new certificate of listener {0} no longer has the names {1}, so clients that connect by them will reject it. "
+                    + "If they are still in use, put a certificate with these names in {2}.", config.name(), missing, keystore.source());
+        }
     }
 
     private void use(ServerKeys newKeys, TrustManagerFactory newTrust) throws GeneralSecurityException, SSLException {

@@ -92,6 +92,18 @@ class ReloadTest {
     }
 
     @Test
+    void aReplacedFileThatDropsANameIsUsedWithAWarning() throws Exception {
+        Path file = writePemKeystore(CA.issue("CN=old", builder -> builder.addSanDnsName("kept").addSanDnsName("lost")), dir.resolve("broker.pem"));
+        try (TlsServer server = new TlsServer(LOCATION, file.toString())) {
+            writePemKeystore(CA.issue("CN=new", builder -> builder.addSanDnsName("kept")), file);
+            server.poll(3);
+            assertThat(server.tls.certificates()).extracting(Certificate::subject).containsExactly("CN=new");
+            assertThat(warnings()).singleElement().asString().contains("no longer has the names [lost]", file.toString());
+            assertThat(logged.messages()).anyMatch(line -> line.startsWith("The certificate CN=new of listener"));
+        }
+    }
+
+    @Test
     void kubernetesSwapsALink() throws Exception {
         writePemKeystore(BROKER, Files.createDirectory(dir.resolve("..1")).resolve("tls.pem"));
         writePemKeystore(RENEWED, Files.createDirectory(dir.resolve("..2")).resolve("tls.pem"));

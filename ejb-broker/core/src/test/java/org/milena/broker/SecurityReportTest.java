@@ -46,6 +46,7 @@ class SecurityReportTest {
             client.describeCluster().nodes().get();
             Wait.untilAsserted("the connections of brokers and client", () -> {
                 assertThat(report.listeners().get(0).bootstrapServers()).hasSize(3).startsWith(brokers.broker(1).bootstrap());
+                assertThat(brokers.broker(1).broker().report().advertised()).isEqualTo(report.listeners().get(0).bootstrapServers());
                 assertThat(brokers.broker(1).broker().server().clients()).anyMatch(each -> each.software().equals("milena-broker"));
                 assertThat(report.connections()).extracting(Source::clientId).containsExactly("app");
             });

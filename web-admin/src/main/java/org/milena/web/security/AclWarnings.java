@@ -43,6 +43,8 @@ public final class AclWarnings {
             return warning("warning.principal");
         } else if (acl.principal().contains(Acl.WILDCARD) && !acl.principal().equals(Typed.USER + Acl.WILDCARD)) {
             return warning("warning.principal.wildcard");
+        } else if (!acl.principal().equals(Typed.USER + acl.principal().substring(Typed.USER.length()).strip())) {
+            return warning("warning.principal.space");
         } else if (!Typed.isHost(acl.host())) {
             return warning("warning.host");
         } else if (!everyName && name.contains(Acl.WILDCARD)) {

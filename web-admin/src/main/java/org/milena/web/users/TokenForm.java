@@ -11,6 +11,7 @@ import java.util.List;
 import org.milena.broker.api.access.Users;
 import org.milena.broker.api.access.Users.Token;
 import org.milena.web.login.CurrentUser;
+import org.milena.web.page.CurrentUrl;
 import org.milena.web.page.Notices;
 import org.milena.web.page.Texts;
 import org.omnifaces.util.Faces;
@@ -59,7 +60,8 @@ public class TokenForm {
     public void revoke(String owner) {
         String token = Faces.getRequestParameter("revoke");
         users.revokeToken(me.caller(), owner, token);
-        notices.done(Texts.of("Users", "token.revoked", token), Faces.getRequestURIWithQueryString());
+        notices.done(Texts.of("Users", "token.revoked", token),
+                owner.equals(userForm.getName()) ? CurrentUrl.of("user", "name", owner) : CurrentUrl.of("account"));
     }
 
     /** Null but right after it was made. */

@@ -5,6 +5,7 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.milena.broker.api.access.Role;
 import org.milena.broker.api.access.User;
@@ -85,7 +86,22 @@ public class UserForm {
     }
 
     private User wanted() {
-        return new User(name, role, lines(topics), lines(groups), false);
+        User wanted = new User(name, role, lines(topics), lines(groups), false);
+        mistakenPrefix(wanted, users.find(name).orElse(null)).ifPresent(prefix -> {
+            throw new InputException(Texts.of(TEXTS, "prefix.wrong", prefix));
+        });
+        return wanted;
+    }
+
+    /**
+     * A new prefix that was meant as a list or a pattern.
+     *
+     * @param stored null for a new user
+     */
+    static Optional<String> mistakenPrefix(User wanted, User stored) {
+        return Stream.concat(
+                wanted.topics().stream().filter(prefix -> prefix.matches(".*[,*\\s].*") && (stored == null || !stored.topics().contains(prefix))),
+                wanted.groups().stream().filter(prefix -> prefix.endsWith("*") && (stored == null || !stored.groups().contains(prefix)))).findFirst();
     }
 
     /** A prefix a line: a group's name may have any other character. */

@@ -48,14 +48,14 @@ final class UserPages {
 
     private static void create(Console console, Page admin, String name) {
         admin.navigate(console.url() + "/users");
-        assertThat(admin.locator("main")).containsText("They apply to Kafka clients at " + console.bootstrap());
+        assertThat(admin.locator("main")).containsText("They apply to Kafka clients only while ACLs are enforced");
         console.looksRight(admin);
         admin.click("text=Create user");
         admin.fill("[id='user:name']", name);
         admin.fill("[id='user:password']", "Jürgens erstes 암호");
         admin.fill("[id='user:topics']", "orders.\nbills.");
         admin.click("[id='user:create']");
-        assertThat(admin.locator("[role=status]")).containsText("User " + name + " is there.");
+        assertThat(admin.locator("[role=status]")).containsText("User " + name + " was created.");
         assertThat(admin.locator("[id='rights:topics']")).hasValue("orders.\nbills.");
         console.looksRight(admin);
     }

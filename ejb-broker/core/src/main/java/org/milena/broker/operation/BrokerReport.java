@@ -120,9 +120,10 @@ public final class BrokerReport {
         }).toList();
     }
 
-    /** What clients are told, as {@code host:port}, this broker first. */
+    /** The {@code host:port} of this broker's first listener on each broker that has it, this broker first. */
     public List<String> advertised() {
-        return brokers().map(broker -> broker.addresses().get(0)).map(usual -> usual.host() + ":" + usual.port()).toList();
+        return brokers().limit(1).flatMap(first -> addresses(first.addresses().get(0).listener()).stream())
+                .map(address -> address.host() + ":" + address.port()).toList();
     }
 
     /** The advertised address of each broker that has this listener; this broker's comes first. */

@@ -139,6 +139,9 @@ final class Handshake extends ChannelInboundHandlerAdapter {
             }
         } else if (concernsCertificate(cause)) {
             fail(Reason.CERTIFICATE, "a certificate is missing or was rejected (" + describe(cause) + "). Check the keystores and truststores");
+        } else if (isUnencryptedAlert(describe(cause))) {
+            fail(Reason.CERTIFICATE, "the client probably rejected the broker's certificate (" + describe(cause)
+                    + "). Check that the client trusts its CA, and that it names the host that the client connects to");
         } else {
             fail(Reason.PROTOCOL, "the handshake failed (" + describe(cause) + "). Check the client's TLS versions and cipher suites");
         }
@@ -148,6 +151,11 @@ final class Handshake extends ChannelInboundHandlerAdapter {
     private static boolean concernsCertificate(Throwable cause) {
         String text = describe(cause).toLowerCase(Locale.ROOT);
         return cause.getCause() instanceof CertificateException || text.contains("certificate") || text.contains("unknown_ca");
+    }
+
+    /** In TLS 1.3, OpenSSL clients reject a certificate with an unencrypted alert, which both providers report as a record that is too short. */
+    private static boolean isUnencryptedAlert(String failure) {
+        return failure.contains("BAD_PACKET_LENGTH") || failure.contains("Insufficient buffer remaining for AEAD");
     }
 
     private static String describe(Throwable cause) {

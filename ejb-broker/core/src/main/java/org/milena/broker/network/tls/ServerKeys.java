@@ -122,6 +122,14 @@ final class ServerKeys {
         return chains.stream().flatMap(List::stream).min(Comparator.comparing(X509Certificate::getNotAfter)).orElseThrow();
     }
 
+    /** A sentence for the log. */
+    String describe() {
+        X509Certificate first = firstToExpire();
+        boolean isOwn = chains.stream().anyMatch(chain -> chain.get(0).equals(first));
+        return "Its certificate " + subjects().stream().sorted().collect(Collectors.joining(" and ")) + " is valid until "
+                + first.getNotAfter().toInstant() + (isOwn ? "" : ", when " + subject(first) + " in its chain expires");
+    }
+
     /** Kafka's check of a dynamic update: clients that accept these certificates should accept the next ones. */
     void checkSuccessor(ServerKeys next, ListenerConfig config) throws CertificateException {
         if (!config.flag("ssl.allow.dn.changes") && !next.subjects().equals(subjects())) {

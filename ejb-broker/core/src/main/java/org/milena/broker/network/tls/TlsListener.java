@@ -6,6 +6,7 @@ import io.netty.handler.ssl.OpenSslSessionContext;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.ReferenceCountUtil;
+import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.security.GeneralSecurityException;
@@ -71,16 +72,15 @@ final class TlsListener implements AutoCloseable {
                     + "Set ssl.truststore.location.", config.name());
         }
         loadFirstKeystore(selectedKeystore(current));
-        LOG.log(Level.INFO, "Listener {0} uses TLS by {1}. Its certificate {2} is valid until {3}", config.name(),
-                context.sessionContext() instanceof OpenSslSessionContext ? "BoringSSL" : "the JDK", certificate().subject(),
-                certificate().notAfter());
+        LOG.log(Level.INFO, "Listener {0} uses TLS by {1}, with {2}. {3}", config.name(),
+                context.sessionContext() instanceof OpenSslSessionContext ? "BoringSSL" : "the JDK", keystore.source(), keys.describe());
         warnOfExpiry();
     }
 
     private void loadFirstKeystore(StoreSource selected) {
         keystore = watcher(selected);
         try {
-            keystore.load(this::useKeystore);
+            keystore.load(content -> use(firstKeys(selected, content), trust));
         } catch (ConfigException e) {
             if (selected.equals(configuredKeystore)) {
                 throw e;
@@ -132,8 +132,7 @@ final class TlsListener implements AutoCloseable {
             keystore.poll(this::renew);
         }
         if (keys != before) {
-            LOG.log(Level.INFO, "The certificate {0} of listener {1} is valid until {2}", certificate().subject(), config.name(),
-                    certificate().notAfter());
+            LOG.log(Level.INFO, "Listener {0} has a new certificate. {1}", config.name(), keys.describe());
         }
         warnOfExpiry();
     }
@@ -146,8 +145,23 @@ final class TlsListener implements AutoCloseable {
         return next;
     }
 
-    private void useKeystore(byte[] content) throws GeneralSecurityException, SSLException {
-        use(new ServerKeys(content, config, now()), trust);
+    /** A dynamic keystore is compared with the configured one, so that a restart does not activate a keystore that was refused. */
+    private ServerKeys firstKeys(StoreSource source, byte[] content) throws GeneralSecurityException {
+        ServerKeys first = new ServerKeys(content, config, now());
+        Optional<ServerKeys> configured = source instanceof StoreSource.DynamicFile ? configuredKeys() : Optional.empty();
+        if (configured.isPresent()) {
+            configured.get().checkSuccessor(first, config);
+        }
+        return first;
+    }
+
+    /** Empty if they cannot be used, which is normal once a dynamic keystore has replaced an expiring one. */
+    private Optional<ServerKeys> configuredKeys() {
+        try {
+            return Optional.of(new ServerKeys(configuredKeystore.read(), config, now()));
+        } catch (GeneralSecurityException | IOException | RuntimeException e) {
+            return Optional.empty();
+        }
     }
 
     /** A replaced file is used even if it drops names, because a restart would use it too. */

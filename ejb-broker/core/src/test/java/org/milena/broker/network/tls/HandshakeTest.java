@@ -19,6 +19,7 @@ import java.util.Random;
 import java.util.logging.Level;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.apache.kafka.common.config.ConfigException;
@@ -241,5 +242,19 @@ class HandshakeTest {
         assertThatThrownBy(() -> new TlsServer("ssl.enabled.protocols", "TLSv1.1")).hasMessageContaining("must include TLSv1.2 or TLSv1.3");
         assertThatThrownBy(() -> new TlsServer(PROVIDER, "boringssl", "ssl.provider", "SunJSSE"))
                 .hasMessageStartingWith("ssl.provider needs the JDK");
+    }
+
+    @Test
+    void theUnencryptedAlertOfAnOpenSslClientCountsAsARejectedCertificate() throws Exception {
+        SSLEngine client = SSLContext.getDefault().createSSLEngine();
+        client.setUseClientMode(true);
+        ByteBuffer sent = ByteBuffer.allocate(client.getSession().getPacketBufferSize());
+        client.wrap(ByteBuffer.allocate(0), sent);
+        try (TlsServer server = new TlsServer(); Socket socket = server.connectPlain()) {
+            socket.getOutputStream().write(sent.array(), 0, sent.position());
+            assertThat(socket.getInputStream().read()).as("the first byte of the ServerHello record").isEqualTo(22);
+            socket.getOutputStream().write(new byte[] {21, 3, 3, 0, 2, 2, 48}); // a fatal alert: unknown_ca
+            server.awaitFailures("certificate", 1);
+        }
     }
 }

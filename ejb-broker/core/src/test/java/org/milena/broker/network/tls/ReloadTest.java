@@ -21,8 +21,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.api.Monitoring.Certificate;
+import org.milena.broker.config.BrokerConfig;
+import org.milena.broker.config.CurrentBrokerConfig;
 import org.milena.broker.config.Proves;
+import org.milena.broker.metadata.MetadataImage;
+import org.milena.broker.metadata.MetadataImages;
 import org.milena.broker.testing.Logged;
+import org.milena.broker.time.BrokerClock;
 import org.milena.testing.CertificateAuthority;
 
 /** A running listener follows its files and its dynamic config, and warns before its certificate expires. */
@@ -99,7 +104,7 @@ class ReloadTest {
             server.poll(3);
             assertThat(server.tls.certificates()).extracting(Certificate::subject).containsExactly("CN=new");
             assertThat(warnings()).singleElement().asString().contains("no longer has the names [lost]", file.toString());
-            assertThat(logged.messages()).anyMatch(line -> line.startsWith("The certificate CN=new of listener"));
+            assertThat(logged.messages()).anyMatch(line -> line.contains("has a new certificate. Its certificate CN=new is valid until"));
         }
     }
 
@@ -154,6 +159,25 @@ class ReloadTest {
         }
         assertThat(warnings()).satisfiesExactly(first -> assertThat(first).contains("ssl.allow.dn.changes is false"),
                 second -> assertThat(second).contains("ssl.allow.san.changes is false"));
+    }
+
+    @Test
+    void aStartComparesADynamicKeystoreWithTheConfiguredOneIfThatIsUsable() throws Exception {
+        Path file = writePemKeystore(BROKER, dir.resolve("broker.pem"));
+        Path next = writePemKeystore(RENEWED, dir.resolve("next.pem"));
+        BrokerConfig configured = TlsServer.config(LOCATION, file.toString());
+        CurrentBrokerConfig current = new CurrentBrokerConfig(configured);
+        current.changed(MetadataImages.empty(""),
+                new MetadataImage(1, "", 1, List.of(), Map.of(), Map.of(), Map.of("1", Map.of(DYNAMIC, next.toString())), Map.of()));
+
+        try (TlsListener listener = new TlsListener(configured.listenerConfigs().get(0), current.get(), BrokerClock.SYSTEM)) {
+            assertThat(listener.certificate().subject()).isEqualTo("CN=broker");
+            assertThat(warnings()).singleElement().asString().contains("ssl.allow.dn.changes is false", "Correct or delete the dynamic config");
+        }
+        Files.writeString(file, "unusable");
+        try (TlsListener listener = new TlsListener(configured.listenerConfigs().get(0), current.get(), BrokerClock.SYSTEM)) {
+            assertThat(listener.certificate().subject()).isEqualTo("CN=renewed");
+        }
     }
 
     @Test

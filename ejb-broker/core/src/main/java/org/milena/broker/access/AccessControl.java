@@ -75,7 +75,8 @@ public final class AccessControl implements AutoCloseable {
         this.config = config;
         this.clock = clock;
         CompanyLogin company = CompanyLogin.of(config);
-        administrator = new AdministratorPassword(config.dataDir(), config.password(ADMIN_PASSWORD), consolePath);
+        administrator = new AdministratorPassword(config.dataDir(), config.password(ADMIN_PASSWORD), consolePath,
+                config.listenerConfigs().stream().anyMatch(listener -> listener.usesTls() || listener.usesSasl()));
         thread = new ScheduledThreadPoolExecutor(1, threads);
         credentialChanges = Executors.newFixedThreadPool(1, threads);
         hashing = Executors.newFixedThreadPool(HASHING_THREADS, threads);

@@ -26,13 +26,16 @@ final class AdministratorPassword {
     private final Path directory;
     private final String configured;
     private final String consolePath;
+    private final boolean secured;
     private boolean stuck;
 
     /**
      * @param configured  null for a new random one each time
      * @param consolePath where the console is on the server's web port
+     * @param secured     whether a listener uses TLS or SASL; the password is then logged only if it cannot be written to the file
      */
-    AdministratorPassword(Path directory, String configured, String consolePath) {
+    AdministratorPassword(Path directory, String configured, String consolePath, boolean secured) {
+        this.secured = secured;
         this.directory = directory;
         this.configured = configured;
         this.consolePath = consolePath;
@@ -83,10 +86,15 @@ final class AdministratorPassword {
             changed(NAME);
             return false;
         }
-        LOG.log(Level.INFO, "Milena''s console is at {0} on this server''s web port. Log in as {1} with {2}", consolePath, NAME, configured != null
-                ? "the password of " + AccessControl.ADMIN_PASSWORD : "the password " + password + " and change it there. "
-                + (written ? "It is also in " + directory.resolve(FILE) + ", which only its owner can read" : "It is written nowhere else"));
+        LOG.log(Level.INFO, "Milena''s console is at {0} on this server''s web port. Log in as {1} with {2}", consolePath, NAME,
+                configured != null ? "the password of " + AccessControl.ADMIN_PASSWORD : whereToFind(password, written));
         return true;
+    }
+
+    private String whereToFind(String password, boolean written) {
+        String file = directory.resolve(FILE) + ", which only its owner can read";
+        return written && secured ? "the password in " + file
+                : "the password " + password + " and change it there. " + (written ? "It is also in " + file : "It is written nowhere else");
     }
 
     private Password.Origin origin() {

@@ -49,7 +49,7 @@ class AdministratorPasswordTest {
 
     @Test
     void theFirstStartTellsARandomPasswordOnce() throws Exception {
-        AdministratorPassword administrator = new AdministratorPassword(dir, null, "/events/");
+        AdministratorPassword administrator = new AdministratorPassword(dir, null, "/events/", false);
         UserDirectory users = users(administrator);
         administrator.makeFirst(users);
         String password = told();
@@ -65,8 +65,16 @@ class AdministratorPasswordTest {
     }
 
     @Test
+    void aSecuredBrokerLogsOnlyTheFileName() throws Exception {
+        AdministratorPassword administrator = new AdministratorPassword(dir, null, "/events/", true);
+        administrator.makeFirst(users(administrator));
+        Path file = dir.resolve("admin-password");
+        assertThat(log.messages()).singleElement().asString().contains(file.toString()).doesNotContain(Files.readString(file).strip());
+    }
+
+    @Test
     void aFileInTheDataDirectorySetsItAnew() throws Exception {
-        AdministratorPassword administrator = new AdministratorPassword(dir, null, "/events/");
+        AdministratorPassword administrator = new AdministratorPassword(dir, null, "/events/", false);
         UserDirectory users = users(administrator);
         administrator.makeFirst(users);
         String first = told();
@@ -82,7 +90,7 @@ class AdministratorPasswordTest {
 
     @Test
     void theConfiguredOneIsWrittenNowhere() throws Exception {
-        AdministratorPassword administrator = new AdministratorPassword(dir, "of the company", "/milena/");
+        AdministratorPassword administrator = new AdministratorPassword(dir, "of the company", "/milena/", false);
         UserDirectory users = users(administrator);
         administrator.makeFirst(users);
         assertThat(users.login("admin", "of the company", HERE).name()).isEqualTo("admin");

@@ -16,7 +16,8 @@ class CertificatePointsTest {
 
     private static List<Point> points(int lifetimeDays, int daysLeft) {
         Instant end = NOW.plus(Duration.ofDays(daysLeft));
-        return CertificatePoints.of(List.of(new Certificate("SSL", "CN=broker", end.minus(Duration.ofDays(lifetimeDays)), end)), NOW, "/status");
+        return CertificatePoints.of(List.of(new Certificate("SSL", "CN=broker", end.minus(Duration.ofDays(lifetimeDays)), end, false)), NOW,
+                "/status");
     }
 
     @Test
@@ -25,6 +26,13 @@ class CertificatePointsTest {
         assertThat(points(365, 29)).singleElement().matches(point -> !point.severe())
                 .extracting(Point::text).asString().startsWith("The certificate CN=broker of listener SSL expires in 29 d");
         assertThat(points(365, -1)).singleElement().matches(Point::severe).extracting(Point::text).asString().contains("has expired");
+    }
+
+    @Test
+    void aFailedReloadIsListed() {
+        Certificate valid = new Certificate("SSL", "CN=broker", NOW, NOW.plus(Duration.ofDays(365)), true);
+        assertThat(CertificatePoints.of(List.of(valid), NOW, "/status")).singleElement().extracting(Point::text).asString()
+                .startsWith("Listener SSL cannot use a changed keystore");
     }
 
     @Test

@@ -174,8 +174,12 @@ public interface Monitoring {
         return List.of();
     }
 
-    /** A certificate that a listener presents. */
-    record Certificate(String listener, String subject, Instant notBefore, Instant notAfter) {
+    /**
+     * A certificate that a listener presents.
+     *
+     * @param reloadFailed the listener has a changed keystore or truststore that it cannot use
+     */
+    record Certificate(String listener, String subject, Instant notBefore, Instant notAfter, boolean reloadFailed) {
 
         private static final Duration NOTICE = Duration.ofDays(30);
 

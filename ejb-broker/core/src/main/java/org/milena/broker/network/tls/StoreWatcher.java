@@ -85,8 +85,14 @@ final class StoreWatcher {
             return false;
         }
         loaded = state;
+        rejected = null;
         LOG.log(Level.INFO, "Listener {0} has loaded {1} and uses it for new connections", listener, source);
         return true;
+    }
+
+    /** Whether the source's current content could not be loaded. */
+    boolean hasRejected() {
+        return rejected != null;
     }
 
     private void reject(String state, String problem) {

@@ -50,6 +50,7 @@ final class TlsListener implements AutoCloseable {
     private TrustManagerFactory trust;
     private Instant nextExpiryWarning = Instant.MIN;
     private volatile ServerKeys keys;
+    private volatile boolean reloadFailed;
     /** Guarded by this, so that no engine is created from a released context. */
     private SslContext context;
     private boolean closed;
@@ -131,6 +132,8 @@ final class TlsListener implements AutoCloseable {
         } else {
             keystore.poll(this::renew);
         }
+        reloadFailed = keystore.hasRejected() || requested != null && requested.hasRejected()
+                || truststore.filter(StoreWatcher::hasRejected).isPresent();
         if (keys != before) {
             LOG.log(Level.INFO, "Listener {0} has a new certificate. {1}", config.name(), keys.describe());
         }
@@ -206,7 +209,8 @@ final class TlsListener implements AutoCloseable {
     /** The certificate of the listener's chains that expires first. */
     Certificate certificate() {
         X509Certificate first = keys.firstToExpire();
-        return new Certificate(config.name(), ServerKeys.subject(first), first.getNotBefore().toInstant(), first.getNotAfter().toInstant());
+        return new Certificate(config.name(), ServerKeys.subject(first), first.getNotBefore().toInstant(), first.getNotAfter().toInstant(),
+                reloadFailed);
     }
 
     synchronized SslHandler newHandler(ByteBufAllocator allocator) {

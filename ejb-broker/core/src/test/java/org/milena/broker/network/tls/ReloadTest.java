@@ -80,6 +80,10 @@ class ReloadTest {
             assertThat(server.presented()).isEqualTo("CN=broker");
             assertThatIOException().isThrownBy(() -> server.principalOf(RENEWED));
             assertThat(warnings()).singleElement().asString().contains(file.toString(), "does not match", "keeps its current certificates");
+            assertThat(server.tls.certificates()).extracting(Certificate::reloadFailed).containsExactly(true);
+            writePemKeystore(RENEWED, file);
+            server.poll(2);
+            assertThat(server.tls.certificates()).extracting(Certificate::reloadFailed).containsExactly(false);
         }
     }
 

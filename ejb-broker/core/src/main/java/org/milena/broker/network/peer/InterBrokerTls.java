@@ -12,6 +12,7 @@ import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import org.milena.broker.network.tls.InterBrokerAcceptor;
+import org.milena.broker.network.tls.NativeCalls;
 import org.milena.broker.network.tls.TlsProvider;
 
 /**
@@ -83,9 +84,13 @@ public final class InterBrokerTls implements InterBrokerAcceptor, AutoCloseable 
     @Override
     public synchronized void close() {
         closed = true;
-        clients.values().forEach(pinned -> ReferenceCountUtil.release(pinned.context()));
+        if (server != null || !clients.isEmpty()) {
+            NativeCalls.run(() -> {
+                clients.values().forEach(pinned -> ReferenceCountUtil.release(pinned.context()));
+                ReferenceCountUtil.release(server);
+            });
+        }
         clients.clear();
-        ReferenceCountUtil.release(server);
         server = null;
     }
 }

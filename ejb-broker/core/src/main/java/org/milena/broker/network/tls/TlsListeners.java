@@ -52,7 +52,8 @@ public final class TlsListeners implements Encryption, AutoCloseable {
         checkKeysWithoutTls(statics);
         try {
             for (ListenerConfig listener : statics.listenerConfigs()) {
-                Optional<TlsListener> tls = listener.usesTls() ? Optional.of(new TlsListener(listener, current, clock)) : Optional.empty();
+                Optional<TlsListener> tls = listener.usesTls() ? Optional.of(NativeCalls.get(() -> new TlsListener(listener, current, clock)))
+                        : Optional.empty();
                 ports.put(listener.name(), new Port(listener.protocol(), tls, interBroker, listener.longValue("milena.tls.handshake.timeout.ms"),
                         new HandshakeFailures(listener.name(), clock)));
             }
@@ -135,6 +136,6 @@ public final class TlsListeners implements Encryption, AutoCloseable {
 
     @Override
     public void close() {
-        listeners().forEach(TlsListener::close);
+        listeners().forEach(listener -> NativeCalls.run(listener::close));
     }
 }

@@ -49,7 +49,7 @@ public enum TlsProvider {
         if (choice.equals("jdk")) {
             return JDK;
         }
-        if (OpenSsl.isAvailable()) {
+        if (NativeCalls.get(() -> OpenSsl.isAvailable())) { // The lambda initializes the class, and so loads the library, on that thread.
             return BORINGSSL;
         }
         if (choice.equals("boringssl")) {

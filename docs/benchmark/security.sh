@@ -66,7 +66,7 @@ log.segment.delete.delay.ms=1000
 P
 nodes start 1 || { tail -20 "$dir/node-1.log" >&2; exit 1; }
 pid[ours]=$(listener "${address[ours]}")
-provider[ours]=$(sed -n 's/.*uses TLS by \([^.]*\)\..*/\1/p' "$dir/node-1.log")
+provider[ours]=$(sed -n 's/.*uses TLS by \([^,]*\),.*/\1/p' "$dir/node-1.log")
 # Kafka's broker reaches the controller in its own process as ANONYMOUS. No client uses that listener.
 listeners=SASL_SSL://${address[kafka]},CONTROLLER://127.0.0.1:$((port + 1))
 pid[kafka]=$(KAFKA_EXTRA="$(cat "$dir/milena/milena.properties")

@@ -1,0 +1,150 @@
+package org.milena.broker.group.share.state;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.milena.broker.group.share.state.ShareStateRecord.Acknowledgement;
+import org.milena.broker.group.share.state.ShareStateRecord.AcknowledgementValue;
+import org.milena.broker.group.share.state.ShareStateRecord.Snapshot;
+import org.milena.broker.group.share.state.ShareStateRecord.SnapshotValue;
+
+/**
+ * What the log holds about one share-partition. Its state is the last snapshot, merged with the committed acknowledgements of the same state
+ * epoch. These are kept until their tombstones, because a snapshot that follows a commit marker in the log may have been built before the marker
+ * was replayed, and because compaction may leave no snapshot before them.
+ */
+final class StoredPartition {
+
+    private record Committed(long stateEpoch, List<StateRange> ranges) {
+    }
+
+    private final ShareKey key;
+    private final Map<Long, AcknowledgementValue> pendingByProducer = new HashMap<>();
+    private final Map<Long, Committed> committedByProducer = new HashMap<>();
+    private SnapshotValue snapshot;
+    private Progress progress;
+
+    StoredPartition(ShareKey key) {
+        this.key = key;
+    }
+
+    // ---- replay
+
+    void replay(Snapshot record) {
+        snapshot = record.value();
+        if (snapshot == null) {
+            progress = null;
+            return;
+        }
+        List<StateRange> committed = committedByProducer.values().stream().filter(each -> each.stateEpoch == snapshot.stateEpoch())
+                .flatMap(each -> each.ranges.stream()).toList();
+        progress = committed.isEmpty() ? snapshotProgress() : snapshotProgress().merge(0, committed);
+    }
+
+    void replay(Acknowledgement record) {
+        if (record.value() == null) {
+            pendingByProducer.remove(record.producerId());
+            committedByProducer.remove(record.producerId());
+        } else {
+            pendingByProducer.put(record.producerId(), record.value());
+        }
+    }
+
+    void endTransaction(long producerId, boolean commit) {
+        AcknowledgementValue ended = pendingByProducer.remove(producerId);
+        if (ended == null || !commit) {
+            return;
+        }
+        List<StateRange> finished = Stream.concat(ended.carried().stream(), ended.ranges().stream())
+                .map(range -> StateRange.finished(range.firstOffset(), range.lastOffset())).toList();
+        committedByProducer.put(producerId, new Committed(ended.stateEpoch(), finished));
+        if (snapshot != null && snapshot.stateEpoch() == ended.stateEpoch()) {
+            progress = progress.merge(0, finished);
+        }
+    }
+
+    // ---- queries
+
+    ShareKey key() {
+        return key;
+    }
+
+    /** Null if the share-partition is not initialized. */
+    SnapshotValue snapshot() {
+        return snapshot;
+    }
+
+    /** Null if the share-partition is not initialized. */
+    Progress progress() {
+        return progress;
+    }
+
+    /** A live view that must not be changed. */
+    Map<Long, AcknowledgementValue> pendingByProducer() {
+        return pendingByProducer;
+    }
+
+    boolean isEmpty() {
+        return snapshot == null && pendingByProducer.isEmpty() && committedByProducer.isEmpty();
+    }
+
+    ShareState state() {
+        return snapshot == null ? ShareState.UNINITIALIZED : state(snapshot.stateEpoch(), snapshot.logEpoch(), progress);
+    }
+
+    ShareState state(long stateEpoch, int logEpoch, Progress with) {
+        return new ShareState(stateEpoch, logEpoch, with.startOffset(), with.ranges(), pending());
+    }
+
+    List<PendingRange> pending() {
+        List<PendingRange> all = new ArrayList<>();
+        pendingByProducer.forEach((producerId, value) -> value.ranges().forEach(range ->
+                all.add(new PendingRange(range.firstOffset(), range.lastOffset(), range.deliveryCount(), producerId))));
+        all.sort(Comparator.comparingLong(PendingRange::firstOffset));
+        return all;
+    }
+
+    /** The offsets whose commit only the producer's acknowledgement record proves. */
+    List<StateRange> missingFromSnapshot(long producerId) {
+        Committed committed = committedByProducer.get(producerId);
+        if (committed == null || committed.stateEpoch != snapshot.stateEpoch()) {
+            return List.of();
+        }
+        Progress stored = snapshotProgress();
+        return committed.ranges.stream().filter(range -> !stored.hasFinishedAll(range)).toList();
+    }
+
+    private Progress snapshotProgress() {
+        return new Progress(snapshot.startOffset(), snapshot.ranges());
+    }
+
+    // ---- records
+
+    Snapshot snapshotRecord(long stateEpoch, int leaderEpoch, int logEpoch, Progress with) {
+        return new Snapshot(key, new SnapshotValue(stateEpoch, leaderEpoch, logEpoch, with.startOffset(), with.ranges()));
+    }
+
+    /**
+     * Adds a snapshot with the committed acknowledgements, and then their tombstones. A producer with a pending acknowledgement gets none, because
+     * that record has the same key.
+     */
+    void addCheckpoint(List<ShareStateRecord> records) {
+        if (snapshot != null && !progress.equals(snapshotProgress())) {
+            records.add(snapshotRecord(snapshot.stateEpoch(), snapshot.leaderEpoch(), snapshot.logEpoch(), progress));
+        }
+        committedByProducer.keySet().stream().filter(producerId -> !pendingByProducer.containsKey(producerId))
+                .forEach(producerId -> records.add(new Acknowledgement(key, producerId, null)));
+    }
+
+    /** The snapshot goes first: if only a part of the records is appended, no state remains that lacks acknowledgements. */
+    void addTombstones(List<ShareStateRecord> records) {
+        if (snapshot != null) {
+            records.add(new Snapshot(key, null));
+        }
+        Stream.concat(committedByProducer.keySet().stream(), pendingByProducer.keySet().stream()).distinct()
+                .forEach(producerId -> records.add(new Acknowledgement(key, producerId, null)));
+    }
+}

@@ -13,6 +13,7 @@
     <module>persistence</module>
     <module>ejb-broker</module>
     <module>jca-connector</module>
+    <module>ecosystem</module>
     <module>web-admin</module>
     <module>ear</module>
     <module>arquillian-tests</module>
@@ -133,6 +134,7 @@
       <dependency><groupId>org.milena</groupId><artifactId>milena-connector-ra</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.milena</groupId><artifactId>milena-connector</artifactId><version>${project.version}</version><type>rar</type></dependency>
       <dependency><groupId>org.milena</groupId><artifactId>milena-records</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.milena</groupId><artifactId>milena-schema-registry</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.milena</groupId><artifactId>milena-web-admin</artifactId><version>${project.version}</version><type>war</type></dependency>
       <dependency><groupId>org.milena</groupId><artifactId>milena-ear</artifactId><version>${project.version}</version><type>ear</type></dependency>
     </dependencies>

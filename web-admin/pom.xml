@@ -10,6 +10,7 @@
   <dependencies>
     <dependency><groupId>org.milena</groupId><artifactId>milena-broker-api</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-records</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.milena</groupId><artifactId>milena-schema-registry</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>jakarta.platform</groupId><artifactId>jakarta.jakartaee-api</artifactId></dependency>
     <dependency><groupId>org.omnifaces</groupId><artifactId>omnifaces</artifactId></dependency>
     <dependency><groupId>com.nimbusds</groupId><artifactId>oauth2-oidc-sdk</artifactId><scope>provided</scope></dependency>

@@ -1,0 +1,2 @@
+/** The schema registry: subjects, versions, ids and their rules, stored in the topic {@code _schemas}. */
+package org.milena.registry;

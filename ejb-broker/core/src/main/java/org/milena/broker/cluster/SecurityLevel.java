@@ -26,10 +26,6 @@ public interface SecurityLevel {
      * @throws InvalidRequestException while there are {@link #olderBrokers}
      */
     default void require(String action) {
-        List<Integer> older = olderBrokers();
-        if (!older.isEmpty()) {
-            throw new InvalidRequestException(action + " is not possible yet: brokers " + older
-                    + " run an earlier release. Finish the rolling upgrade first");
-        }
+        RollingUpgrade.requireFinished(olderBrokers(), action);
     }
 }

@@ -45,6 +45,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 import org.milena.broker.authorizer.Authorization;
+import org.milena.broker.cluster.FeatureLevel;
 import org.milena.broker.cluster.Member;
 import org.milena.broker.cluster.Peers;
 import org.milena.broker.cluster.SecurityLevel;
@@ -263,6 +264,10 @@ public final class TopicAdministration {
 
     public SecurityLevel securityLevel() {
         return registered;
+    }
+
+    public FeatureLevel featureLevel() {
+        return () -> registered.olderThan(FeatureLevel.LEVEL);
     }
 
     /** Forwards requests to the active controller; final after {@link #start} or {@link #join}. */

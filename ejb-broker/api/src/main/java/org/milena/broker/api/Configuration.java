@@ -2,6 +2,7 @@ package org.milena.broker.api;
 
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 
 /** The broker's settings as they were read at the start. */
 public interface Configuration {
@@ -16,6 +17,11 @@ public interface Configuration {
 
     /** What was set, by key, and where; keys at their default are absent. */
     Map<String, Setting> settings();
+
+    /** Returns the external schema registry with its credentials, which {@link #settings} masks, or empty if none is configured. */
+    default Optional<ExternalRegistrySettings> externalRegistry() {
+        return Optional.empty();
+    }
 
     /** @param source where the value was found, for humans */
     record Setting(String value, String source) {

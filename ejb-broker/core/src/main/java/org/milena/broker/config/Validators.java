@@ -64,7 +64,7 @@ final class Validators {
         return new ConfigDef.Validator() {
             @Override
             public void ensureValid(String name, Object value) {
-                if (value != null && !String.valueOf(value).matches("https?://[^\\s/@?#]+(/[^\\s@?#]*)?")) {
+                if (value != null && !String.valueOf(value).replaceAll("\\s*,\\s*", ",").matches("https?://[^\\s/@?#]+(/[^\\s@?#]*)?")) {
                     throw new ConfigException(name + " must be a URL without credentials, such as http://registry:8081");
                 }
             }

@@ -13,12 +13,15 @@ import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.milena.broker.api.BrokerStatus;
 import org.milena.broker.api.Configuration;
+import org.milena.broker.api.ExternalRegistrySettings;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.BrokerKeys;
+import org.milena.broker.config.ExternalRegistryKeys;
 
 /** Reads the settings; a wrong one stops the deployment here, before anything was opened. */
 @Startup
@@ -73,6 +76,11 @@ public class ConfigurationBean implements Configuration {
     @Override
     public List<Path> logDirectories() {
         return config.logDirs();
+    }
+
+    @Override
+    public Optional<ExternalRegistrySettings> externalRegistry() {
+        return ExternalRegistryKeys.settings(config);
     }
 
     @Override

@@ -1,0 +1,32 @@
+package org.milena.records.schema;
+
+import java.util.List;
+
+/** Parses schemas of all formats, within the {@link SchemaLimits}. */
+public final class Schemas {
+
+    private Schemas() {
+    }
+
+    /**
+     * Parses a schema that is about to be registered.
+     *
+     * @param dependencies every schema that it refers to, directly or indirectly, each after its own dependencies; a repeated name is ignored
+     */
+    public static ParsedSchema parse(SchemaType type, String text, List<Dependency> dependencies) throws InvalidSchemaException {
+        return parse(type, text, dependencies, true);
+    }
+
+    /**
+     * Parses a schema that a registry has already accepted. Older registries accepted mistakes that do not affect the data, such as invalid
+     * Avro names and defaults.
+     */
+    public static ParsedSchema parseStored(SchemaType type, String text, List<Dependency> dependencies) throws InvalidSchemaException {
+        return parse(type, text, dependencies, false);
+    }
+
+    private static ParsedSchema parse(SchemaType type, String text, List<Dependency> dependencies, boolean strict) throws InvalidSchemaException {
+        SchemaLimits.check(type, text, dependencies);
+        throw new InvalidSchemaException(type.displayName() + " is not supported yet");
+    }
+}

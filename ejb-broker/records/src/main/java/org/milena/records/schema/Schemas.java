@@ -27,6 +27,13 @@ public final class Schemas {
 
     private static ParsedSchema parse(SchemaType type, String text, List<Dependency> dependencies, boolean strict) throws InvalidSchemaException {
         SchemaLimits.check(type, text, dependencies);
-        throw new InvalidSchemaException(type.displayName() + " is not supported yet");
+        try {
+            return switch (type) {
+                case AVRO -> AvroSchema.parse(text, dependencies, strict);
+                default -> throw new InvalidSchemaException(type.displayName() + " is not supported yet");
+            };
+        } catch (StackOverflowError e) { // a chain of named types or references needs no brackets, and the libraries follow it recursively
+            throw new InvalidSchemaException("The schema's types or references are nested too deeply");
+        }
     }
 }

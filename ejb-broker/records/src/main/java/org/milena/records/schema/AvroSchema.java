@@ -1,0 +1,164 @@
+package org.milena.records.schema;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.apache.avro.NameValidator;
+import org.apache.avro.Schema;
+
+/** An Avro schema, parsed by Avro's own library. */
+final class AvroSchema implements ParsedSchema {
+
+    /** Named types can nest without brackets. A record in an optional array takes three levels. */
+    private static final int MAX_TYPE_DEPTH = 3 * SchemaLimits.MAX_DEPTH;
+
+    private final Schema schema;
+    private final List<Schema> referenced;
+    private final String canonicalText;
+
+    private AvroSchema(Schema schema, List<Schema> referenced) {
+        this.schema = schema;
+        this.referenced = referenced;
+        this.canonicalText = print(schema);
+    }
+
+    static AvroSchema parse(String text, List<Dependency> dependencies, boolean strict) throws InvalidSchemaException {
+        try {
+            Schema.Parser lenient = lenientParser();
+            Set<String> seen = new HashSet<>();
+            for (Dependency dependency : dependencies) {
+                if (seen.add(dependency.text())) {
+                    lenient.parse(dependency.text());
+                }
+            }
+            List<Schema> referenced = List.copyOf(lenient.getTypes().values());
+            Schema schema = (strict ? new Schema.Parser().addTypes(referenced) : lenient).parse(text);
+            if (strict) {
+                expandedSize(schema, new IdentityHashMap<>(), 0);
+            }
+            return new AvroSchema(schema, referenced);
+        } catch (RuntimeException e) { // Avro reports some mistakes, such as an undefined top-level name, as a NullPointerException
+            String reason = e.getCause() instanceof JsonProcessingException json ? JsonTrees.describe(json) : e.getMessage();
+            throw new InvalidSchemaException("Invalid Avro schema: " + SchemaLimits.shorten(reason), e);
+        }
+    }
+
+    private static Schema.Parser lenientParser() {
+        return new Schema.Parser(NameValidator.NO_VALIDATION).setValidateDefaults(false);
+    }
+
+    /** Avro's checker reports a problem once for every path that leads to it, so a few nested records could fill the heap. */
+    private static long expandedSize(Schema type, Map<Schema, Long> known, int depth) throws InvalidSchemaException {
+        if (depth > MAX_TYPE_DEPTH) {
+            throw new InvalidSchemaException("The schema's types are nested more than " + MAX_TYPE_DEPTH + " levels deep");
+        }
+        Long earlier = known.putIfAbsent(type, 1L);
+        if (earlier != null) {
+            return earlier;
+        }
+        List<Schema> children = switch (type.getType()) {
+            case RECORD -> type.getFields().stream().map(Schema.Field::schema).toList();
+            case UNION -> type.getTypes();
+            case ARRAY -> List.of(type.getElementType());
+            case MAP -> List.of(type.getValueType());
+            default -> List.of();
+        };
+        long size = 1;
+        for (Schema child : children) {
+            size += expandedSize(child, known, depth + 1);
+        }
+        if (size > SchemaLimits.MAX_VALUES) {
+            throw new InvalidSchemaException("The schema has more than " + SchemaLimits.MAX_VALUES + " types when its named types are expanded");
+        }
+        known.put(type, size);
+        return size;
+    }
+
+    @SuppressWarnings("deprecation") // Avro has no other way to print referenced types by name
+    private String print(Schema type) {
+        return type.toString(referenced, false);
+    }
+
+    @Override
+    public SchemaType type() {
+        return SchemaType.AVRO;
+    }
+
+    @Override
+    public String canonicalText() {
+        return canonicalText;
+    }
+
+    @Override
+    public String normalizedText() {
+        try {
+            JsonNode sorted = JsonTrees.sorted(JsonTrees.read(canonicalText));
+            sortAliases(sorted);
+            return print(lenientParser().addTypes(referenced).parse(JsonTrees.compact(sorted)));
+        } catch (InvalidPayloadException e) { // printing inlines types that were used before their definition, which can exceed the nesting limit
+            return canonicalText;
+        }
+    }
+
+    private static void sortAliases(JsonNode node) {
+        if (node.isArray()) {
+            node.forEach(AvroSchema::sortAliases);
+        } else if (node.isObject()) {
+            if (node.get("aliases") instanceof ArrayNode aliases) {
+                Set<String> names = new TreeSet<>();
+                aliases.forEach(alias -> names.add(alias.asText()));
+                aliases.removeAll();
+                names.forEach(aliases::add);
+            }
+            List.of("type", "fields", "items", "values").forEach(member -> sortAliases(node.path(member)));
+        }
+    }
+
+    @Override
+    public String prettyText() {
+        try {
+            return JsonTrees.pretty(JsonTrees.read(canonicalText));
+        } catch (InvalidPayloadException e) {
+            return canonicalText;
+        }
+    }
+
+    @Override
+    public List<String> problemsReading(ParsedSchema writer) {
+        List<String> problems = new ArrayList<>();
+        new AvroCompatibility(problems).check(schema, ((AvroSchema) writer).schema, "");
+        return problems;
+    }
+
+    @Override
+    public void validate(ByteBuffer payload) throws InvalidPayloadException {
+        if (!isRawBytes()) {
+            AvroReader.validate(schema, Payloads.copy(payload));
+        }
+    }
+
+    @Override
+    public Object decode(byte[] bytes, int from) throws InvalidPayloadException {
+        return isRawBytes() ? AvroLogicalTypes.decode(schema, Payloads.copy(ByteBuffer.wrap(bytes).position(from)))
+                : AvroReader.decode(schema, bytes, from);
+    }
+
+    @Override
+    public byte[] encode(String json, String messageName) throws InvalidPayloadException {
+        JsonNode value = JsonTrees.read(json);
+        return isRawBytes() ? AvroLogicalTypes.bytes(schema, value, "") : AvroWriter.encode(schema, value);
+    }
+
+    /** Serializers write a top-level {@code bytes} value without its length. */
+    private boolean isRawBytes() {
+        return schema.getType() == Schema.Type.BYTES;
+    }
+}

@@ -17,7 +17,8 @@ class WallsTest {
     @Test
     void dependsOnlyOnTheBrokersApiAndOnFormatLibraries() {
         classes().should().onlyDependOnClassesThat().resideInAnyPackage("java..", "org.milena.records..", "org.milena.broker.api..",
-                "org.milena.broker.regex", "jakarta.json..", "org.apache.avro..", "dev.cel..", "com.google.common..", "com.google.re2j")
+                "org.milena.broker.regex", "jakarta.json..", "org.apache.avro..", "dev.cel..", "com.google.common..", "com.google.re2j",
+                "com.fasterxml.jackson..", "com.google.protobuf", "com.networknt.schema..", "com.squareup.wire..", "kotlin.ranges")
                 .check(PRODUCT);
     }
 
@@ -31,5 +32,11 @@ class WallsTest {
     void decodingDependsOnNeitherFilteringNorScanning() {
         noClasses().that().resideInAPackage("org.milena.records.content").should().dependOnClassesThat()
                 .resideInAnyPackage("org.milena.records", "org.milena.records.filter", "dev.cel..").check(PRODUCT);
+    }
+
+    @Test
+    void schemaFormatsDependOnNoOtherPackageOfTheLibrary() {
+        noClasses().that().resideInAPackage("org.milena.records.schema").should().dependOnClassesThat()
+                .resideInAnyPackage("org.milena.records", "org.milena.records.filter", "org.milena.records.content").check(PRODUCT);
     }
 }

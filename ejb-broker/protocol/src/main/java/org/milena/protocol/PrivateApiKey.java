@@ -23,9 +23,13 @@ import org.milena.protocol.schema.LagHistorySchemas;
 import org.milena.protocol.schema.OffsetResetSchemas;
 import org.milena.protocol.schema.PartitionSchemas;
 import org.milena.protocol.schema.ResourceManagerSchemas;
+import org.milena.protocol.schema.SchemaTopicSchemas;
+import org.milena.protocol.schema.ShareStateSchemas;
+import org.milena.protocol.schema.ShareStatisticsSchemas;
 import org.milena.protocol.schema.StalledFollowerSchemas;
 import org.milena.protocol.schema.StatisticsSchemas;
 import org.milena.protocol.schema.ThrottledClientSchemas;
+import org.milena.protocol.schema.TxnShareAcknowledgeSchemas;
 import org.milena.protocol.schema.XaAdminSchemas;
 import org.milena.protocol.schema.XaBranchSchemas;
 
@@ -69,6 +73,13 @@ public enum PrivateApiKey {
     CACHE_STATISTICS(30_019, "CacheStatistics", BROKER, new Version(StatisticsSchemas.REQUEST, CacheSchemas.STATISTICS_RESPONSE)),
     /** Forwards a request with the principal of its first sender. */
     ENVELOPE(30_020, "BrokerEnvelope", BROKER, new Version(EnvelopeSchemas.REQUEST, EnvelopeSchemas.RESPONSE)),
+    /** Accepts records of a share group within a transaction. */
+    TXN_SHARE_ACKNOWLEDGE(30_021, "TxnShareAcknowledge", CONNECTOR,
+            new Version(TxnShareAcknowledgeSchemas.REQUEST, TxnShareAcknowledgeSchemas.RESPONSE)),
+    /** Reads or changes the durable state of a share-partition at its group's coordinator. */
+    UPDATE_SHARE_STATE(30_022, "UpdateShareState", BROKER, new Version(ShareStateSchemas.REQUEST, ShareStateSchemas.RESPONSE)),
+    /** Appends to the schema registry's topic, if its log still ends at the expected offset. */
+    APPEND_SCHEMA_RECORDS(30_030, "AppendSchemaRecords", BROKER, new Version(SchemaTopicSchemas.REQUEST, SchemaTopicSchemas.RESPONSE)),
     /** Has a follower flush its replica up to an offset. */
     FLUSH_REPLICA(30_100, "FlushReplica", BROKER, new Version(PartitionSchemas.FLUSH_REQUEST, PartitionSchemas.RESPONSE)),
     /** Returns the process that uses a resource manager's name at a broker. */
@@ -82,7 +93,9 @@ public enum PrivateApiKey {
     /** Lists a broker's followers that make no progress. */
     LIST_STALLED_FOLLOWERS(30_120, "ListStalledFollowers", BROKER, new Version(StatisticsSchemas.REQUEST, StalledFollowerSchemas.RESPONSE)),
     /** Returns the recent lag of the groups that a broker coordinates. */
-    DESCRIBE_LAG_HISTORY(30_121, "DescribeLagHistory", BROKER, new Version(LagHistorySchemas.REQUEST, LagHistorySchemas.RESPONSE));
+    DESCRIBE_LAG_HISTORY(30_121, "DescribeLagHistory", BROKER, new Version(LagHistorySchemas.REQUEST, LagHistorySchemas.RESPONSE)),
+    /** Returns the deliveries of the share-partitions that a broker leads, and the pending acknowledgements of the groups that it coordinates. */
+    SHARE_GROUP_STATISTICS(30_122, "ShareGroupStatistics", BROKER, new Version(ShareStatisticsSchemas.REQUEST, ShareStatisticsSchemas.RESPONSE));
 
     /** Private requests and responses use Kafka's headers, in the last versions without tagged fields. */
     public static final short REQUEST_HEADER_VERSION = 1;
@@ -90,8 +103,8 @@ public enum PrivateApiKey {
 
     private static final short FIRST_ID = 30_000;
     private static final short FIRST_DIRECT_ID = 30_100;
-    private static final Set<PrivateApiKey> OPTIONAL =
-            EnumSet.of(CACHE_PACKET, CACHE_STATISTICS, ENVELOPE, LIST_DENIALS, LIST_THROTTLED_CLIENTS, LIST_STALLED_FOLLOWERS, DESCRIBE_LAG_HISTORY);
+    private static final Set<PrivateApiKey> OPTIONAL = EnumSet.of(CACHE_PACKET, CACHE_STATISTICS, ENVELOPE, LIST_DENIALS, LIST_THROTTLED_CLIENTS,
+            LIST_STALLED_FOLLOWERS, DESCRIBE_LAG_HISTORY, UPDATE_SHARE_STATE, APPEND_SCHEMA_RECORDS, SHARE_GROUP_STATISTICS);
     private static final PrivateApiKey[] BY_ID = indexById();
 
     private record Version(Schema request, Schema response) {

@@ -49,6 +49,8 @@ public final class BrokerKeys {
         QuotaKeys.define(KEYS);
         InterBrokerKeys.define(KEYS);
         OidcKeys.define(KEYS);
+        ShareKeys.define(KEYS);
+        ExternalRegistryKeys.define(KEYS);
     }
 
     private BrokerKeys() {
@@ -187,9 +189,6 @@ public final class BrokerKeys {
                         + "are omitted.");
         flag("milena.metrics.login", false)
                 .add("Whether the metrics endpoint requires a login, as the console does. The health endpoints never require one.");
-        text("milena.schema.registry.url", null).check(Validators.httpAddress())
-                .add("The URL of a Confluent-compatible schema registry, such as http://registry:8081, from which the console reads the schemas of "
-                        + "Avro and JSON Schema messages. Default: none, and such messages are shown in hexadecimal.");
         integer("telemetry.max.bytes", "1048576").atLeast(1).in(BYTES).low()
                 .add("The maximum size of a client telemetry push after compression, as announced to clients (KIP-714).");
         integer("max.request.partition.size.limit", "2000").atLeast(1).in(COUNT)

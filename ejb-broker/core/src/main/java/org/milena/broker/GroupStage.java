@@ -7,6 +7,8 @@ import org.milena.broker.group.GroupCoordinator;
 import org.milena.broker.group.OffsetsTopic;
 import org.milena.broker.group.consumer.ConsumerGroups;
 import org.milena.broker.group.consumer.RegexResolver;
+import org.milena.broker.handler.ApiRegistry;
+import org.milena.broker.handler.group.ShareGroupApis;
 import org.milena.broker.metrics.GroupSummaries;
 import org.milena.broker.replication.CoordinatorPartitions;
 
@@ -34,5 +36,11 @@ record GroupStage(GroupCoordinator coordinator, Executor threads) {
         context.metrics().observe(new GroupSummaries(groups, partitions.replicas(), partitions.topology().leaderOffsets(), context.clock(),
                 SCRAPE_TIMEOUT_MS));
         return new GroupStage(groups, threads);
+    }
+
+    /** Registers the membership and admin APIs of share groups. */
+    static void registerShareGroupApis(ApiRegistry registry, BrokerContext context, PartitionStage partitions, GroupCoordinator groups) {
+        ShareGroupApis.register(registry, groups.shareGroups(), context.metadata()::image, partitions.topics().featureLevel(),
+                new PartitionBounds(partitions.replicas(), partitions.topology().leaderOffsets()));
     }
 }

@@ -11,6 +11,7 @@ import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.internals.Topic;
 import org.milena.broker.config.ConfigKey.Scope;
 import org.milena.broker.config.ConfigKey.Unit;
+import org.milena.broker.group.GroupConfig;
 
 /** The group and broker keys of share groups (KIP-932). {@link ShareGroupConfig} holds the effective values of one group. */
 public final class ShareKeys {
@@ -21,10 +22,10 @@ public final class ShareKeys {
     public static final String RECORD_LOCK_DURATION_MS = "share.record.lock.duration.ms";
     public static final String DELIVERY_COUNT_LIMIT = "share.delivery.count.limit";
     public static final String PARTITION_MAX_RECORD_LOCKS = "share.partition.max.record.locks";
-    public static final String SESSION_TIMEOUT_MS = "share.session.timeout.ms";
-    public static final String HEARTBEAT_INTERVAL_MS = "share.heartbeat.interval.ms";
+    public static final String SESSION_TIMEOUT_MS = GroupConfig.Share.SESSION_TIMEOUT_MS;
+    public static final String HEARTBEAT_INTERVAL_MS = GroupConfig.Share.HEARTBEAT_INTERVAL_MS;
     /** The name is that of KIP-1191. */
-    public static final String DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
+    public static final String DEAD_LETTER_TOPIC = GroupConfig.Share.DEAD_LETTER_TOPIC;
 
     /** A broker key. */
     public static final String MAX_SHARE_SESSIONS = "group.share.max.share.sessions";

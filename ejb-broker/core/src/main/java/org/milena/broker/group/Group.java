@@ -5,11 +5,11 @@ import java.util.Optional;
 import org.apache.kafka.common.Uuid;
 import org.milena.broker.group.record.GroupRecord;
 
-/** A group of either protocol, as offsets and administration see it. Used on its shard's executor only. */
+/** A group of any type, as offsets and administration see it. Used on its shard's executor only. */
 public interface Group {
 
     enum Type {
-        CLASSIC("classic"), CONSUMER("consumer");
+        CLASSIC("classic"), CONSUMER("consumer"), SHARE("share");
 
         private final String kafkaName;
 

@@ -15,7 +15,13 @@ public record GroupActivity(String groupId, int members, long absentMs, List<Com
      *
      * @param subscribed        whether a member subscribes to the topic; meaningless for a group without members
      * @param pendingProducerId the producer whose open transaction holds a newer offset, or -1
+     * @param finished          for a share group, the records after the offset that are already acknowledged or archived
      */
-    public record Commit(TopicPartition partition, long offset, boolean subscribed, long pendingProducerId) {
+    public record Commit(TopicPartition partition, long offset, boolean subscribed, long pendingProducerId, long finished) {
+
+        /** The offset of a consumer group, which finishes its records in order. */
+        public Commit(TopicPartition partition, long offset, boolean subscribed, long pendingProducerId) {
+            this(partition, offset, subscribed, pendingProducerId, 0);
+        }
     }
 }

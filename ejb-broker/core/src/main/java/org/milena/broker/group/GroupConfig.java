@@ -21,7 +21,7 @@ import org.apache.kafka.common.record.internal.CompressionType;
 /**
  * The group coordinator's settings. Keys and defaults are Kafka's; times are milliseconds unless a name says otherwise.
  */
-public record GroupConfig(Classic classic, Consumer consumer, Offsets offsets) {
+public record GroupConfig(Classic classic, Consumer consumer, Share share, Offsets offsets) {
 
     /** {@code group.min.session.timeout.ms} and its kind. */
     public record Classic(int minSessionTimeoutMs, int maxSessionTimeoutMs, int initialRebalanceDelayMs, int maxSize) {
@@ -34,6 +34,14 @@ public record GroupConfig(Classic classic, Consumer consumer, Offsets offsets) {
                            int heartbeatIntervalMs, int minHeartbeatIntervalMs, int maxHeartbeatIntervalMs,
                            int maxSize, List<String> assignors, MigrationPolicy migrationPolicy,
                            int regexRefreshIntervalMs, int assignmentIntervalMs) {
+    }
+
+    /** The part of {@code group.share.*} that concerns membership. A group's own configs override the two times. */
+    public record Share(int sessionTimeoutMs, int heartbeatIntervalMs, int maxSize) {
+        /** The names of the group configs that the coordinator reads. */
+        public static final String SESSION_TIMEOUT_MS = "share.session.timeout.ms";
+        public static final String HEARTBEAT_INTERVAL_MS = "share.heartbeat.interval.ms";
+        public static final String DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
     }
 
     /** {@code group.consumer.migration.policy}. */
@@ -75,7 +83,7 @@ public record GroupConfig(Classic classic, Consumer consumer, Offsets offsets) {
         GroupConfig config = new GroupConfig(
                 new Classic(c.getInt("group.min.session.timeout.ms"), c.getInt("group.max.session.timeout.ms"),
                         c.getInt("group.initial.rebalance.delay.ms"), c.getInt("group.max.size")),
-                consumer(c), offsets(c));
+                consumer(c), share(c), offsets(c));
         config.validate();
         return config;
     }
@@ -88,6 +96,10 @@ public record GroupConfig(Classic classic, Consumer consumer, Offsets offsets) {
                 c.getInt("group.consumer.max.size"), List.copyOf(c.getList("group.consumer.assignors")),
                 MigrationPolicy.valueOf(c.getString("group.consumer.migration.policy").toUpperCase(java.util.Locale.ROOT)),
                 c.getInt("group.consumer.regex.refresh.interval.ms"), c.getInt("group.consumer.assignment.interval.ms"));
+    }
+
+    private static Share share(AbstractConfig c) {
+        return new Share(c.getInt("group.share.session.timeout.ms"), c.getInt("group.share.heartbeat.interval.ms"), c.getInt("group.share.max.size"));
     }
 
     private static Offsets offsets(AbstractConfig c) {
@@ -115,6 +127,9 @@ public record GroupConfig(Classic classic, Consumer consumer, Offsets offsets) {
                 .define("group.consumer.migration.policy", STRING, "bidirectional", CaseInsensitiveValidString.in("bidirectional", "upgrade", "downgrade", "disabled"), MEDIUM, "Which changes between the classic and the consumer protocol are made online.")
                 .define("group.consumer.regex.refresh.interval.ms", INT, 600_000, atLeast(10_000), MEDIUM, "How often subscribed regular expressions are resolved again.")
                 .define("group.consumer.assignment.interval.ms", INT, 1_000, atLeast(0), MEDIUM, "The least time between two assignments of a consumer group.")
+                .define("group.share.session.timeout.ms", INT, 45_000, atLeast(1), MEDIUM, "The session timeout of a share group's members.")
+                .define("group.share.heartbeat.interval.ms", INT, 5_000, atLeast(1), MEDIUM, "The heartbeat interval of a share group's members.")
+                .define("group.share.max.size", INT, 200, atLeast(1), MEDIUM, "The maximum number of members in a share group.")
                 .define("offsets.topic.num.partitions", INT, 50, atLeast(1), HIGH, "Partitions of __consumer_offsets; not to be changed once it exists.")
                 .define("offsets.topic.replication.factor", ConfigDef.Type.SHORT, (short) 3, atLeast(1), HIGH, "Replicas of __consumer_offsets.")
                 .define("offsets.topic.segment.bytes", INT, 104_857_600, atLeast(1), HIGH, "Segment size of __consumer_offsets.")

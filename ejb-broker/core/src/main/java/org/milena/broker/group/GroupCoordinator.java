@@ -62,7 +62,7 @@ import org.milena.broker.transaction.TransactionAdmission;
 import org.milena.broker.transaction.TransactionMarkers;
 
 /**
- * The group coordinator of one broker: consumer groups of both protocols and committed offsets. Methods may be called from any
+ * The group coordinator of one broker: consumer groups of both protocols, share groups and committed offsets. Methods may be called from any
  * thread and never block; futures always complete with a response, errors inside, on a coordinator's thread. Topics of offset
  * requests are names here; the handlers translate ids.
  */
@@ -126,7 +126,7 @@ public final class GroupCoordinator {
         });
         runtime.forEach(shard -> {
             shard.metadataChanged(before, after);
-            return deleted.isEmpty() ? Result.of(null) : shard.topicsDeleted(deleted);
+            return deleted.isEmpty() ? Result.of(null) : shard.topicsDeleted(deleted).with(shard.shareOffsets().topicsDeleted(before, after));
         });
     }
 
@@ -239,6 +239,22 @@ public final class GroupCoordinator {
                 : runtime.read(partitionFor(id), List.of(Scope.members(id)), shard -> shard.consumer().describe(id))
                 .exceptionally(e -> new ConsumerGroupDescribeResponseData.DescribedGroup().setGroupId(id)
                         .setErrorCode(error(e).code()).setErrorMessage(message(e))));
+    }
+
+    // ---- share groups (KIP-932)
+
+    public ShareGroupService shareGroups() {
+        return new ShareGroupService(runtime, this::partitionFor);
+    }
+
+    /** For the store of share-partition state, which runs its operations on this coordinator's shards. */
+    public CoordinatorRuntime<GroupCoordinatorShard> runtime() {
+        return runtime;
+    }
+
+    /** As {@link #summaries}, for the share groups, which that method omits. */
+    public CompletableFuture<List<ShareProgress>> shareProgress(int partition) {
+        return runtime.observe(partition, shard -> shard.shareOffsets().progress());
     }
 
     // ---- offsets
@@ -386,7 +402,7 @@ public final class GroupCoordinator {
      * @return completed on the coordinator's thread, with the groups as they are then; with null while they are being loaded
      */
     public CompletableFuture<List<GroupSummary>> summaries(int partition) {
-        return runtime.observe(partition, shard -> shard.list().stream().map(shard::summary).toList());
+        return runtime.observe(partition, shard -> shard.committingGroups().map(shard::summary).toList());
     }
 
     /**

@@ -1,11 +1,13 @@
 package org.milena.broker.group;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.ApiException;
@@ -43,6 +45,10 @@ import org.milena.broker.group.record.GroupMetadataValue;
 import org.milena.broker.group.record.GroupRecord;
 import org.milena.broker.group.record.GroupRecordCodec;
 import org.milena.broker.group.record.GroupValue;
+import org.milena.broker.group.share.ShareGroups;
+import org.milena.broker.group.share.ShareOffsets;
+import org.milena.broker.group.share.state.ShareStateRecord;
+import org.milena.broker.group.share.state.ShareStates;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.transaction.BranchContent;
 
@@ -66,6 +72,9 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
     private final OffsetFetches fetches;
     private final ClassicGroups classic;
     private final ConsumerProtocol consumer;
+    private final ShareGroups shareGroups;
+    private final ShareStates shareStates;
+    private final ShareOffsets shareOffsets;
 
     public GroupCoordinatorShard(ShardContext context, ConsumerProtocol.Factory consumers, Supplier<String> uniqueIds) {
         this.context = context;
@@ -74,13 +83,16 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
         this.fetches = new OffsetFetches(context, offsets);
         this.classic = new ClassicGroups(context, uniqueIds);
         this.consumer = consumers.create(context, classic);
+        this.shareGroups = new ShareGroups(context);
+        this.shareStates = new ShareStates(context.clock(), context.timer(), id -> isShareGroup(context.groups().get(id)), sealed::checkGrowth);
+        this.shareOffsets = new ShareOffsets(context, shareStates);
     }
 
     // ---- durable state
 
     @Override
     public void replay(CoordinatorRecord record) {
-        replay((GroupRecord) record, -1, context.clock().millis());
+        replay(record, -1);
     }
 
     @Override
@@ -88,23 +100,32 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
         GroupKey key = record.hasKey() ? GroupRecordCodec.decodeKey(record.key()) : null;
         if (key != null) {
             replay(new GroupRecord(key, GroupRecordCodec.decodeValue(key, record.value())), producerId, record.timestamp());
+        } else {
+            shareStates.load(record);
         }
     }
 
     @Override
     public void replay(CoordinatorRecord record, long producerId) {
-        replay((GroupRecord) record, producerId, context.clock().millis());
+        if (record instanceof ShareStateRecord state) {
+            shareStates.replay(state);
+        } else {
+            replay((GroupRecord) record, producerId, context.clock().millis());
+        }
     }
 
     private void replay(GroupRecord record, long producerId, long timestampMs) {
         if (record.key() instanceof GroupKey.OffsetCommit key) {
             if (record.value() != null) {
+                shareGroups.supersede(key.groupId());
                 classic.ensureGroup(key.groupId());
             }
             GroupValue.OffsetCommit offset = (GroupValue.OffsetCommit) record.value();
             offsets.replay(key, offset, offset == null ? 0 : context.clock().monotonicMillisOf(offset.commitTimestamp()), producerId);
         } else if (record.key() instanceof GroupKey.GroupMetadata key) {
             classic.replay(key, (GroupMetadataValue) record.value());
+        } else if (record.key() instanceof GroupKey.ShareGroup || record.key() instanceof GroupKey.ShareGroupMember) {
+            shareGroups.replay(record);
         } else {
             consumer.replay(record);
             if (record.value() != null && record.key() instanceof GroupKey.ConsumerGroupMetadata key) {
@@ -116,6 +137,7 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
     @Override
     public void endTransaction(long producerId, boolean commit) {
         offsets.endTransaction(producerId, commit);
+        shareStates.endTransaction(producerId, commit);
         sealed.ended(producerId);
         releaseWaiting();
     }
@@ -126,6 +148,8 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
         offsets.groupIds().forEach(classic::ensureGroup);
         classic.loaded();
         consumer.loaded();
+        shareGroups.loaded();
+        shareStates.loaded();
         if (sealed.loaded()) {
             askForPromised(FIRST_RETRY_MS);
         }
@@ -158,6 +182,9 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
 
     public Result<Void> join(RequestInfo info, JoinGroupRequestData request, CompletableFuture<JoinGroupResponseData> answer) {
         Group group = context.groups().get(request.groupId());
+        if (isShareGroup(group)) {
+            throw Errors.INCONSISTENT_GROUP_PROTOCOL.exception();
+        }
         if (group != null && group.type() == Group.Type.CONSUMER && !group.isEmpty()) {
             return consumer.joinGroup(info, request, answer);
         }
@@ -185,7 +212,7 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
 
     public Result<LeaveGroupResponseData> leave(RequestInfo info, LeaveGroupRequestData request) {
         Group group = context.groups().get(request.groupId());
-        if (group == null) {
+        if (group == null || isShareGroup(group)) {
             throw Errors.UNKNOWN_MEMBER_ID.exception();
         }
         return group instanceof ClassicGroup classicGroup ? classic.leave(classicGroup, request) : consumer.leaveGroup(info, request);
@@ -193,10 +220,18 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
 
     private Group member(String groupId) {
         Group group = context.groups().get(groupId);
-        if (group == null || group.isEmpty()) {
+        if (group == null || group.isEmpty() || isShareGroup(group)) {
             throw Errors.UNKNOWN_MEMBER_ID.exception();
         }
         return group;
+    }
+
+    private static boolean isShareGroup(Group group) {
+        return group != null && group.type() == Group.Type.SHARE;
+    }
+
+    ShareGroups shareGroups() {
+        return shareGroups;
     }
 
     /** For requests that only the consumer protocol knows. */
@@ -232,6 +267,9 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
         if (group == null && reset.members() != OffsetReset.Members.NEW_GROUP) {
             throw new GroupIdNotFoundException("Group " + reset.groupId() + " not found.");
         }
+        if (isShareGroup(group)) {
+            throw new GroupIdNotFoundException("Group " + reset.groupId() + " is not a consumer group.");
+        }
         int members = group == null ? 0 : group.memberCount();
         boolean empty = group == null || group.isEmpty();
         if (!empty && reset.members() != OffsetReset.Members.REJOIN) {
@@ -253,7 +291,9 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
      * @throws org.apache.kafka.common.errors.UnstableOffsetCommitException another transaction has offsets pending in the same place
      */
     public Result<Set<BranchContent>> seal(long producerId) {
-        return Result.of(sealed.seal(producerId));
+        Set<BranchContent> content = new HashSet<>(sealed.seal(producerId));
+        content.addAll(shareStates.acknowledgedBy(producerId));
+        return Result.of(content);
     }
 
     /** Runs {@code action} when the next transaction ends here, or in {@code patienceMs} at the latest. */
@@ -271,6 +311,14 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
         List<Runnable> released = List.copyOf(waiting);
         waiting.clear();
         released.forEach(Runnable::run);
+    }
+
+    public ShareStates shareStates() {
+        return shareStates;
+    }
+
+    ShareOffsets shareOffsets() {
+        return shareOffsets;
     }
 
     public OffsetCommits commits() {
@@ -302,6 +350,11 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
         return List.copyOf(context.groups().all());
     }
 
+    /** The groups that commit offsets, which share groups do not. */
+    Stream<Group> committingGroups() {
+        return context.groups().all().stream().filter(group -> !isShareGroup(group));
+    }
+
     public Result<DeletableGroupResult> delete(String groupId) {
         Group group = context.groups().get(groupId);
         if (group == null) {
@@ -311,7 +364,8 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
         List<GroupRecord> records = new ArrayList<>();
         commits.addTombstones(groupId, records);
         group.addTombstones(records);
-        return Result.of(new DeletableGroupResult().setGroupId(groupId), records).inParts().whenReplayed(() -> forget(group));
+        return Result.of(new DeletableGroupResult().setGroupId(groupId), shareStates.delete(groupId, topicId -> true)).with(records).inParts()
+                .whenReplayed(() -> forget(group));
     }
 
     public Result<Void> topicsDeleted(Set<String> topics) {
@@ -328,12 +382,12 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
     }
 
     List<GroupLag> lags(BiFunction<TopicPartition, Uuid, GroupSummary.Readable> readable) {
-        return context.groups().all().stream().map(group -> new GroupLag(group.groupId(), group.type(), group.state(), group.memberCount(),
+        return committingGroups().map(group -> new GroupLag(group.groupId(), group.type(), group.state(), group.memberCount(),
                 absentMs(group), fetches.unread(group.groupId(), readable))).toList();
     }
 
     List<GroupActivity> activity() {
-        return context.groups().all().stream().map(group -> new GroupActivity(group.groupId(), group.memberCount(), absentMs(group),
+        return committingGroups().map(group -> new GroupActivity(group.groupId(), group.memberCount(), absentMs(group),
                 fetches.commits(group))).filter(group -> !group.commits().isEmpty()).toList();
     }
 
@@ -355,7 +409,7 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
         List<GroupRecord> records = new ArrayList<>();
         List<Group> gone = new ArrayList<>();
         boolean more = false;
-        for (Group group : List.copyOf(context.groups().all())) {
+        for (Group group : committingGroups().toList()) {
             if (records.size() >= EXPIRY_RECORDS) {
                 more = true;
                 break;

@@ -83,7 +83,7 @@ public final class ConfigAlteration {
         switch (alteration.resource().type()) {
             case TOPIC -> alterTopic(alteration, validateOnly);
             case BROKER -> alterBroker(alteration, validateOnly, sender);
-            case GROUP -> alterGroup(alteration, validateOnly);
+            case GROUP -> alterGroup(alteration, validateOnly, sender);
             default -> throw new InvalidRequestException("Unknown resource type " + alteration.resource().type().id());
         }
     }
@@ -170,7 +170,7 @@ public final class ConfigAlteration {
         }
     }
 
-    private void alterGroup(Alteration alteration, boolean validateOnly) {
+    private void alterGroup(Alteration alteration, boolean validateOnly, Authorization sender) {
         String name = alteration.resource().name();
         if (name.isEmpty()) {
             throw new InvalidRequestException("Default group resources are not allowed.");
@@ -178,6 +178,7 @@ public final class ConfigAlteration {
         Map<String, String> current = context.image().groupConfigs().getOrDefault(name, Map.of());
         Map<String, String> next = next(alteration, GroupKeys.KEYS, current);
         ConfigValidation.group(next, context.config().get());
+        ShareConfigGuard.check(changes(alteration, current, next), sender, registered);
         if (validateOnly) {
             return;
         }

@@ -56,6 +56,14 @@ public sealed interface GroupKey {
         }
     }
 
+    /** A key of a share group as a whole: its metadata, or the epoch of its target assignment. */
+    record ShareGroup(RecordType type, String groupId) implements GroupKey {
+    }
+
+    /** A key of one member of a share group: its metadata, its target assignment or its current assignment. */
+    record ShareGroupMember(RecordType type, String groupId, String memberId) implements GroupKey {
+    }
+
     record ConsumerGroupRegularExpression(String groupId, String regularExpression) implements GroupKey {
         @Override public RecordType type() {
             return RecordType.CONSUMER_GROUP_REGULAR_EXPRESSION;

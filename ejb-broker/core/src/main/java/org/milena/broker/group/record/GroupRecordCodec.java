@@ -35,6 +35,8 @@ public final class GroupRecordCodec {
             out.string(k.memberId());
         } else if (key instanceof GroupKey.ConsumerGroupRegularExpression k) {
             out.string(k.regularExpression());
+        } else if (key instanceof GroupKey.ShareGroupMember k) {
+            out.string(k.memberId());
         }
         return out.toByteArray();
     }
@@ -58,6 +60,9 @@ public final class GroupRecordCodec {
             case CONSUMER_GROUP_TARGET_ASSIGNMENT_MEMBER -> new GroupKey.ConsumerGroupTargetAssignmentMember(groupId, in.string());
             case CONSUMER_GROUP_CURRENT_MEMBER_ASSIGNMENT -> new GroupKey.ConsumerGroupCurrentMemberAssignment(groupId, in.string());
             case CONSUMER_GROUP_REGULAR_EXPRESSION -> new GroupKey.ConsumerGroupRegularExpression(groupId, in.string());
+            case SHARE_GROUP_METADATA, SHARE_GROUP_TARGET_ASSIGNMENT_METADATA -> new GroupKey.ShareGroup(type, groupId);
+            case SHARE_GROUP_MEMBER_METADATA, SHARE_GROUP_TARGET_ASSIGNMENT_MEMBER, SHARE_GROUP_CURRENT_MEMBER_ASSIGNMENT ->
+                    new GroupKey.ShareGroupMember(type, groupId, in.string());
         };
     }
 
@@ -87,6 +92,8 @@ public final class GroupRecordCodec {
                     .compactArray(v.partitionsPendingRevocation(), t -> encode(out, t)).noTags();
         } else if (value instanceof GroupValue.ConsumerGroupRegularExpression v) {
             out.compactArray(v.topics(), out::compactString).int64(v.version()).int64(v.timestamp()).noTags();
+        } else if (value instanceof ShareGroupValue v) {
+            ShareGroupCodec.encode(out, v);
         }
         return out.toByteArray();
     }
@@ -133,7 +140,7 @@ public final class GroupRecordCodec {
                     in.int8(), in.array(() -> topicPartitions(in)), in.array(() -> topicPartitions(in)));
             case CONSUMER_GROUP_REGULAR_EXPRESSION ->
                     new GroupValue.ConsumerGroupRegularExpression(in.array(in::string), in.int64(), in.int64());
-            default -> throw new IllegalStateException("No value belongs to key " + key);
+            default -> ShareGroupCodec.decode(key.type(), in);
         };
     }
 

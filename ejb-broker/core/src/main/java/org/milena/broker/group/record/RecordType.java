@@ -5,7 +5,10 @@ public enum RecordType {
     LEGACY_OFFSET_COMMIT(0), OFFSET_COMMIT(1), GROUP_METADATA(2),
     CONSUMER_GROUP_METADATA(3), CONSUMER_GROUP_PARTITION_METADATA(4), CONSUMER_GROUP_MEMBER_METADATA(5),
     CONSUMER_GROUP_TARGET_ASSIGNMENT_METADATA(6), CONSUMER_GROUP_TARGET_ASSIGNMENT_MEMBER(7),
-    CONSUMER_GROUP_CURRENT_MEMBER_ASSIGNMENT(8), CONSUMER_GROUP_REGULAR_EXPRESSION(16);
+    CONSUMER_GROUP_CURRENT_MEMBER_ASSIGNMENT(8),
+    SHARE_GROUP_MEMBER_METADATA(10), SHARE_GROUP_METADATA(11), SHARE_GROUP_TARGET_ASSIGNMENT_METADATA(12),
+    SHARE_GROUP_TARGET_ASSIGNMENT_MEMBER(13), SHARE_GROUP_CURRENT_MEMBER_ASSIGNMENT(14),
+    CONSUMER_GROUP_REGULAR_EXPRESSION(16);
 
     private static final RecordType[] BY_ID = new RecordType[17];
 
@@ -25,7 +28,7 @@ public enum RecordType {
         return id;
     }
 
-    /** Null for a kind that this broker doesn't know (share and streams groups, or a newer Kafka's). */
+    /** Null for a kind that this broker doesn't know (streams groups, or a newer Kafka's). */
     public static RecordType of(short id) {
         return id >= 0 && id < BY_ID.length ? BY_ID[id] : null;
     }

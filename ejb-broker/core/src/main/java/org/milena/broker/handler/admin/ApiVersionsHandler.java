@@ -35,6 +35,7 @@ final class ApiVersionsHandler implements RequestHandler<ApiVersionsRequestData>
     private static final short METADATA_VERSION = 30;
     private static final short METADATA_VERSION_MIN = 7;
     private static final short GROUP_VERSION = 1;
+    private static final short SHARE_VERSION = 1;
     /** Every transaction has a producer epoch of its own, and begins with its first records (KIP-890). */
     private static final short TRANSACTION_VERSION = 2;
 
@@ -94,9 +95,10 @@ final class ApiVersionsHandler implements RequestHandler<ApiVersionsRequestData>
                 .setSupportedFeatures(Features.supportedFeatures(Map.of(
                         "metadata.version", new SupportedVersionRange(METADATA_VERSION_MIN, METADATA_VERSION),
                         "group.version", new SupportedVersionRange((short) 0, GROUP_VERSION),
+                        "share.version", new SupportedVersionRange((short) 0, SHARE_VERSION),
                         "transaction.version", new SupportedVersionRange((short) 0, TRANSACTION_VERSION))))
                 .setFinalizedFeatures(Map.of("metadata.version", METADATA_VERSION, "group.version", GROUP_VERSION,
-                        "transaction.version", TRANSACTION_VERSION))
+                        "share.version", SHARE_VERSION, "transaction.version", TRANSACTION_VERSION))
                 .setFinalizedFeaturesEpoch(image.version())
                 .setZkMigrationEnabled(false)
                 .setAlterFeatureLevel0(version < 4)

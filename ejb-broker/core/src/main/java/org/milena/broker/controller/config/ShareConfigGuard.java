@@ -1,0 +1,37 @@
+package org.milena.broker.controller.config;
+
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.errors.InvalidConfigurationException;
+import org.milena.broker.authorizer.Authorization;
+import org.milena.broker.authorizer.Operation;
+import org.milena.broker.authorizer.Resource;
+import org.milena.broker.cluster.FeatureLevel;
+import org.milena.broker.config.ShareKeys;
+import org.milena.broker.controller.context.RegisteredBrokers;
+
+/** The conditions for setting a share group's configs that depend on the caller and the cluster rather than on the values. */
+final class ShareConfigGuard {
+
+    private ShareConfigGuard() {
+    }
+
+    /**
+     * @param changes the group configs to store; null deletes a config, which is always allowed
+     * @throws org.apache.kafka.common.errors.ApiException if a rolling upgrade is not finished, or the caller may not write to the dead-letter topic
+     */
+    static void check(Map<String, String> changes, Authorization sender, RegisteredBrokers brokers) {
+        List<Integer> older = brokers.olderThan(FeatureLevel.LEVEL);
+        changes.forEach((name, value) -> {
+            if (value != null && ShareKeys.isGroupKey(name) && !older.isEmpty()) {
+                throw new InvalidConfigurationException(name + " cannot be set yet: brokers " + older
+                        + " run an earlier release that does not know it. Finish the rolling upgrade first");
+            }
+        });
+        // The broker writes dead letters under its own principal, so the permission is checked here.
+        String deadLetterTopic = changes.get(ShareKeys.DEAD_LETTER_TOPIC);
+        if (deadLetterTopic != null && !deadLetterTopic.isBlank()) {
+            sender.require(Operation.WRITE, Resource.topic(deadLetterTopic.trim()));
+        }
+    }
+}

@@ -23,6 +23,7 @@ import org.milena.broker.controller.role.Controllership;
 import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.handler.cluster.ControllerApis;
 import org.milena.broker.handler.cluster.EnvelopeApi;
+import org.milena.broker.handler.cluster.ShareStateApi;
 import org.milena.broker.handler.cluster.TransactionPartitionApis;
 import org.milena.broker.handler.member.Members;
 import org.milena.broker.handler.transaction.NameClaims;
@@ -239,6 +240,7 @@ final class Clustered implements Topology {
         apis.register(members.api());
         apis.register(EnvelopeApi.api());
         apis.register(cacheLink.api());
+        apis.register(ShareStateApi.of(transactions.shareStates()));
         ControllerApis.register(apis, controllership::answer);
         TransactionPartitionApis.register(apis, replicas, transactions.durability(), transactions.coordinator(), transactions.names(),
                 context.environment().server());

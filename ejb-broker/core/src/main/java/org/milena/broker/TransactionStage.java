@@ -3,6 +3,7 @@ package org.milena.broker;
 import org.milena.broker.config.CoordinatorConfig;
 import org.milena.broker.coordinator.CoordinatorElections;
 import org.milena.broker.group.OffsetsTopic;
+import org.milena.broker.group.share.state.LocalShareStateStore;
 import org.milena.broker.handler.transaction.ResourceManagerNames;
 import org.milena.broker.log.AppendOrigin;
 import org.milena.broker.metrics.BranchesInDoubt;
@@ -17,12 +18,13 @@ import org.milena.broker.transaction.TransactionTopic;
 /**
  * The fourth stage: the transaction coordinator. It follows the group coordinator, which receives its markers.
  *
- * @param markers    writes to the partitions that this broker leads
- * @param durability flushes the partitions that this broker leads
- * @param names      the resource manager names in use at this broker
+ * @param markers     writes to the partitions that this broker leads
+ * @param durability  flushes the partitions that this broker leads
+ * @param names       the resource manager names in use at this broker
+ * @param shareStates of the share groups that this broker coordinates; it takes part in transactions
  */
 record TransactionStage(TransactionCoordinator coordinator, TransactionAdmission admission, PartitionMarkers markers, PartitionDurability durability,
-                        ResourceManagerNames names) {
+                        ResourceManagerNames names, LocalShareStateStore shareStates) {
 
     static TransactionStage start(BrokerContext context, LogStage logs, PartitionStage partitions, GroupStage groups, TransactionHooks hooks) {
         ReplicaManager replicas = partitions.replicas();
@@ -40,6 +42,8 @@ record TransactionStage(TransactionCoordinator coordinator, TransactionAdmission
                 inDoubt::count);
         context.metrics().gauge("milena_transaction_oldest_branch_in_doubt_seconds", "Age of the oldest XA branch in doubt, or 0",
                 inDoubt::oldestSeconds);
-        return new TransactionStage(coordinator, routing.coordinators().admission(coordinator), markers, durability, new ResourceManagerNames());
+        TransactionAdmission admission = routing.coordinators().admission(coordinator);
+        return new TransactionStage(coordinator, admission, markers, durability, new ResourceManagerNames(),
+                new LocalShareStateStore(groups.coordinator().runtime(), groups.coordinator()::partitionFor, admission));
     }
 }

@@ -43,6 +43,8 @@ record Call<T>(String name, short key, int number, ByteBuffer frame, ByteBuffer 
         DIRECT,
         /** See {@link PrivateApiKey#CACHE_PACKET}. */
         CACHE,
+        /** May wait for an AddPartitionsToTxn request from the receiver, so such requests must never queue behind it. */
+        SHARE_STATE,
         /** All others: may wait for those before. */
         ANY
     }
@@ -63,8 +65,16 @@ record Call<T>(String name, short key, int number, ByteBuffer frame, ByteBuffer 
         short version = api.versionOf(request);
         return new Call<>(api.apiName(), api.id(), number,
                 frame(number, api.id(), version, PrivateApiKey.REQUEST_HEADER_VERSION, new StructMessage(api, request)), null,
-                api == PrivateApiKey.CACHE_PACKET ? Lane.CACHE : api.isDirect() ? Lane.DIRECT : Lane.ANY, due,
+                laneOf(api), due,
                 PrivateApiKey.RESPONSE_HEADER_VERSION, api.responseSchema(version)::read, new CompletableFuture<>());
+    }
+
+    private static Lane laneOf(PrivateApiKey api) {
+        return switch (api) {
+            case CACHE_PACKET -> Lane.CACHE;
+            case UPDATE_SHARE_STATE -> Lane.SHARE_STATE;
+            default -> api.isDirect() ? Lane.DIRECT : Lane.ANY;
+        };
     }
 
     Call<T> onBehalfOf(Principal principal) {

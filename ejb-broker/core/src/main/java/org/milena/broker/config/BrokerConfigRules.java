@@ -15,6 +15,7 @@ final class BrokerConfigRules {
         listeners(config);
         InterBrokerConfig.of(config);
         OidcKeys.settings(config);
+        ExternalRegistryKeys.settings(config);
         order(config, "group.min.session.timeout.ms", "group.max.session.timeout.ms");
         order(config, "group.consumer.min.session.timeout.ms", "group.consumer.session.timeout.ms");
         order(config, "group.consumer.session.timeout.ms", "group.consumer.max.session.timeout.ms");
@@ -22,11 +23,12 @@ final class BrokerConfigRules {
         order(config, "group.consumer.heartbeat.interval.ms", "group.consumer.max.heartbeat.interval.ms");
         order(config, "group.consumer.min.assignment.interval.ms", "group.consumer.assignment.interval.ms");
         order(config, "group.consumer.assignment.interval.ms", "group.consumer.max.assignment.interval.ms");
-        if (config.intValue("group.consumer.heartbeat.interval.ms") >= config.intValue("group.consumer.session.timeout.ms")) {
-            throw new ConfigException("group.consumer.heartbeat.interval.ms", config.effective("group.consumer.heartbeat.interval.ms"),
-                    "It must be less than group.consumer.session.timeout.ms, which is "
-                            + config.effective("group.consumer.session.timeout.ms"));
+        less(config, "group.consumer.heartbeat.interval.ms", "group.consumer.session.timeout.ms");
+        for (ShareKeys.Bounded key : ShareKeys.BOUNDED) {
+            order(config, key.minKey(), key.defaultKey());
+            order(config, key.defaultKey(), key.maxKey());
         }
+        less(config, "group.share.heartbeat.interval.ms", "group.share.session.timeout.ms");
         order(config, "log.cleaner.min.compaction.lag.ms", "log.cleaner.max.compaction.lag.ms");
     }
 
@@ -56,6 +58,13 @@ final class BrokerConfigRules {
             if (!names.contains(endpoint.name())) {
                 throw new ConfigException("advertised.listeners", endpoint, "It names a listener that is not in listeners, which has " + names);
             }
+        }
+    }
+
+    private static void less(BrokerConfig config, String smaller, String larger) {
+        if (config.intValue(smaller) >= config.intValue(larger)) {
+            throw new ConfigException(smaller, config.effective(smaller),
+                    "It must be less than " + larger + ", which is " + config.effective(larger));
         }
     }
 

@@ -28,11 +28,12 @@ public final class ConfigDescriber {
         return result;
     }
 
-    /** All keys of a consumer group. */
+    /** All keys of a group. */
     public static List<Entry> group(BrokerConfig broker, Map<String, String> overrides) {
         List<Entry> result = new ArrayList<>();
         for (ConfigKey key : GroupKeys.KEYS.all().values()) {
-            String value = overrides.getOrDefault(key.name(), broker.effective(key.synonyms().get(0)));
+            String inherited = key.synonyms().isEmpty() ? key.defaultValue() : broker.effective(key.synonyms().get(0));
+            String value = overrides.getOrDefault(key.name(), inherited);
             result.add(entry(key, value, overrides, ConfigSource.GROUP_CONFIG, broker));
         }
         return result;

@@ -42,10 +42,14 @@ public final class ConfigValidation {
                 "group.consumer.max.heartbeat.interval.ms");
         within(settings, broker, GroupKeys.CONSUMER_ASSIGNMENT_INTERVAL_MS, "group.consumer.min.assignment.interval.ms",
                 "group.consumer.max.assignment.interval.ms");
-        if (milliseconds(settings, broker, GroupKeys.CONSUMER_SESSION_TIMEOUT_MS)
-                <= milliseconds(settings, broker, GroupKeys.CONSUMER_HEARTBEAT_INTERVAL_MS)) {
-            throw new InvalidConfigurationException(GroupKeys.CONSUMER_SESSION_TIMEOUT_MS + " must be greater than "
-                    + GroupKeys.CONSUMER_HEARTBEAT_INTERVAL_MS);
+        greater(settings, broker, GroupKeys.CONSUMER_SESSION_TIMEOUT_MS, GroupKeys.CONSUMER_HEARTBEAT_INTERVAL_MS);
+        ShareKeys.BOUNDED.forEach(key -> within(settings, broker, key.name(), key.minKey(), key.maxKey()));
+        greater(settings, broker, ShareKeys.SESSION_TIMEOUT_MS, ShareKeys.HEARTBEAT_INTERVAL_MS);
+    }
+
+    private static void greater(Map<String, String> settings, BrokerConfig broker, String larger, String smaller) {
+        if (milliseconds(settings, broker, larger) <= milliseconds(settings, broker, smaller)) {
+            throw new InvalidConfigurationException(larger + " must be greater than " + smaller);
         }
     }
 

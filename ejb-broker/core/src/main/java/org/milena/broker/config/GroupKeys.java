@@ -4,7 +4,7 @@ import org.apache.kafka.common.config.ConfigDef.Type;
 import org.milena.broker.config.ConfigKey.Scope;
 import org.milena.broker.config.ConfigKey.Unit;
 
-/** The keys of a consumer group (KIP-848). */
+/** The keys of a consumer group (KIP-848) or a share group. */
 public final class GroupKeys {
 
     public static final String CONSUMER_SESSION_TIMEOUT_MS = "consumer.session.timeout.ms";
@@ -26,6 +26,7 @@ public final class GroupKeys {
                 .or("group.consumer.assignment.interval.ms")
                 .add("With the consumer protocol, the minimum time between two assignment computations of this group. "
                         + "It must be between group.consumer.min.assignment.interval.ms and group.consumer.max.assignment.interval.ms.");
+        ShareKeys.defineGroupKeys(KEYS);
     }
 
     private GroupKeys() {

@@ -102,13 +102,31 @@ final class UserDirectory implements Users {
 
     @Override
     public Login authenticateToken(String token, String address) throws LoginRefusedException {
+        Login login = ownerOf(token);
+        withRole(login.user());
+        return login;
+    }
+
+    @Override
+    public User loginClient(String name, String secret, String address) throws LoginRefusedException {
+        if (name != null && !Secrets.isWholeToken(secret)) {
+            return logins.login(name, secret, address);
+        }
+        User owner = ownerOf(secret).user();
+        if (name != null && !name.equals(owner.name())) {
+            throw new LoginRefusedException("The token belongs to another user", Duration.ZERO);
+        }
+        return owner;
+    }
+
+    private Login ownerOf(String token) throws LoginRefusedException {
         Optional<StoredToken> known = tokens.use(token).or(() -> {
             catchUp.await(false).join();
             return tokens.use(token);
         });
         User owner = known.flatMap(found -> find(found.user()))
                 .orElseThrow(() -> new LoginRefusedException("There is no such token, or it has expired", Duration.ZERO));
-        return new Login(withRole(owner), known.get().token().expiresAt());
+        return new Login(owner, known.get().token().expiresAt());
     }
 
     private static User withRole(User user) throws LoginRefusedException {

@@ -57,6 +57,11 @@ public class UsersBean implements Users {
     }
 
     @Override
+    public User loginClient(String name, String secret, String address) throws LoginRefusedException {
+        return users.loginClient(name, secret, address);
+    }
+
+    @Override
     public User loginByProxy(String name, Set<String> groups, String address) throws LoginRefusedException {
         return users.loginByProxy(name, groups, address);
     }

@@ -26,6 +26,16 @@ public interface Users {
     }
 
     /**
+     * Authenticates a client of the schema registry. Unlike the console, the registry admits users without a role.
+     *
+     * @param name   null for a bearer token
+     * @param secret a token, or the named user's password
+     */
+    default User loginClient(String name, String secret, String address) throws LoginRefusedException {
+        throw new UnsupportedOperationException("loginClient");
+    }
+
+    /**
      * Logs in a user that a trusted proxy has authenticated.
      *
      * @param groups the groups that the proxy reports; the configuration maps them to roles

@@ -25,6 +25,7 @@ import org.milena.broker.log.NoSpaceException;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.metadata.MetadataImages;
 import org.milena.broker.metadata.MetadataStore.PartitionRow;
+import org.milena.broker.metadata.SchemaTopic;
 
 /** Adds partitions to topics; called on the serial executor. */
 public final class PartitionCreation {
@@ -90,6 +91,7 @@ public final class PartitionCreation {
             throw new InvalidPartitionsException("The number of partitions of " + topic.name() + " can't be changed: it says where the state of each "
                     + "group and transactional id lies, which would be lost.");
         }
+        SchemaTopic.requireNotOwned(topic.name(), context.image(), "add partitions to");
         int existing = topic.partitions().size();
         if (request.count() == existing) {
             throw new InvalidPartitionsException("Topic already has " + existing + " partition(s).");

@@ -27,6 +27,7 @@ import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.ConfigDescriber;
 import org.milena.broker.config.ConfigValidation;
 import org.milena.broker.controller.config.NewTopicConfigs;
+import org.milena.broker.controller.config.SchemaTopicGuard;
 import org.milena.broker.controller.context.AdminContext;
 import org.milena.broker.controller.partition.PartitionChanges;
 import org.milena.broker.controller.placement.Placement;
@@ -114,6 +115,7 @@ public final class TopicCreation {
         ConfigValidation.topic(configs, context.config().get());
         NewTopicConfigs.check(configs, partitions.registered());
         List<PartitionRow> rows = topic.assignments().isEmpty() ? automatic(topic, placement) : manual(topic, placement);
+        SchemaTopicGuard.checkConfigs(topic.name(), rows.size(), configs, context.image(), partitions.registered());
         return new TopicRow(Uuid.randomUuid(), topic.name(), Topic.isInternal(topic.name()), false, rows, configs);
     }
 

@@ -24,6 +24,7 @@ import org.milena.broker.controller.context.AdminContext;
 import org.milena.broker.controller.partition.PartitionChanges;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.metadata.OutcomeUnknownException;
+import org.milena.broker.metadata.SchemaTopic;
 
 /** Deletes topics; called on the serial executor. */
 public final class TopicDeletion {
@@ -113,6 +114,7 @@ public final class TopicDeletion {
         if (resolved.getOrDefault(topic.id(), 1) > 1) {
             throw new InvalidRequestException("The provided topic name maps to an ID that was already supplied.");
         }
+        SchemaTopic.requireNotOwned(topic.name(), context.image(), "delete");
         return topic;
     }
 

@@ -35,6 +35,11 @@ public interface ParsedSchema {
         return List.of();
     }
 
+    /** Returns the full name of the Protobuf message in the payload that starts at {@code from}. It is null for the other formats. */
+    default String messageName(byte[] bytes, int from) throws InvalidPayloadException {
+        return null;
+    }
+
     /**
      * Returns why this schema cannot read all data written with another one; empty if it can. Each reason is a sentence that names the field.
      * {@link CompatibilityLevel#check} is the usual entry point.

@@ -30,6 +30,7 @@ public final class Schemas {
         try {
             return switch (type) {
                 case AVRO -> AvroSchema.parse(text, dependencies, strict);
+                case PROTOBUF -> ProtobufSchema.parse(text, dependencies);
                 default -> throw new InvalidSchemaException(type.displayName() + " is not supported yet");
             };
         } catch (StackOverflowError e) { // a chain of named types or references needs no brackets, and the libraries follow it recursively

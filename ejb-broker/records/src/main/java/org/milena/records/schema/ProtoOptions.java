@@ -65,7 +65,7 @@ final class ProtoOptions {
     /** Returns each option of a message such as {@code FieldOptions} as {@code name = value}. */
     static List<String> print(Message options) {
         if (!options.getUnknownFields().asMap().isEmpty()) {
-            throw new IllegalArgumentException("no imported file defines the options with the numbers " + options.getUnknownFields().asMap().keySet());
+            throw new IllegalArgumentException("no import defines the options with the numbers " + options.getUnknownFields().asMap().keySet());
         }
         List<String> printed = new ArrayList<>();
         options.getAllFields().forEach((field, values) -> {

@@ -186,8 +186,9 @@ final class ProtoPrinter {
         optionStatements(service.getOptions()).forEach(this::line);
         for (MethodDescriptorProto method : service.getMethodList()) {
             List<String> options = optionStatements(method.getOptions());
-            line("rpc " + method.getName() + " (" + (method.getClientStreaming() ? "stream " : "") + typeName(method.getInputType(), file.getPackage())
-                    + ") returns (" + (method.getServerStreaming() ? "stream " : "") + typeName(method.getOutputType(), file.getPackage()) + ")"
+            String input = (method.getClientStreaming() ? "stream " : "") + typeName(method.getInputType(), file.getPackage());
+            String output = (method.getServerStreaming() ? "stream " : "") + typeName(method.getOutputType(), file.getPackage());
+            line("rpc " + method.getName() + " (" + input + ") returns (" + output + ")"
                     + (options.isEmpty() ? ";" : " { " + String.join(" ", options) + " }"));
         }
         close();

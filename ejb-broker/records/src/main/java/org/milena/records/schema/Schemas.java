@@ -31,7 +31,7 @@ public final class Schemas {
             return switch (type) {
                 case AVRO -> AvroSchema.parse(text, dependencies, strict);
                 case PROTOBUF -> ProtobufSchema.parse(text, dependencies);
-                default -> throw new InvalidSchemaException(type.displayName() + " is not supported yet");
+                case JSON -> JsonSchema.parse(text, dependencies, strict);
             };
         } catch (StackOverflowError e) { // a chain of named types or references needs no brackets, and the libraries follow it recursively
             throw new InvalidSchemaException("The schema's types or references are nested too deeply");

@@ -81,7 +81,7 @@ public final class ConfigAlteration {
 
     private void alter(Alteration alteration, boolean validateOnly, Authorization sender) {
         switch (alteration.resource().type()) {
-            case TOPIC -> alterTopic(alteration, validateOnly);
+            case TOPIC -> alterTopic(alteration, validateOnly, sender);
             case BROKER -> alterBroker(alteration, validateOnly, sender);
             case GROUP -> alterGroup(alteration, validateOnly, sender);
             default -> throw new InvalidRequestException("Unknown resource type " + alteration.resource().type().id());
@@ -99,7 +99,7 @@ public final class ConfigAlteration {
         return ConfigChange.apply(keys, alteration.replace() ? Map.of() : current, alteration.operations());
     }
 
-    private void alterTopic(Alteration alteration, boolean validateOnly) {
+    private void alterTopic(Alteration alteration, boolean validateOnly, Authorization sender) {
         String name = alteration.resource().name();
         if (name.isEmpty()) {
             throw new InvalidRequestException("Default topic resources are not allowed.");
@@ -110,6 +110,7 @@ public final class ConfigAlteration {
         Map<String, String> next = next(alteration, TopicKeys.KEYS, current);
         ConfigValidation.topic(next, context.config().get());
         NewTopicConfigs.check(ConfigChange.difference(current, next), registered);
+        SchemaTopicGuard.checkAlteration(topic, next, sender, context.image(), registered);
         if (topic == null) {
             throw new UnknownTopicOrPartitionException("The topic '" + name + "' does not exist.");
         }

@@ -104,6 +104,14 @@ final class PowerCutBroker {
         return coordinator;
     }
 
+    GroupCoordinator groups() {
+        return groups;
+    }
+
+    int leaderEpoch() {
+        return leaderEpoch;
+    }
+
     /** No write, force or rename from this one on happens any more, counted from now. */
     void cutBefore(long operation) {
         operations = 0;

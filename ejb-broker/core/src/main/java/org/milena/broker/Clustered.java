@@ -42,6 +42,7 @@ import org.milena.broker.metrics.LeaderOffsets;
 import org.milena.broker.network.peer.PeerLinks;
 import org.milena.broker.operation.Operations;
 import org.milena.broker.platform.Caching;
+import org.milena.broker.registry.SchemaAppends;
 import org.milena.broker.replication.Follower;
 import org.milena.broker.replication.LeaderContext;
 import org.milena.broker.replication.LeaderLease;
@@ -241,6 +242,7 @@ final class Clustered implements Topology {
         apis.register(EnvelopeApi.api());
         apis.register(cacheLink.api());
         apis.register(ShareStateApi.of(transactions.shareStates()));
+        apis.register(new SchemaAppends(replicas).api());
         ControllerApis.register(apis, controllership::answer);
         TransactionPartitionApis.register(apis, replicas, transactions.durability(), transactions.coordinator(), transactions.names(),
                 context.environment().server());

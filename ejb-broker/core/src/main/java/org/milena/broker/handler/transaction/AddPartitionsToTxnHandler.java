@@ -34,6 +34,7 @@ import org.milena.broker.handler.Throttling;
 import org.milena.broker.handler.audit.Audit;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
+import org.milena.broker.metadata.SchemaTopic;
 import org.milena.broker.transaction.TransactionCoordinator;
 
 /**
@@ -116,7 +117,7 @@ public final class AddPartitionsToTxnHandler implements RequestHandler<AddPartit
         partitions.stream().filter(partition -> !exists(partition)).forEach(p -> refused.put(p, Errors.UNKNOWN_TOPIC_OR_PARTITION));
         if (version < BATCHED) { // a client, which may not write there
             Predicate<String> denied = AccessCheck.deniedTopics(context, Operation.WRITE);
-            partitions.stream().filter(p -> Topic.isInternal(p.topic()) || denied.test(p.topic()))
+            partitions.stream().filter(p -> Topic.isInternal(p.topic()) || SchemaTopic.isOwned(p.topic(), metadata.get()) || denied.test(p.topic()))
                     .forEach(p -> refused.put(p, Errors.TOPIC_AUTHORIZATION_FAILED));
         }
         if (!refused.isEmpty()) {

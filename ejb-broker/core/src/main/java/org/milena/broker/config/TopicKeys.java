@@ -20,6 +20,7 @@ public final class TopicKeys {
         compaction();
         messages();
         replication();
+        SchemaRegistryKeys.defineForTopics(KEYS);
         InactiveTopicKeys.define(KEYS);
     }
 

@@ -29,6 +29,7 @@ import org.milena.broker.log.LogAppendInfo;
 import org.milena.broker.log.TransactionGuard;
 import org.milena.broker.log.validate.BatchCursor;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
+import org.milena.broker.metadata.SchemaTopic;
 import org.milena.broker.replication.Partition;
 import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.replication.TopicMetrics;
@@ -164,6 +165,7 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
         if (Topic.isInternal(partition.topicPartition().topic()) && !context.clientId().equals(MAY_WRITE_INTERNAL_TOPICS)) {
             throw new InvalidTopicException("Cannot append to internal topic " + partition.topicPartition().topic());
         }
+        SchemaTopic.requireNotOwned(partition.topicPartition().topic(), replicas.metadata(), "write to");
         return partition;
     }
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.milena.connector.OutboundRecord;
@@ -27,6 +28,8 @@ public final class Branch implements BatchOwner {
     private final long begunNanos = System.nanoTime();
     /** Written under {@link #sending}. */
     private volatile long throttledNanos;
+    /** Sent when the branch is prepared. Guarded by {@link #sending}. */
+    private TxnAcknowledgement acknowledgement;
     private TransactionalId id;
     private volatile ProducerIdentity identity;
     private volatile boolean ended;
@@ -90,6 +93,19 @@ public final class Branch implements BatchOwner {
         }
     }
 
+    /**
+     * Makes the acceptance of a share group's records a part of the branch. It is sent only when the branch is prepared or committed in one phase, so
+     * that after an earlier rollback the caller still holds the locks. If a lock is lost by then, the branch rolls back.
+     *
+     * @param locks     of one partition, in offset order; a branch has one such list
+     * @param backoffMs how long the records stay unavailable if the branch rolls back after the acknowledgement was sent
+     */
+    public void acknowledge(List<RecordLock> locks, int backoffMs) throws ClientException {
+        begin();
+        acknowledgement = new TxnAcknowledgement(cluster, this, locks, backoffMs);
+        sending.unlock();
+    }
+
     /** The branch can only be rolled back from here on. */
     public void doom(String why) {
         doom(ClientException.of(why, Errors.INVALID_TXN_STATE));
@@ -150,8 +166,16 @@ public final class Branch implements BatchOwner {
     /** Nothing is sent any more; waits for a send that is under way. */
     void finish() {
         sending.lock();
-        ended = true;
-        sending.unlock();
+        try {
+            if (acknowledgement != null && doom == null && !ended) {
+                acknowledgement.send(deadline());
+            }
+        } catch (ClientException e) {
+            doom(e);
+        } finally {
+            ended = true;
+            sending.unlock();
+        }
     }
 
     /** Nothing is sent any more; a send that is under way fails, by itself or for the broker's fencing. */
@@ -169,9 +193,10 @@ public final class Branch implements BatchOwner {
     BranchContents contents() {
         sending.lock();
         try {
-            return identity == null ? BranchContents.NONE : new BranchContents(identity.sent(), offsets.entrySet().stream().flatMap(group ->
-                    group.getValue().entrySet().stream().map(each ->
-                            new BranchContents.Offset(group.getKey(), each.getKey().topicPartition(), each.getValue().offset()))).toList());
+            Stream<BranchContents.Offset> committed = offsets.entrySet().stream().flatMap(group -> group.getValue().entrySet().stream()
+                    .map(each -> new BranchContents.Offset(group.getKey(), each.getKey().topicPartition(), each.getValue().offset())));
+            return identity == null ? BranchContents.NONE : new BranchContents(identity.sent(),
+                    Stream.concat(committed, Stream.ofNullable(acknowledgement).map(TxnAcknowledgement::content)).toList());
         } finally {
             sending.unlock();
         }

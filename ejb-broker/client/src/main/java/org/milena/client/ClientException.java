@@ -37,6 +37,11 @@ public final class ClientException extends Exception {
         return new ClientException(text, error, false, null, null).withAccessFailure(missing);
     }
 
+    /** The broker refused a request, and the message already has the remedy. */
+    static ClientException refused(String message, Errors error) {
+        return new ClientException(message, error, false, null, null);
+    }
+
     /** TLS or the login failed, so no request was sent. @param error null for TLS, which has no error code */
     static ClientException notAuthenticated(String message, Errors error, Throwable cause) {
         return new ClientException(message, error, false, cause, null).withAccessFailure(message);
@@ -70,8 +75,9 @@ public final class ClientException extends Exception {
 
     /** Two servers of one name can't be told apart: each would roll back what the other has open. */
     static ClientException nameTaken(String resourceManager) {
-        return of("Another server that is running goes by the name " + resourceManager + " at this broker. Give each a name of its own, by the property"
-                + " resourceManager or, for all of a server, by the system property milena.connector.server.name", Errors.DUPLICATE_RESOURCE);
+        return of("Another server that is running goes by the name " + resourceManager + " at this broker. Give each a name of its own, by the"
+                + " property resourceManager or, for all of a server, by the system property milena.connector.server.name",
+                Errors.DUPLICATE_RESOURCE);
     }
 
     /** This client was closed: no further attempt will do better. */

@@ -46,10 +46,11 @@ public final class OffsetReset {
         } catch (DateTimeParseException e) {
             // said below
         }
-        throw new IllegalArgumentException("must be earliest, latest, none, or by_duration: and an ISO 8601 duration like PT24H, not \"" + text + "\"");
+        throw new IllegalArgumentException("must be earliest, latest, none, or by_duration: and an ISO 8601 duration like PT24H, not \""
+                + text + "\"");
     }
 
-    boolean isNone() {
+    public boolean isNone() {
         return text.equals("none");
     }
 

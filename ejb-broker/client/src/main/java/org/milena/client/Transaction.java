@@ -79,6 +79,23 @@ public final class Transaction implements BatchOwner {
         }
     }
 
+    /**
+     * Makes the acceptance of a share group's record a part of the transaction. Needs Milena.
+     *
+     * @param backoffMs how long the record stays unavailable if the transaction is rolled back
+     * @throws ClientException the transaction can only be rolled back now
+     */
+    public void acknowledge(RecordLock lock, int backoffMs) throws ClientException {
+        checkUsable();
+        try {
+            new TxnAcknowledgement(cluster, this, List.of(lock), backoffMs).send(Deadline.after(cluster.config().deliveryTimeoutMs()));
+            checkOpen();
+        } catch (ClientException e) {
+            doom = e;
+            throw e;
+        }
+    }
+
     private void checkUsable() throws ClientException {
         checkOpen();
         if (doom != null) {
@@ -143,7 +160,8 @@ public final class Transaction implements BatchOwner {
         for (int attempt = 0; !deadline.over(); attempt++) {
             try {
                 BrokerConnection broker = id.coordinator(cluster, deadline);
-                EndTxnResponseData answer = (EndTxnResponseData) broker.send(ApiKeys.END_TXN, broker.version(ApiKeys.END_TXN, 5, 5), request).await(deadline);
+                EndTxnResponseData answer = (EndTxnResponseData) broker.send(ApiKeys.END_TXN, broker.version(ApiKeys.END_TXN, 5, 5), request)
+                        .await(deadline);
                 Errors error = Errors.forCode(answer.errorCode());
                 if (error == Errors.NONE) {
                     id.ended(new ProducerIdentity(answer.producerId(), answer.producerEpoch()));
@@ -162,7 +180,8 @@ public final class Transaction implements BatchOwner {
                 deadline.pause(cluster.config().backoff(attempt));
             }
         }
-        throw ClientException.timedOut(commit ? "The commit was not acknowledged" : "The rollback was not acknowledged", deadline, failure, unanswered);
+        throw ClientException.timedOut(commit ? "The commit was not acknowledged" : "The rollback was not acknowledged", deadline, failure,
+                unanswered);
     }
 
     // ---- for Delivery and GroupCommit

@@ -22,7 +22,7 @@ import org.milena.client.UndecidedBranch;
  * A message-driven bean that is fed. One thread keeps the membership and fetches, all the time; others deliver, one
  * for each partition that has something, at most {@code maxConcurrency}.
  */
-final class Activation implements Runnable, GroupConsumer.Listener {
+final class Activation implements GroupActivation, GroupConsumer.Listener {
 
     private static final Logger LOG = System.getLogger(Activation.class.getName());
 
@@ -79,36 +79,43 @@ final class Activation implements Runnable, GroupConsumer.Listener {
     // ---- management, by any thread
 
     /** Nothing more is delivered; the partitions stay this member's. */
-    void pause() {
+    @Override
+    public void pause() {
         paused = true;
         LOG.log(Level.INFO, "Deliveries to group {0} are paused", config.consumer().groupId());
     }
 
-    void resume() {
+    @Override
+    public void resume() {
         paused = false;
         LOG.log(Level.INFO, "Deliveries to group {0} go on", config.consumer().groupId());
         consumer.wakeup();
     }
 
-    boolean isPaused() {
+    @Override
+    public boolean isPaused() {
         return paused;
     }
 
-    boolean isMember() {
+    @Override
+    public boolean isMember() {
         return consumer.isMember();
     }
 
     /** How many are this member's. */
-    int partitions() {
+    @Override
+    public int partitions() {
         return partitions;
     }
 
-    String groupId() {
+    @Override
+    public String groupId() {
         return config.consumer().groupId();
     }
 
     /** Ends with what is being delivered now, then leaves the group. Waits for that, but not for ever: what takes longer is fenced. */
-    void stop(long atMostMs) {
+    @Override
+    public void stop(long atMostMs) {
         stopping = true;
         consumer.wakeup();
         try {

@@ -20,6 +20,8 @@ import javax.transaction.xa.XAResource;
 import org.milena.client.ClientException;
 import org.milena.client.Cluster;
 import org.milena.client.ResourceManager;
+import org.milena.client.ShareConsumer;
+import org.milena.client.ShareGroupConfigs;
 import org.milena.client.UndecidedBranch;
 import org.milena.client.security.SecurityConfig;
 
@@ -34,11 +36,14 @@ final class Activations implements AutoCloseable {
     /** A deployment waits so long to hear whether the broker can prepare transactions. */
     private static final int XA_CHECK_MS = 2_000;
 
+    /** How long a deployment waits to learn whether the cluster accepts a share group's configs. */
+    private static final int GROUP_CONFIGS_MS = 5_000;
+
     private record Key(MessageEndpointFactory factory, RecordActivationSpec spec) {
     }
 
     /** With everything that ends with it. */
-    private record Running(Activation activation, Clients.Lease client, Cluster fetching, Deserialization deserialization, ObjectName control,
+    private record Running(GroupActivation activation, Clients.Lease client, Cluster fetching, Deserialization deserialization, ObjectName control,
                            boolean recovers) implements AutoCloseable {
 
         @Override
@@ -217,9 +222,14 @@ final class Activations implements AutoCloseable {
         try {
             Deliverings deliverings = endpoints.isTransacted() ? transacted(endpoints, config, client)
                     : () -> new PlainDelivering(endpoints);
+            ShareGroupConfigs groupConfigs = config.queue() ? configureShareGroup(config, client) : null;
             Cluster fetching = client.openCluster();
-            Activation activation = new Activation(config, client.cluster(), fetching, threads, application, deliverings,
-                    new PartitionDelivery.Shared(config, new DeadLetters(config, client), deserialization));
+            DeadLetters deadLetters = new DeadLetters(config, client);
+            GroupActivation activation = config.queue()
+                    ? new QueueActivation(config, new ShareConsumer(client.cluster(), fetching, config.consumer(), groupConfigs), threads, application,
+                            deliverings, deserialization, new QueueDelivery(config, deadLetters, endpoints.isTransacted()))
+                    : new Activation(config, client.cluster(), fetching, threads, application, deliverings,
+                            new PartitionDelivery.Shared(config, deadLetters, deserialization));
             threads.execute(activation);
             // The identity of a bean without transactions need not have the right to recover.
             boolean recovers = endpoints.isTransacted() || config.client().security().equals(SecurityConfig.PLAINTEXT);
@@ -230,8 +240,20 @@ final class Activations implements AutoCloseable {
         }
     }
 
+    /** @throws InvalidPropertyException if the cluster is available and cannot honour a property */
+    private static ShareGroupConfigs configureShareGroup(InboundConfig config, Clients.Lease client) throws InvalidPropertyException {
+        ShareGroupConfigs groupConfigs = new ShareGroupConfigs(client.cluster(), config.consumer(), QueueDelivery.deadLetterCount(config),
+                config.deadLetterTopic(config.consumer().topics().get(0)));
+        try {
+            groupConfigs.applyIfAvailable(GROUP_CONFIGS_MS);
+        } catch (ClientException e) {
+            throw new InvalidPropertyException(e.getMessage(), e);
+        }
+        return groupConfigs;
+    }
+
     /** Without management it goes, too. */
-    private static ObjectName register(MessageEndpointFactory factory, Activation activation) {
+    private static ObjectName register(MessageEndpointFactory factory, GroupActivation activation) {
         try {
             ObjectName name = new ObjectName("org.milena.connector:type=Activation,group=" + ObjectName.quote(activation.groupId())
                     + ",name=" + ObjectName.quote(String.valueOf(factory.getActivationName())));
@@ -279,7 +301,7 @@ final class Activations implements AutoCloseable {
         }
     }
 
-    private record Control(Activation activation) implements ActivationControlMXBean {
+    private record Control(GroupActivation activation) implements ActivationControlMXBean {
 
         @Override
         public String getGroupId() {

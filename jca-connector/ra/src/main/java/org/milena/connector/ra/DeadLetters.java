@@ -10,6 +10,8 @@ import org.milena.client.ConsumedRecord;
 import org.milena.client.GroupMember;
 import org.milena.client.GroupOffset;
 import org.milena.client.PartitionFeed;
+import org.milena.client.Producer;
+import org.milena.client.RecordLock;
 import org.milena.client.ServerProcess;
 import org.milena.client.Transaction;
 import org.milena.client.TransactionalId;
@@ -25,6 +27,7 @@ final class DeadLetters {
     private final InboundConfig config;
     private final Cluster cluster;
     private final TransactionalId id;
+    private final Producer producer;
 
     DeadLetters(InboundConfig config, Clients.Lease client) {
         this.config = config;
@@ -32,6 +35,7 @@ final class DeadLetters {
         // the next run of this server rolls back what goes by its name
         this.id = new TransactionalId(process == null ? client.transactionalId() : process.prefix() + client.transactionalId());
         this.cluster = client.cluster();
+        this.producer = new Producer(cluster);
     }
 
     String topic(ConsumedRecord record) {
@@ -68,6 +72,24 @@ final class DeadLetters {
             throw e;
         }
         transaction.commit();
+    }
+
+    /** Writes a share group's dead letter and accepts its record in one transaction. Needs Milena. */
+    synchronized void writeAndAccept(ConsumedRecord record, int attempts, Throwable cause, RecordLock lock, int backoffMs) throws ClientException {
+        Transaction transaction = new Transaction(cluster, id, config.transactionTimeoutMs(), false);
+        try {
+            transaction.send(List.of(letter(record, attempts, cause)));
+            transaction.acknowledge(lock, backoffMs);
+        } catch (ClientException e) {
+            transaction.rollback();
+            throw e;
+        }
+        transaction.commit();
+    }
+
+    /** Writes a share group's dead letter without a transaction. The caller accepts the record afterwards. */
+    synchronized void write(ConsumedRecord record, int attempts, Throwable cause) throws ClientException {
+        producer.send(List.of(letter(record, attempts, cause)));
     }
 
     private OutboundRecord letter(ConsumedRecord record, int attempts, Throwable cause) {

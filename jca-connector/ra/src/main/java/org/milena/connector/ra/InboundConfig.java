@@ -8,14 +8,15 @@ import org.milena.client.ConsumerConfig;
  *
  * @param client              how it talks to the broker
  * @param consumer            what it consumes
+ * @param queue               whether the group is a share group
  * @param batch               the most records of one delivery; 0: they are delivered one by one
- * @param maxConcurrency      so many partitions are delivered at a time
+ * @param maxConcurrency      the most deliveries at a time; in a consumer group, one for each partition
  * @param deliveryCountLimit  after so many deliveries a record goes to the dead-letter topic; 0: never
  * @param redeliveryBackoffMs the pause after the first failed delivery; doubles with each
  * @param deadLetterTopic     its name, with {@value #TOPIC} for that of the record
  * @param resourceManager     under which name deliveries take part in transactions; null: in none
  */
-record InboundConfig(ClientSettings client, ConsumerConfig consumer, int batch, int maxConcurrency, int deliveryCountLimit,
+record InboundConfig(ClientSettings client, ConsumerConfig consumer, boolean queue, int batch, int maxConcurrency, int deliveryCountLimit,
                      int redeliveryBackoffMs, int redeliveryBackoffMaxMs, String deadLetterTopic, int transactionTimeoutMs,
                      String resourceManager) {
 

@@ -200,7 +200,7 @@ final class PartitionDelivery {
             }
         }
         GroupOffset next = after(records.size(), records.get(records.size() - 1).record());
-        Outcome outcome = AccessFailures.excuse(() -> delivering.deliver(feed, records, next));
+        Outcome outcome = AccessFailures.excuse(() -> delivering.deliver(records, new Progress.Offset(feed, next)));
         switch (outcome.kind()) {
             case DONE -> goOn(next, true);
             case NOT_COMMITTED -> {

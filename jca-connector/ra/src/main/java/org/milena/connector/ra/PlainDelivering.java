@@ -4,8 +4,6 @@ import jakarta.resource.spi.UnavailableException;
 import jakarta.resource.spi.endpoint.MessageEndpoint;
 import java.util.List;
 import org.milena.client.ClientException;
-import org.milena.client.GroupOffset;
-import org.milena.client.PartitionFeed;
 
 /** Without a transaction of the adapter's: the offset is committed when the bean has returned; at least once. */
 final class PlainDelivering implements Delivering {
@@ -18,7 +16,7 @@ final class PlainDelivering implements Delivering {
     }
 
     @Override
-    public Outcome deliver(PartitionFeed feed, List<DeliveredRecord> records, GroupOffset next) {
+    public Outcome deliver(List<DeliveredRecord> records, Progress progress) {
         try {
             if (endpoint == null) {
                 endpoint = endpoints.create(null);
@@ -32,7 +30,7 @@ final class PlainDelivering implements Delivering {
             return new Outcome(Endpoints.isStopping(e) ? Outcome.Kind.PREVENTED : Outcome.Kind.FAILED, Endpoints.thrown(e));
         }
         try {
-            feed.commit(next);
+            progress.commit();
             return Outcome.DONE;
         } catch (ClientException e) {
             return new Outcome(Outcome.Kind.NOT_COMMITTED, e);

@@ -35,6 +35,7 @@ public class RecordActivationSpec extends ConnectionProperties implements Activa
     private String transactionTimeoutMs = "60000";
     private String resourceManager;
     private String groupId;
+    private String groupType = "consumer";
     private String groupInstanceId;
     private String groupRemoteAssignor;
     private String topics;
@@ -77,14 +78,43 @@ public class RecordActivationSpec extends ConnectionProperties implements Activa
         ClientConfig client = new ClientConfig(clientId, number("requestTimeoutMs", 1, requestTimeoutMs), number("deliveryTimeoutMs", 1, deliveryTimeoutMs),
                 number("retryBackoffMs", 1, retryBackoffMs), number("metadataMaxAgeMs", 1, metadataMaxAgeMs), MAX_DEAD_LETTER_BYTES);
         String name = resourceManager == null ? ResourceManagers.nameOfThisServer(servers != null) : resourceManager;
-        InboundConfig config = new InboundConfig(access.with(client), consumer(servers != null, name), batchSize(),
+        InboundConfig config = new InboundConfig(access.with(client), consumer(servers != null, name), isQueue(), batchSize(),
                 number("maxConcurrency", 1, maxConcurrency), number("deliveryCountLimit", 0, deliveryCountLimit),
                 number("redeliveryBackoffMs", 0, redeliveryBackoffMs), number("redeliveryBackoffMaxMs", 0, redeliveryBackoffMaxMs), deadLetterTopic,
                 number("transactionTimeoutMs", 1, transactionTimeoutMs), name);
         config.consumer().topics().stream().filter(topic -> config.deadLetterTopic(topic).equals(topic)).findAny().ifPresent(topic -> {
             throw new IllegalArgumentException("deadLetterTopic must not be " + topic + ", which topics names: a record that fails there would come back for ever");
         });
+        if (config.queue()) {
+            checkQueue(config);
+        }
         return config;
+    }
+
+    private boolean isQueue() {
+        if (!groupType.equalsIgnoreCase("consumer") && !groupType.equalsIgnoreCase("share")) {
+            throw new IllegalArgumentException("groupType must be consumer or share, not \"" + groupType + "\"");
+        }
+        return groupType.equalsIgnoreCase("share");
+    }
+
+    /** Refuses what a share group cannot honour. */
+    private void checkQueue(InboundConfig config) {
+        refuseInQueue(topicPattern != null, "topicPattern", "a share group subscribes to topics by name. Use topics");
+        refuseInQueue(groupInstanceId != null, "groupInstanceId", "a share group has no static members");
+        refuseInQueue(groupRemoteAssignor != null, "groupRemoteAssignor", "the broker chooses a share group's assignor");
+        refuseInQueue(config.consumer().reset().isNone(), "autoOffsetReset=none", "use earliest, latest or by_duration");
+        refuseInQueue(config.deliveryCountLimit() == 0, "deliveryCountLimit=0", "a share group always limits the deliveries of a record");
+        for (String topic : config.consumer().topics()) {
+            String target = config.deadLetterTopic(topic);
+            refuseInQueue(config.consumer().topics().contains(target), "deadLetterTopic " + target, "topics names it too");
+        }
+    }
+
+    private static void refuseInQueue(boolean refused, String property, String reason) {
+        if (refused) {
+            throw new IllegalArgumentException(property + " cannot be used with groupType=share: " + reason);
+        }
     }
 
     private ConsumerConfig consumer(boolean remote, String name) {
@@ -213,6 +243,14 @@ public class RecordActivationSpec extends ConnectionProperties implements Activa
 
     public void setGroupId(String value) {
         groupId = orNull(value);
+    }
+
+    public String getGroupType() {
+        return groupType;
+    }
+
+    public void setGroupType(String value) {
+        groupType = orBefore(value, groupType);
     }
 
     public String getGroupInstanceId() {

@@ -3,12 +3,9 @@ package org.milena.connector.ra;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.endpoint.MessageEndpoint;
 import java.util.List;
-import java.util.Map;
 import javax.transaction.xa.XAResource;
 import org.milena.client.Branch;
 import org.milena.client.ClientException;
-import org.milena.client.GroupOffset;
-import org.milena.client.PartitionFeed;
 
 /**
  * In a transaction of the server: the bean's work and the group's offset are committed or rolled back together. The group checks the member
@@ -29,7 +26,7 @@ final class TransactedDelivering implements Delivering {
     }
 
     @Override
-    public Outcome deliver(PartitionFeed feed, List<DeliveredRecord> records, GroupOffset next) {
+    public Outcome deliver(List<DeliveredRecord> records, Progress progress) {
         try {
             if (endpoint == null) {
                 endpoint = endpoints.create(enlisted);
@@ -46,7 +43,7 @@ final class TransactedDelivering implements Delivering {
         ClientException refused = null;
         try {
             endpoints.call(endpoint, records);
-            refused = sendOffset(branch, feed, next);
+            refused = addProgress(branch, progress);
         } catch (Exception | Error e) {
             thrown = Endpoints.thrown(e);
             branch.doom("the delivery has failed: " + thrown);
@@ -104,7 +101,7 @@ final class TransactedDelivering implements Delivering {
      * @return why not; the transaction is rolled back then
      * @throws ClientException what the bean sent in the same branch has failed, and the bean went on: a failure of its own
      */
-    private ClientException sendOffset(Branch branch, PartitionFeed feed, GroupOffset next) throws ClientException {
+    private ClientException addProgress(Branch branch, Progress progress) throws ClientException {
         if (resource.branch() == null) {
             throw new IllegalStateException("The transaction has ended before the bean has");
         }
@@ -112,7 +109,7 @@ final class TransactedDelivering implements Delivering {
             throw branch.doomed();
         }
         try {
-            branch.sendOffsets(feed.member(), Map.of(feed.topicPartition(), next));
+            progress.addTo(branch);
             return null;
         } catch (ClientException e) {
             branch.doom(e.getMessage());

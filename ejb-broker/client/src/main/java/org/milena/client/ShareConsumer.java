@@ -1,0 +1,208 @@
+package org.milena.client;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.Uuid;
+
+/**
+ * A member of a share group (KIP-932). One thread calls {@link #poll} continuously, which sends heartbeats, fetches, acknowledgements and lock
+ * renewals. Other threads process the records, change their {@link RecordLock}s and call {@link #wakeup}.
+ */
+public final class ShareConsumer {
+
+    private static final Logger LOG = System.getLogger(ShareConsumer.class.getName());
+
+    private static final long METADATA_MS = 5_000;
+    /** A retriable failure is logged only when it has occurred so often in a row. */
+    private static final int PERSISTENT_FAILURES = 10;
+
+    /** A partition whose fetches fail. */
+    private static final class Retry {
+        private int failures;
+        private long atNanos;
+        private String logged;
+    }
+
+    private final Cluster fetching;
+    private final ConsumerConfig config;
+    private final ShareMembership membership;
+    private final ConsumedTopics topics;
+    private final Map<Integer, ShareSession> sessions = new HashMap<>();
+    private final Map<PartitionId, Retry> retries = new HashMap<>();
+    private final ShareSession.Listener outcomes = new Outcomes();
+    private List<AcquiredRecord> acquired = new ArrayList<>();
+    private volatile CompletableFuture<Void> wake = new CompletableFuture<>();
+
+    /**
+     * @param cluster  for the group's coordinator
+     * @param fetching a client that nothing else uses, because a broker ties a share session to its connection. The caller closes both
+     */
+    public ShareConsumer(Cluster cluster, Cluster fetching, ConsumerConfig config, ShareGroupConfigs groupConfigs) {
+        this.fetching = fetching;
+        this.config = config;
+        this.membership = new ShareMembership(cluster, config, groupConfigs);
+        this.topics = new ConsumedTopics(fetching);
+    }
+
+    /**
+     * Sends the requests that are due, and waits for a response, a {@link #wakeup} or the next request to become due.
+     *
+     * @param maxRecords how many records to ask for, divided among the leaders; 0 to fetch nothing. Fetches of earlier calls may still return records
+     * @return the records that were acquired, in offset order for each partition
+     */
+    public List<AcquiredRecord> poll(int maxRecords, long maxWaitMs) {
+        membership.maintain();
+        Map<Integer, Map<PartitionId, TopicIdPartition>> byLeader = fetchable();
+        for (int leader : byLeader.keySet()) {
+            sessions.computeIfAbsent(leader,
+                    broker -> new ShareSession(fetching, config, new RecordLock.Holder(config.groupId(), membership.memberId(), broker), outcomes));
+        }
+        int share = byLeader.isEmpty() || maxRecords == 0 ? 0 : (maxRecords - 1) / byLeader.size() + 1;
+        sessions.forEach((broker, session) -> session.send(byLeader.getOrDefault(broker, Map.of()), share));
+        await(Math.min(TimeUnit.MILLISECONDS.toNanos(maxWaitMs), nanosUntilDue()));
+        sessions.values().forEach(ShareSession::receive);
+        List<AcquiredRecord> records = acquired;
+        acquired = new ArrayList<>();
+        return records;
+    }
+
+    /** Ends the wait of the current or the next {@link #poll}. For any thread. */
+    public void wakeup() {
+        wake.complete(null);
+    }
+
+    /** For any thread. */
+    public boolean isMember() {
+        return membership.isMember();
+    }
+
+    /** The number of partitions that are assigned to this member. For any thread. */
+    public int partitions() {
+        return membership.assignment().size();
+    }
+
+    /** Sends the outstanding acknowledgements, releases all other records and leaves the group. Each of the two steps takes at most this long. */
+    public void leave(long atMostMs) {
+        Deadline deadline = Deadline.after(atMostMs);
+        while (!deadline.over() && !Thread.currentThread().isInterrupted()) {
+            sessions.values().forEach(ShareSession::sendLast);
+            sessions.values().removeIf(ShareSession::isClosed);
+            if (sessions.isEmpty()) {
+                break;
+            }
+            await(deadline.remainingNanos());
+            sessions.values().forEach(ShareSession::receive);
+        }
+        sessions.values().forEach(ShareSession::reset);
+        membership.leave(Deadline.after(atMostMs));
+    }
+
+    /** The assigned partitions that have a known leader and do not wait for a retry. */
+    private Map<Integer, Map<PartitionId, TopicIdPartition>> fetchable() {
+        Set<PartitionId> assignment = membership.assignment();
+        retries.keySet().retainAll(assignment);
+        refreshMetadata(assignment);
+        Map<Integer, Map<PartitionId, TopicIdPartition>> byLeader = new HashMap<>();
+        for (PartitionId id : assignment) {
+            Retry retry = retries.get(id);
+            if (retry != null && retry.atNanos - System.nanoTime() > 0) {
+                continue;
+            }
+            Topic topic = topics.topic(id.topic());
+            if (topic == null) {
+                failed(id, "topic " + id.topic(), topics.error(id.topic()), true);
+            } else if (id.partition() >= topic.partitions() || topic.leaders()[id.partition()] < 0) {
+                failed(id, topic.name() + "-" + id.partition(), "The partition has no leader", true);
+            } else {
+                byLeader.computeIfAbsent(topic.leaders()[id.partition()], leader -> new HashMap<>())
+                        .put(id, new TopicIdPartition(id.topic(), id.partition(), topic.name()));
+            }
+        }
+        return byLeader;
+    }
+
+    private void refreshMetadata(Set<PartitionId> assignment) {
+        Set<Uuid> topicIds = new HashSet<>();
+        assignment.forEach(id -> topicIds.add(id.topic()));
+        try {
+            topics.refresh(topicIds, Deadline.after(METADATA_MS));
+        } catch (ClientException e) {
+            LOG.log(Level.DEBUG, "The metadata for share group " + config.groupId() + " is not available", e);
+        }
+    }
+
+    private void failed(PartitionId id, String name, String message, boolean retriable) {
+        topics.forget(id.topic());
+        Retry retry = retries.computeIfAbsent(id, key -> new Retry());
+        retry.atNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(fetching.config().backoff(retry.failures++));
+        if ((!retriable || retry.failures >= PERSISTENT_FAILURES) && !message.equals(retry.logged)) {
+            retry.logged = message;
+            LOG.log(Level.WARNING, "Share group " + config.groupId() + " cannot fetch from " + name + " and keeps retrying. " + message);
+        }
+    }
+
+    private long nanosUntilDue() {
+        long nanos = membership.nanosUntilDue();
+        for (ShareSession session : sessions.values()) {
+            nanos = Math.min(nanos, session.nanosUntilDue());
+        }
+        long now = System.nanoTime();
+        for (Retry retry : retries.values()) {
+            if (retry.atNanos - now > 0) {
+                nanos = Math.min(nanos, retry.atNanos - now);
+            }
+        }
+        return nanos;
+    }
+
+    /** Only the JDK's code runs on the thread that completes a response. */
+    private void await(long nanos) {
+        CompletableFuture<Void> wakeUp = wake;
+        List<CompletableFuture<?>> events = new ArrayList<>(List.of(wakeUp));
+        for (ShareSession session : sessions.values()) {
+            if (session.arrival() != null) {
+                events.add(session.arrival());
+            }
+        }
+        CompletableFuture<?> first = CompletableFuture.anyOf(events.toArray(CompletableFuture[]::new));
+        try {
+            first.get(nanos, TimeUnit.NANOSECONDS);
+        } catch (TimeoutException e) {
+            wakeUp.complete(null); // detaches first from the other events
+        } catch (ExecutionException e) {
+            // The session reports the failed request.
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        if (wakeUp.isDone()) {
+            wake = new CompletableFuture<>(); // a wakeup that is missed here precedes the caller's next look at its state
+        }
+    }
+
+    /** Collects what the sessions report. */
+    private final class Outcomes implements ShareSession.Listener {
+
+        @Override
+        public void fetched(PartitionId partition, List<AcquiredRecord> records) {
+            retries.remove(partition);
+            acquired.addAll(records);
+        }
+
+        @Override
+        public void failed(TopicIdPartition partition, ClientException cause) {
+            ShareConsumer.this.failed(new PartitionId(partition.topicId(), partition.partition()), partition.topicPartition().toString(),
+                    cause.getMessage(), cause.isTemporary() && !cause.isAccessFailure());
+        }
+    }
+}

@@ -1,0 +1,219 @@
+package org.milena.connector.ra;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.TopicIdPartition;
+import org.milena.client.ClientException;
+import org.milena.client.RecordLock;
+import org.milena.connector.ra.QueuedRecord.Verdict;
+
+/**
+ * Delivers records of a share group and acts on the outcome. Thread-safe.
+ *
+ * <ul>
+ * <li>After a failed delivery the lock is kept for the backoff and then released. The broker counts the next acquisition.
+ * <li>After the last allowed delivery the record is written to the dead-letter topic and accepted.
+ * <li>An attempt that could not be made is repeated under the same lock, so it does not count.
+ * </ul>
+ */
+final class QueueDelivery {
+
+    private static final Logger LOG = System.getLogger(QueueDelivery.class.getName());
+
+    /** A record that was acquired but perhaps never delivered, as in a redeployment, gets a second delivery whatever the limit. */
+    private static final int LEAST_LIMIT_WITHOUT_FAILURE = 2;
+    private static final int MAX_REMEMBERED_VERDICTS = 1_000;
+    private static final long MAX_POSTPONEMENT_MS = 10_000;
+    /** Most obstacles pass before a record has been postponed this often. */
+    private static final int WARN_AT_POSTPONEMENT = 5;
+
+    /** Identifies a record across acquisitions. */
+    private record Position(TopicIdPartition partition, long offset) {
+
+        static Position of(QueuedRecord record) {
+            return new Position(record.lock().partition(), record.record().offset());
+        }
+    }
+
+    private final InboundConfig config;
+    private final DeadLetters deadLetters;
+    private final boolean transacted;
+    /** For records whose last delivery rolled back after prepare. The broker has taken their locks back, and may hand them to another member. */
+    private final Map<Position, Verdict> verdicts = Collections.synchronizedMap(new LinkedHashMap<>() {
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<Position, Verdict> eldest) {
+            return size() > MAX_REMEMBERED_VERDICTS;
+        }
+    });
+    /** The obstacle that was logged last, until a delivery succeeds. */
+    private volatile String loggedObstacle;
+
+    QueueDelivery(InboundConfig config, DeadLetters deadLetters, boolean transacted) {
+        this.config = config;
+        this.deadLetters = deadLetters;
+        this.transacted = transacted;
+    }
+
+    /** The delivery count at which a record is dead-lettered without another delivery. The group's own limit must not be lower. */
+    static int deadLetterCount(InboundConfig config) {
+        return (int) Math.min(Integer.MAX_VALUE, Math.max(config.deliveryCountLimit(), LEAST_LIMIT_WITHOUT_FAILURE) + 1L);
+    }
+
+    /**
+     * Makes one delivery, and writes the dead letters that are due.
+     *
+     * @param records of one partition, in offset order
+     * @return the records that are still locked and need another attempt
+     */
+    List<QueuedRecord> process(List<QueuedRecord> records, Delivering delivering, RecordReader reader) {
+        List<QueuedRecord> again = new ArrayList<>();
+        List<QueuedRecord> readable = new ArrayList<>();
+        List<DeliveredRecord> values = new ArrayList<>();
+        for (QueuedRecord record : records) {
+            record.lock().releaseAfter(config.consumer().maxPollIntervalMs());
+            DeliveredRecord value = record.lock().isHeld() && !isUndeliverable(record) ? read(record, reader) : null;
+            if (value != null) {
+                readable.add(record);
+                values.add(value);
+            }
+        }
+        if (!readable.isEmpty()) {
+            deliver(readable, values, delivering, again);
+        }
+        for (QueuedRecord record : records) {
+            if (record.verdict() != null && record.lock().isHeld()) {
+                writeDeadLetter(record, again);
+            }
+        }
+        return again;
+    }
+
+    private boolean isUndeliverable(QueuedRecord record) {
+        if (record.verdict() == null && record.deliveryCount() > config.deliveryCountLimit()) {
+            Verdict remembered = verdicts.remove(Position.of(record));
+            if (remembered != null || record.deliveryCount() >= deadLetterCount(config)) {
+                record.deadLetter(remembered != null ? remembered : new Verdict(record.deliveryCount() - 1, null));
+            }
+        }
+        return record.verdict() != null;
+    }
+
+    /** Returns null if the record cannot be deserialized. */
+    private DeliveredRecord read(QueuedRecord record, RecordReader reader) {
+        try {
+            if (record.record().damage() != null) {
+                throw record.record().damage();
+            }
+            return reader.read(record.record(), record.deliveryCount());
+        } catch (OutOfMemoryError e) { // may pass
+            failed(List.of(record), e);
+        } catch (Throwable e) { // includes checked exceptions that a deserializer has not declared
+            record.deadLetter(new Verdict(record.deliveryCount() - 1, e));
+        }
+        return null;
+    }
+
+    private void deliver(List<QueuedRecord> records, List<DeliveredRecord> values, Delivering delivering, List<QueuedRecord> again) {
+        List<RecordLock> locks = records.stream().map(QueuedRecord::lock).toList();
+        Progress acceptance = new Progress.Acceptance(locks, backoffMs(records.get(0)));
+        Outcome outcome = AccessFailures.excuse(() -> delivering.deliver(values, acceptance));
+        switch (outcome.kind()) {
+            case DONE -> succeeded();
+            case FAILED -> failed(records, outcome.cause());
+            case PREVENTED -> postpone(records, "The delivery", outcome.cause(), again);
+            case UNKNOWN -> notCommitted(records, outcome.cause());
+            default -> throw new IllegalStateException(outcome.toString());
+        }
+    }
+
+    private void succeeded() {
+        if (loggedObstacle != null) {
+            loggedObstacle = null;
+            LOG.log(Level.INFO, "Deliveries to share group {0} succeed again", groupId());
+        }
+    }
+
+    private void failed(List<QueuedRecord> records, Throwable cause) {
+        QueuedRecord first = records.get(0);
+        if (records.size() > 1) {
+            LOG.log(Level.WARNING, "The delivery of " + records.size() + " records from " + first.record() + " to share group " + groupId()
+                    + " failed. They are redelivered one by one", cause);
+        } else if (first.deliveryCount() < config.deliveryCountLimit()) {
+            LOG.log(Level.WARNING, "Delivery " + first.deliveryCount() + " of " + first.record() + " to share group " + groupId()
+                    + " failed. The record is redelivered in " + backoffMs(first) + " ms", cause);
+        } else if (first.lock().isHeld()) {
+            first.deadLetter(new Verdict(first.deliveryCount(), cause));
+            return;
+        } else {
+            verdicts.put(Position.of(first), new Verdict(first.deliveryCount(), cause));
+        }
+        release(records);
+    }
+
+    /** The broker knows the outcome, and redelivers the records unless the transaction has committed. */
+    private void notCommitted(List<QueuedRecord> records, Throwable cause) {
+        QueuedRecord first = records.get(0);
+        String event = first.lock().isHeld() || first.lock().isInTransaction() ? " was not confirmed as committed"
+                : " was rolled back, because the record's lock was lost: the delivery exceeded maxPollIntervalMs, or the partition's leader changed"
+                        + " or was not reachable";
+        LOG.log(Level.WARNING, "The delivery of " + first.record() + " to share group " + groupId() + event
+                + ". The record is redelivered unless a transaction has accepted it", cause);
+        release(records);
+    }
+
+    private void release(List<QueuedRecord> records) {
+        records.forEach(record -> record.lock().releaseAfter(backoffMs(record)));
+    }
+
+    private void writeDeadLetter(QueuedRecord record, List<QueuedRecord> again) {
+        Verdict verdict = record.verdict();
+        String topic = deadLetters.topic(record.record());
+        try {
+            if (transacted) {
+                deadLetters.writeAndAccept(record.record(), verdict.attempts(), verdict.cause(), record.lock(), backoffMs(record));
+            } else {
+                deadLetters.write(record.record(), verdict.attempts(), verdict.cause());
+                record.lock().accept();
+            }
+            LOG.log(Level.ERROR, record.record() + " was moved to " + topic + " after " + verdict.attempts() + " deliveries to share group "
+                    + groupId(), verdict.cause());
+        } catch (ClientException e) {
+            if (!record.lock().isHeld()) {
+                verdicts.put(Position.of(record), verdict);
+            }
+            postpone(List.of(record), "Writing the dead letter to " + topic, e, again);
+        }
+    }
+
+    private void postpone(List<QueuedRecord> records, String attempt, Throwable cause, List<QueuedRecord> again) {
+        QueuedRecord first = records.get(0);
+        ClientException denial = AccessFailures.among(cause);
+        String obstacle = denial != null ? denial.accessFailure() : first.postponements() + 1 == WARN_AT_POSTPONEMENT ? attempt : null;
+        if (obstacle != null && !obstacle.equals(loggedObstacle)) {
+            loggedObstacle = obstacle;
+            LOG.log(Level.WARNING, attempt + " is not possible for " + first.record() + " in share group " + groupId()
+                    + ". The record stays locked and is retried, which does not count as a delivery: " + cause.getMessage(), cause);
+        }
+        long delayMs = Math.min(MAX_POSTPONEMENT_MS, (long) config.clientConfig().retryBackoffMs() << Math.min(first.postponements(), 10));
+        for (QueuedRecord record : records) {
+            if (record.lock().isHeld()) {
+                record.lock().keep();
+                record.postpone(delayMs);
+                again.add(record);
+            }
+        }
+    }
+
+    private int backoffMs(QueuedRecord record) {
+        return (int) config.redeliveryDelayMs(record.deliveryCount());
+    }
+
+    private String groupId() {
+        return config.consumer().groupId();
+    }
+}

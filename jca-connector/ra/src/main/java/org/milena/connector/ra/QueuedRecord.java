@@ -1,0 +1,73 @@
+package org.milena.connector.ra;
+
+import java.util.concurrent.TimeUnit;
+import org.milena.client.AcquiredRecord;
+import org.milena.client.ConsumedRecord;
+import org.milena.client.RecordLock;
+
+/** An acquired record that waits for a worker, to be delivered or dead-lettered. Used by one thread at a time. */
+final class QueuedRecord {
+
+    /**
+     * Why a record goes to the dead-letter topic.
+     *
+     * @param attempts the deliveries that it has had
+     * @param cause    null if the deliveries ended without a known exception
+     */
+    record Verdict(int attempts, Throwable cause) {
+    }
+
+    private final AcquiredRecord acquired;
+    private Verdict verdict;
+    private int postponements;
+    private long readyNanos = System.nanoTime();
+
+    QueuedRecord(AcquiredRecord acquired) {
+        this.acquired = acquired;
+    }
+
+    ConsumedRecord record() {
+        return acquired.record();
+    }
+
+    RecordLock lock() {
+        return acquired.lock();
+    }
+
+    int deliveryCount() {
+        return acquired.deliveryCount();
+    }
+
+    /** Null as long as the record is to be delivered. */
+    Verdict verdict() {
+        return verdict;
+    }
+
+    void deadLetter(Verdict why) {
+        verdict = why;
+    }
+
+    /** Whether this record may follow another in a batch. Redeliveries are made one by one, so that only a bad record is dead-lettered. */
+    boolean canFollow(QueuedRecord previous) {
+        return isFirstDelivery() && previous.isFirstDelivery() && lock().partition().equals(previous.lock().partition())
+                && record().offset() > previous.record().offset();
+    }
+
+    private boolean isFirstDelivery() {
+        return deliveryCount() == 1 && verdict == null;
+    }
+
+    /** How often an attempt could not be made. */
+    int postponements() {
+        return postponements;
+    }
+
+    void postpone(long delayMs) {
+        postponements++;
+        readyNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(delayMs);
+    }
+
+    long nanosUntilReady(long now) {
+        return Math.max(0, readyNanos - now);
+    }
+}

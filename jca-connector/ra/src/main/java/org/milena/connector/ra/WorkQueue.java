@@ -1,0 +1,88 @@
+package org.milena.connector.ra;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.milena.client.AcquiredRecord;
+
+/**
+ * The acquired records that wait for the workers of a bean, and how many more to fetch. Not thread-safe: {@link QueueActivation} guards it.
+ *
+ * <p>A record that waits here is not available to other members. So records are prefetched only while deliveries are short, where the round trip of a
+ * fetch matters, and then at most one delivery for each worker.
+ */
+final class WorkQueue {
+
+    private static final long SHORT_DELIVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private final int maxWorkers;
+    private final int deliverySize;
+    private final Deque<QueuedRecord> ready = new ArrayDeque<>();
+    private final List<QueuedRecord> postponed = new ArrayList<>();
+    private int deliveries;
+    /** A moving average; negative before the first delivery. */
+    private long deliveryNanos = -1;
+
+    /** @param deliverySize the most records in one delivery */
+    WorkQueue(int maxWorkers, int deliverySize) {
+        this.maxWorkers = maxWorkers;
+        this.deliverySize = deliverySize;
+    }
+
+    /** How many records to fetch. Prefetching resumes when half of the prefetched records are used, so that a fetch returns more than one. */
+    int demand() {
+        long prefetch = deliveryNanos >= 0 && deliveryNanos < SHORT_DELIVERY_NANOS ? (long) maxWorkers * deliverySize : 0;
+        long room = (long) (maxWorkers - deliveries) * deliverySize + prefetch - ready.size() - postponed.size();
+        return room < prefetch / 2 ? 0 : (int) Math.max(0, Math.min(room, Integer.MAX_VALUE));
+    }
+
+    void add(List<AcquiredRecord> records) {
+        records.forEach(record -> ready.add(new QueuedRecord(record)));
+    }
+
+    /** Makes the postponed records ready whose time has come, and returns the time until the next one; {@link Long#MAX_VALUE} if there is none. */
+    long advance(long now) {
+        long next = Long.MAX_VALUE;
+        for (Iterator<QueuedRecord> records = postponed.iterator(); records.hasNext(); ) {
+            QueuedRecord record = records.next();
+            long wait = record.nanosUntilReady(now);
+            if (wait == 0) {
+                records.remove();
+                ready.add(record);
+            } else {
+                next = Math.min(next, wait);
+            }
+        }
+        return next;
+    }
+
+    boolean hasReady() {
+        return !ready.isEmpty();
+    }
+
+    /** Takes the records of one delivery. There must be a ready record. */
+    List<QueuedRecord> begin() {
+        List<QueuedRecord> records = new ArrayList<>();
+        do {
+            records.add(ready.remove());
+        } while (records.size() < deliverySize && !ready.isEmpty() && ready.peek().canFollow(records.get(records.size() - 1)));
+        deliveries++;
+        return records;
+    }
+
+    /** @param again the records of the delivery that were postponed */
+    void end(long nanos, List<QueuedRecord> again) {
+        deliveries--;
+        deliveryNanos = deliveryNanos < 0 ? nanos : deliveryNanos + (nanos - deliveryNanos) / 8;
+        postponed.addAll(again);
+    }
+
+    /** Gives the ready records back to the group. */
+    void releaseReady() {
+        ready.forEach(record -> record.lock().releaseAfter(0));
+        ready.clear();
+    }
+}

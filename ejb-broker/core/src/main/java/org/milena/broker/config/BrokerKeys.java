@@ -50,6 +50,7 @@ public final class BrokerKeys {
         InterBrokerKeys.define(KEYS);
         OidcKeys.define(KEYS);
         ShareKeys.define(KEYS);
+        SchemaRegistryKeys.define(KEYS);
         ExternalRegistryKeys.define(KEYS);
     }
 

@@ -160,6 +160,39 @@
           <config-property-value>1048576</config-property-value>
         </config-property>
         <config-property>
+          <description>avro or protobuf: the format of objects given to OutboundRecord.keyObject</description>
+          <config-property-name>keyFormat</config-property-name>
+          <config-property-type>java.lang.String</config-property-type>
+        </config-property>
+        <config-property>
+          <description>avro or protobuf: the format of objects given to OutboundRecord.valueObject</description>
+          <config-property-name>valueFormat</config-property-name>
+          <config-property-type>java.lang.String</config-property-type>
+        </config-property>
+        <config-property>
+          <description>auto.register.schemas: whether an unknown schema is registered or refused</description>
+          <config-property-name>autoRegisterSchemas</config-property-name>
+          <config-property-type>java.lang.Boolean</config-property-type>
+          <config-property-value>true</config-property-value>
+        </config-property>
+        <config-property>
+          <description>schema.registry.url: URLs separated by commas. Default: the registry in this server</description>
+          <config-property-name>schemaRegistryUrl</config-property-name>
+          <config-property-type>java.lang.String</config-property-type>
+        </config-property>
+        <config-property>
+          <description>basic.auth.user.info: user:password for the schema registry</description>
+          <config-property-name>schemaRegistryUserInfo</config-property-name>
+          <config-property-type>java.lang.String</config-property-type>
+          <config-property-confidential>true</config-property-confidential>
+        </config-property>
+        <config-property>
+          <description>bearer.auth.token: a token for the schema registry</description>
+          <config-property-name>schemaRegistryToken</config-property-name>
+          <config-property-type>java.lang.String</config-property-type>
+          <config-property-confidential>true</config-property-confidential>
+        </config-property>
+        <config-property>
           <description>The path of a Kafka client properties file. Only bootstrap.servers, security.protocol, ssl.* and sasl.* are read</description>
           <config-property-name>clientConfigFile</config-property-name>
           <config-property-type>java.lang.String</config-property-type>

@@ -23,6 +23,8 @@ public final class OutboundRecord {
     private final String topic;
     private byte[] key;
     private byte[] value;
+    private Object keyObject;
+    private Object valueObject;
     private int partition = -1;
     private long timestamp = -1;
     private List<RecordHeader> headers = List.of();
@@ -38,6 +40,7 @@ public final class OutboundRecord {
     /** Records of the same key go to the same partition, the one that every Java client of Kafka chooses. */
     public OutboundRecord key(byte[] bytes) {
         key = bytes;
+        keyObject = null;
         return this;
     }
 
@@ -51,6 +54,7 @@ public final class OutboundRecord {
 
     public OutboundRecord value(byte[] bytes) {
         value = bytes;
+        valueObject = null;
         return this;
     }
 
@@ -60,6 +64,20 @@ public final class OutboundRecord {
 
     public <T> OutboundRecord value(T data, RecordSerializer<? super T> serializer) {
         return value(serializer.serialize(topic, data));
+    }
+
+    /** Sets a key that is serialized when it is sent, in the connection factory's {@code keyFormat}: an Avro record or primitive, or a Protobuf message. */
+    public OutboundRecord keyObject(Object data) {
+        key = null;
+        keyObject = data;
+        return this;
+    }
+
+    /** Sets a value that is serialized when it is sent, in the connection factory's {@code valueFormat}. Null is a tombstone. */
+    public OutboundRecord valueObject(Object data) {
+        value = null;
+        valueObject = data;
+        return this;
     }
 
     /** Sends to this partition, whatever the key. */
@@ -113,6 +131,16 @@ public final class OutboundRecord {
     /** Null: a tombstone. */
     public byte[] value() {
         return value;
+    }
+
+    /** Returns the object given to {@link #keyObject(Object)}, or null. */
+    public Object keyObject() {
+        return keyObject;
+    }
+
+    /** Returns the object given to {@link #valueObject(Object)}, or null. */
+    public Object valueObject() {
+        return valueObject;
     }
 
     public OptionalInt partition() {

@@ -80,7 +80,7 @@ public class ConnectionProperties implements Serializable {
         }
     }
 
-    private static String stripped(String value) {
+    static String stripped(String value) {
         return value == null || value.isBlank() ? null : value.strip();
     }
 

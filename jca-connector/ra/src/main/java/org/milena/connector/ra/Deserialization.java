@@ -12,7 +12,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import org.milena.connector.RecordDeserializer;
+import org.milena.connector.schema.SchemaFormat;
+import org.milena.connector.schema.SchemaReader;
 
 /**
  * Finds what turns bytes into a bean's objects: a class of the application's, named as a deserializer, of which each thread that delivers has an
@@ -57,8 +60,10 @@ final class Deserialization implements AutoCloseable {
     private RecordReader create() {
         List<AutoCloseable> closedAtEnd = new ArrayList<>();
         try {
-            return new RecordReader(this, field("key", spec.getKeyDeserializer(), spec.getKeyType(), closedAtEnd),
-                    field("value", spec.getValueDeserializer(), spec.getValueType(), closedAtEnd), closedAtEnd);
+            return new RecordReader(this,
+                    field("key", spec.getKeyFormat(), spec.getKeyDeserializer(), spec.getKeyDeserializerConfig(), spec.getKeyType(), closedAtEnd),
+                    field("value", spec.getValueFormat(), spec.getValueDeserializer(), spec.getValueDeserializerConfig(), spec.getValueType(), closedAtEnd),
+                    closedAtEnd);
         } catch (RuntimeException | Error e) {
             close(closedAtEnd);
             throw e;
@@ -67,12 +72,25 @@ final class Deserialization implements AutoCloseable {
 
     /**
      * @param property     for messages: key or value
+     * @param format       avro, protobuf or null
      * @param deserializer a class's name, or null
+     * @param config       the deserializer's properties, or null
      * @param type         a class's name, or null for a text
      */
-    private RecordReader.Field field(String property, String deserializer, String type, List<AutoCloseable> closedAtEnd) {
+    private RecordReader.Field field(String property, String format, String deserializer, String config, String type, List<AutoCloseable> closedAtEnd) {
+        if (deserializer != null && format != null) {
+            throw new IllegalArgumentException("Set " + property + "Format or " + property + "Deserializer, not both");
+        }
         if (deserializer != null) {
-            return named(property, deserializer, closedAtEnd);
+            return named(property, deserializer, DeserializerProperties.parse(property + "DeserializerConfig", config), closedAtEnd);
+        }
+        if (config != null) {
+            throw new IllegalArgumentException(property + "DeserializerConfig needs " + property + "Deserializer");
+        }
+        if (format != null) {
+            SchemaReader reader = new SchemaReader(SchemaFormat.parse(property + "Format", format), spec.registry(spec.getResourceAdapter()), property,
+                    application, schemaType(property, type));
+            return (topic, headers, data) -> reader.read(topic, data);
         }
         if (type == null || type.equals("String") || type.equals(String.class.getName())) {
             return (topic, headers, data) -> data == null ? null : text(data);
@@ -83,6 +101,17 @@ final class Deserialization implements AutoCloseable {
         Class<?> target = load(property + "Type", type);
         Jsonb json = jsonb();
         return (topic, headers, data) -> data == null ? null : json.fromJson(text(data), target);
+    }
+
+    private Class<?> schemaType(String property, String type) {
+        if (type == null) {
+            return null;
+        }
+        return switch (type) {
+            case "String" -> String.class;
+            case "byte[]" -> byte[].class;
+            default -> load(property + "Type", type);
+        };
     }
 
     /** What is no UTF-8 is not read as something else. */
@@ -112,15 +141,18 @@ final class Deserialization implements AutoCloseable {
         throw new IllegalArgumentException(property + ": there is no class " + name + " in the application");
     }
 
-    private RecordReader.Field named(String property, String name, List<AutoCloseable> closedAtEnd) {
+    private RecordReader.Field named(String property, String name, Map<String, String> config, List<AutoCloseable> closedAtEnd) {
         Class<?> type = load(property + "Deserializer", name);
         try {
             Object instance = type.getConstructor().newInstance();
             if (instance instanceof AutoCloseable closeable) {
                 closedAtEnd.add(closeable);
             }
+            if (instance instanceof RecordDeserializer<?> && !config.isEmpty()) {
+                throw new IllegalArgumentException(property + "DeserializerConfig: " + name + " is a RecordDeserializer, which takes no properties");
+            }
             return instance instanceof RecordDeserializer<?> own ? (topic, headers, data) -> own.deserialize(topic, data)
-                    : new KafkaDeserializer(instance, property.equals("key"));
+                    : new KafkaDeserializer(instance, property.equals("key"), config);
         } catch (InvocationTargetException e) {
             throw new IllegalArgumentException(property + "Deserializer: " + name + " can't be created: " + e.getCause(), e.getCause());
         } catch (ReflectiveOperationException e) {

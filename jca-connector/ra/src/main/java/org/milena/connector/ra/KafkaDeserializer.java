@@ -27,11 +27,11 @@ final class KafkaDeserializer implements RecordReader.Field {
     private final Method add;
 
     /**
-     * Configures it, without properties.
+     * Configures it.
      *
      * @throws ReflectiveOperationException it has no method {@code deserialize(String, byte[])} that can be called
      */
-    KafkaDeserializer(Object instance, boolean isKey) throws ReflectiveOperationException {
+    KafkaDeserializer(Object instance, boolean isKey, Map<String, String> config) throws ReflectiveOperationException {
         this.instance = instance;
         Class<?> kafkas = kafkasInterface(instance.getClass());
         if (kafkas == null) {
@@ -48,7 +48,10 @@ final class KafkaDeserializer implements RecordReader.Field {
         }
         Method configure = method(kafkas == null ? instance.getClass() : kafkas, "configure", Map.class, boolean.class);
         if (configure != null) {
-            call(configure, instance, new HashMap<>(), isKey);
+            call(configure, instance, new HashMap<>(config), isKey);
+        } else if (!config.isEmpty()) {
+            throw new IllegalArgumentException((isKey ? "key" : "value") + "DeserializerConfig: " + instance.getClass().getName()
+                    + " has no method configure(Map, boolean)");
         }
     }
 

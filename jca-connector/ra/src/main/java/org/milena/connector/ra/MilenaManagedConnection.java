@@ -41,6 +41,7 @@ final class MilenaManagedConnection implements ManagedConnection {
     private final SignOn signOn;
     private final String userName;
     private final Producer producer;
+    private final Serialization serialization;
     private final Set<ConnectionHandle> handles = ConcurrentHashMap.newKeySet();
     private final List<ConnectionEventListener> listeners = new CopyOnWriteArrayList<>();
     private final KafkaLocalTransaction local;
@@ -53,8 +54,9 @@ final class MilenaManagedConnection implements ManagedConnection {
      * @param manager              whose branches it takes part in; null: it takes part in none
      * @param transactionTimeoutMs {@code transaction.timeout.ms}
      */
-    MilenaManagedConnection(Clients.Lease client, SignOn signOn, ResourceManager manager, int transactionTimeoutMs) {
+    MilenaManagedConnection(Clients.Lease client, SignOn signOn, ResourceManager manager, int transactionTimeoutMs, Serialization serialization) {
         this.client = client;
+        this.serialization = serialization;
         this.signOn = signOn;
         this.userName = client.userName();
         this.producer = new Producer(client.cluster());
@@ -65,9 +67,10 @@ final class MilenaManagedConnection implements ManagedConnection {
 
     // ---- for handles
 
-    List<RecordMetadata> send(ConnectionHandle handle, List<OutboundRecord> records) throws MilenaException {
+    List<RecordMetadata> send(ConnectionHandle handle, List<OutboundRecord> given) throws MilenaException {
         Branch branch = branch();
         try {
+            List<OutboundRecord> records = serialization.serialize(given);
             if (branch != null) {
                 return branch.send(client.cluster(), records);
             }

@@ -19,7 +19,7 @@ import org.milena.client.ClientConfig;
 import org.milena.client.ResourceManager;
 
 /** A connection factory's configuration, by properties with Kafka's names in Java's spelling; the server makes the pool around it. */
-public class MilenaManagedConnectionFactory extends ConnectionProperties
+public class MilenaManagedConnectionFactory extends SchemaProperties
         implements ManagedConnectionFactory, ValidatingManagedConnectionFactory, ResourceAdapterAssociation {
 
     private static final long serialVersionUID = 1L;
@@ -31,6 +31,8 @@ public class MilenaManagedConnectionFactory extends ConnectionProperties
     /** Payara creates a connection factory for each injection, and keystores are slow to load. */
     private transient volatile boolean verified;
     private transient PrintWriter log;
+    private transient Serialization serialization;
+    private Boolean autoRegisterSchemas = true;
     private String clientId = ClientSettings.DEFAULT_CLIENT_ID;
     private Integer requestTimeoutMs = ClientConfig.DEFAULT.requestTimeoutMs();
     private Integer deliveryTimeoutMs = ClientConfig.DEFAULT.deliveryTimeoutMs();
@@ -54,6 +56,7 @@ public class MilenaManagedConnectionFactory extends ConnectionProperties
         try {
             if (!verified) {
                 verifySecurity(adapter);
+                serialization();
                 verified = true;
             }
         } catch (IllegalArgumentException e) {
@@ -76,10 +79,19 @@ public class MilenaManagedConnectionFactory extends ConnectionProperties
             SignOn signOn = SignOn.of(subject, this);
             ClientSettings settings = settings(signOn);
             ResourceManager manager = manager(settings.bootstrapServers());
-            return new MilenaManagedConnection(clients.acquire(settings), signOn, manager, transactionTimeoutMs);
+            Serialization objects = serialization();
+            return new MilenaManagedConnection(clients.acquire(settings), signOn, manager, transactionTimeoutMs, objects);
         } catch (IllegalArgumentException e) {
             throw new InvalidPropertyException(e.getMessage(), e);
         }
+    }
+
+    /** One for all connections of the pool, so that they share the schema ids. */
+    private synchronized Serialization serialization() {
+        if (serialization == null) {
+            serialization = new Serialization(this, adapter, !Boolean.FALSE.equals(autoRegisterSchemas));
+        }
+        return serialization;
     }
 
     private ClientSettings settings(SignOn signOn) {
@@ -221,11 +233,20 @@ public class MilenaManagedConnectionFactory extends ConnectionProperties
         maxRequestSize = bytes;
     }
 
+    public Boolean getAutoRegisterSchemas() {
+        return autoRegisterSchemas;
+    }
+
+    public void setAutoRegisterSchemas(Boolean register) {
+        autoRegisterSchemas = register;
+    }
+
     /** By configuration, as the specification wants it: factories that are equal may share a pool. */
     @Override
     public boolean equals(Object other) {
         return other instanceof MilenaManagedConnectionFactory that && adapter == that.adapter
                 && hasSameConnectionProperties(that) && Objects.equals(clientId, that.clientId)
+                && hasSameSchemaProperties(that) && Objects.equals(autoRegisterSchemas, that.autoRegisterSchemas)
                 && Objects.equals(requestTimeoutMs, that.requestTimeoutMs) && Objects.equals(deliveryTimeoutMs, that.deliveryTimeoutMs)
                 && Objects.equals(retryBackoffMs, that.retryBackoffMs) && Objects.equals(metadataMaxAgeMs, that.metadataMaxAgeMs)
                 && Objects.equals(transactionTimeoutMs, that.transactionTimeoutMs)

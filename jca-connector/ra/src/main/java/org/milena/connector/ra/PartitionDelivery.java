@@ -12,6 +12,7 @@ import org.milena.client.ClientException;
 import org.milena.client.ConsumedRecord;
 import org.milena.client.GroupOffset;
 import org.milena.client.PartitionFeed;
+import org.milena.connector.schema.RegistryUnavailableException;
 
 /**
  * The records of one partition on their way to a bean, in order: which one is next, how often that was tried, and what is done when it
@@ -279,6 +280,8 @@ final class PartitionDelivery {
     private void unreadable(Throwable why) {
         if (why instanceof OutOfMemoryError) {
             failed(1, why, 1);
+        } else if (why instanceof RegistryUnavailableException) {
+            prevented(why);
         } else {
             condemned = true;
             cause = why;

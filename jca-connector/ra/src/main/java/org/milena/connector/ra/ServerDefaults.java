@@ -11,6 +11,8 @@ final class ServerDefaults {
 
     static final String BOOTSTRAP_SERVERS = "milena.connector.bootstrap.servers";
     static final String CLIENT_CONFIG_FILE = "milena.connector.client.config.file";
+    static final String SCHEMA_REGISTRY_URL = "milena.connector.schema.registry.url";
+    static final String SCHEMA_REGISTRY_USER_INFO = "milena.connector.schema.registry.user.info";
     static final String SERVER_NAME = "milena.connector.server.name";
 
     private ServerDefaults() {

@@ -1,0 +1,63 @@
+package org.milena.connector.ra;
+
+import java.util.List;
+import org.milena.connector.OutboundRecord;
+import org.milena.connector.schema.RegistryUnavailableException;
+import org.milena.connector.schema.SchemaFormat;
+import org.milena.connector.schema.SchemaWriter;
+
+/** Serializes the key and value objects of outbound records in the formats of their connection factory. Thread-safe. */
+final class Serialization {
+
+    private final SchemaWriter keys;
+    private final SchemaWriter values;
+
+    /** @throws IllegalArgumentException naming the property that is wrong */
+    Serialization(SchemaProperties properties, Object adapter, boolean autoRegister) {
+        keys = writer(SchemaFormat.parse("keyFormat", properties.getKeyFormat()), properties, adapter, autoRegister);
+        values = writer(SchemaFormat.parse("valueFormat", properties.getValueFormat()), properties, adapter, autoRegister);
+    }
+
+    private static SchemaWriter writer(SchemaFormat format, SchemaProperties properties, Object adapter, boolean autoRegister) {
+        return format == null ? null : new SchemaWriter(format, properties.registry(adapter), autoRegister);
+    }
+
+    /**
+     * Returns records that contain only bytes. The caller's records are not changed.
+     *
+     * @throws IllegalArgumentException if one cannot be serialized
+     */
+    List<OutboundRecord> serialize(List<OutboundRecord> records) {
+        for (OutboundRecord record : records) {
+            if (hasObjects(record)) {
+                return records.stream().map(each -> hasObjects(each) ? serialize(each) : each).toList();
+            }
+        }
+        return records;
+    }
+
+    private static boolean hasObjects(OutboundRecord record) {
+        return record.keyObject() != null || record.valueObject() != null;
+    }
+
+    private OutboundRecord serialize(OutboundRecord record) {
+        OutboundRecord copy = OutboundRecord.to(record.topic())
+                .key(record.keyObject() == null ? record.key() : write(keys, "key", record.topic(), record.keyObject()))
+                .value(record.valueObject() == null ? record.value() : write(values, "value", record.topic(), record.valueObject()));
+        record.partition().ifPresent(copy::partition);
+        record.timestamp().ifPresent(copy::timestamp);
+        record.headers().forEach(header -> copy.header(header.key(), header.value()));
+        return copy;
+    }
+
+    private static byte[] write(SchemaWriter writer, String part, String topic, Object data) {
+        if (writer == null) {
+            throw new IllegalArgumentException(part + "Object needs a connection factory with the property " + part + "Format");
+        }
+        try {
+            return writer.write(topic + "-" + part, data);
+        } catch (IllegalArgumentException | RegistryUnavailableException e) {
+            throw new IllegalArgumentException("The " + part + " for topic " + topic + " cannot be serialized: " + e.getMessage(), e);
+        }
+    }
+}

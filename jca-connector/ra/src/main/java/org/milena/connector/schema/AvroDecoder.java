@@ -1,0 +1,71 @@
+package org.milena.connector.schema;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Function;
+
+/** Reads Avro into a generated class, resolving the writer's schema against the class's, or generically. */
+final class AvroDecoder implements SchemaReader.Decoder {
+
+    private static final int MAX_REFERENCES = 1000;
+
+    private final Library avro;
+    private final RegistryClient registry;
+    private final Class<?> type;
+    private final boolean generated;
+    private final Object decoders;
+
+    AvroDecoder(Library avro, RegistryClient registry, String part, Class<?> type) {
+        this.avro = avro;
+        this.registry = registry;
+        this.type = type == null ? Object.class : type;
+        this.decoders = avro.call(avro.type("org.apache.avro.io.DecoderFactory"), "get");
+        this.generated = avro.type("org.apache.avro.specific.SpecificRecord").isAssignableFrom(this.type);
+        if (!generated && !this.type.isAssignableFrom(avro.type("org.apache.avro.generic.GenericData$Record"))
+                && !AvroEncoder.PRIMITIVES.containsKey(this.type)) {
+            throw new IllegalArgumentException(part + "Type: " + this.type.getName() + " is not a class that Avro has generated. Omit " + part
+                    + "Type to receive a GenericRecord");
+        }
+    }
+
+    @Override
+    public Function<ByteBuffer, Object> forWriter(RegistryClient.Schema writer) {
+        Object schema = parse(avro.create("org.apache.avro.Schema$Parser"), writer, new HashSet<>());
+        if (avro.call(schema, "getType").toString().equals("BYTES")) { // Confluent's serializers write these without a length
+            return payload -> checked(Arrays.copyOfRange(payload.array(), payload.position(), payload.limit()));
+        }
+        Object reader = generated ? avro.create("org.apache.avro.specific.SpecificDatumReader", type)
+                : avro.create("org.apache.avro.generic.GenericDatumReader");
+        avro.call(reader, "setSchema", schema);
+        return payload -> {
+            Object decoder = avro.call(decoders, "binaryDecoder", payload.array(), payload.position(), payload.remaining(), null);
+            Object value = avro.call(reader, "read", null, decoder);
+            if (!(Boolean) avro.call(decoder, "isEnd")) {
+                throw new IllegalArgumentException("The data is longer than its Avro schema allows");
+            }
+            return checked(value instanceof CharSequence text ? text.toString() : value);
+        };
+    }
+
+    /** The parser remembers the named types of the references, and refuses to see one twice. */
+    private Object parse(Object parser, RegistryClient.Schema schema, Set<String> parsed) {
+        for (RegistryClient.Reference reference : schema.references()) {
+            if (parsed.size() == MAX_REFERENCES) {
+                throw new IllegalArgumentException("The schema has more than " + MAX_REFERENCES + " references");
+            }
+            if (parsed.add(reference.name())) {
+                parse(parser, registry.resolve(reference), parsed);
+            }
+        }
+        return avro.call(parser, "parse", schema.text());
+    }
+
+    private Object checked(Object value) {
+        if (value != null && !type.isInstance(value)) {
+            throw new IllegalArgumentException("The Avro data is a " + value.getClass().getName() + ", not a " + type.getName());
+        }
+        return value;
+    }
+}

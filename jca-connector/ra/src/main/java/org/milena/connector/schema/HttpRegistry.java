@@ -1,0 +1,126 @@
+package org.milena.connector.schema;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+
+/**
+ * A registry at one or more URLs, which are tried in turn. Uses {@code HttpURLConnection}, because the JDK's newer client starts a thread that cannot
+ * be stopped on undeployment.
+ */
+public final class HttpRegistry implements RegistryTransport {
+
+    private static final String MEDIA_TYPE = "application/vnd.schemaregistry.v1+json";
+    private static final int TIMEOUT_MS = 10_000;
+    private static final int MAX_RESPONSE_BYTES = 16 << 20;
+
+    private final List<String> urls;
+    private final String authorization;
+    private volatile int preferred;
+
+    /**
+     * @param urls separated by commas
+     * @param userInfo {@code user:password}, or null
+     * @param token a bearer token, or null
+     * @throws IllegalArgumentException naming the property that is wrong
+     */
+    public HttpRegistry(String urls, String userInfo, String token) {
+        this.urls = Arrays.stream(urls.split(",")).map(String::strip).filter(url -> !url.isEmpty()).map(HttpRegistry::checked).toList();
+        if (this.urls.isEmpty()) {
+            throw new IllegalArgumentException("schemaRegistryUrl must contain a URL");
+        }
+        if (userInfo != null && token != null) {
+            throw new IllegalArgumentException("Set schemaRegistryUserInfo or schemaRegistryToken, not both");
+        }
+        if (userInfo != null && !userInfo.contains(":")) {
+            throw new IllegalArgumentException("schemaRegistryUserInfo must have the form user:password");
+        }
+        if (token != null && !token.matches("[!-~]+")) {
+            throw new IllegalArgumentException("schemaRegistryToken must contain only printable ASCII characters, and no spaces");
+        }
+        if (userInfo != null) {
+            authorization = "Basic " + Base64.getEncoder().encodeToString(userInfo.getBytes(StandardCharsets.UTF_8));
+        } else {
+            authorization = token == null ? null : "Bearer " + token;
+        }
+    }
+
+    /** The message omits the URL, which may contain a password. */
+    private static String checked(String url) {
+        String problem = "schemaRegistryUrl must list http or https URLs without credentials or a query, such as http://host:8080/milena/registry";
+        try {
+            URI uri = new URI(url);
+            boolean http = "http".equalsIgnoreCase(uri.getScheme()) || "https".equalsIgnoreCase(uri.getScheme());
+            if (!http || uri.getRawAuthority() == null || uri.getRawAuthority().contains("@") || uri.getRawQuery() != null) {
+                throw new IllegalArgumentException(problem);
+            }
+        } catch (URISyntaxException e) {
+            throw new IllegalArgumentException(problem + " (" + e.getReason() + ")");
+        }
+        return url.replaceFirst("/+$", "");
+    }
+
+    @Override
+    public Response send(String path, String body) throws IOException {
+        int first = preferred;
+        for (int attempt = 0; ; attempt++) {
+            int index = (first + attempt) % urls.size();
+            boolean last = attempt == urls.size() - 1;
+            try {
+                Response response = exchange(urls.get(index) + path, body);
+                if (last || response.status() < HttpURLConnection.HTTP_INTERNAL_ERROR) {
+                    preferred = index;
+                    return response;
+                }
+            } catch (IOException e) {
+                if (last) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private Response exchange(String url, String body) throws IOException {
+        HttpURLConnection connection = (HttpURLConnection) URI.create(url).toURL().openConnection();
+        try {
+            connection.setConnectTimeout(TIMEOUT_MS);
+            connection.setReadTimeout(TIMEOUT_MS);
+            connection.setInstanceFollowRedirects(false);
+            connection.setRequestProperty("Accept", MEDIA_TYPE);
+            // A pooled connection would start the JDK's keep-alive thread.
+            connection.setRequestProperty("Connection", "close");
+            if (authorization != null) {
+                connection.setRequestProperty("Authorization", authorization);
+            }
+            if (body != null) {
+                connection.setDoOutput(true);
+                connection.setRequestProperty("Content-Type", MEDIA_TYPE);
+                try (OutputStream out = connection.getOutputStream()) {
+                    out.write(body.getBytes(StandardCharsets.UTF_8));
+                }
+            }
+            int status = connection.getResponseCode();
+            try (InputStream in = status < HttpURLConnection.HTTP_BAD_REQUEST ? connection.getInputStream() : connection.getErrorStream()) {
+                byte[] bytes = in == null ? new byte[0] : in.readNBytes(MAX_RESPONSE_BYTES + 1);
+                if (bytes.length > MAX_RESPONSE_BYTES) {
+                    throw new IOException("its response is larger than " + MAX_RESPONSE_BYTES + " bytes");
+                }
+                return new Response(status, new String(bytes, StandardCharsets.UTF_8));
+            }
+        } finally {
+            connection.disconnect();
+        }
+    }
+
+    @Override
+    public String toString() {
+        return "at " + String.join(", ", urls);
+    }
+}

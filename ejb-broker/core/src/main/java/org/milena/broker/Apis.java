@@ -35,12 +35,14 @@ final class Apis {
     private final PartitionStage partitions;
     private final GroupCoordinator groups;
     private final TransactionStage transactions;
+    private final ShareDelivery shares;
 
-    Apis(BrokerContext context, PartitionStage partitions, GroupCoordinator groups, TransactionStage transactions) {
+    Apis(BrokerContext context, PartitionStage partitions, GroupCoordinator groups, TransactionStage transactions, ShareDelivery shares) {
         this.context = context;
         this.partitions = partitions;
         this.groups = groups;
         this.transactions = transactions;
+        this.shares = shares;
     }
 
     ApiRegistry registry(AccessControl access) {
@@ -57,6 +59,7 @@ final class Apis {
                 FindCoordinatorHandler.TRANSACTION, kind(TransactionTopic.NAME, transactions.coordinator()::partitionFor)),
                 context.metadata()::image).api());
         GroupApis.register(registry, groups, context.metadata()::image, transactions.admission());
+        GroupStage.registerShareGroupApis(registry, context, partitions, groups);
         TransactionApis.register(registry, transactions.coordinator(), context.metadata()::image, groups::partitionFor,
                 transactions.markers(), topology.nameClaims(transactions.names()), context.clock(),
                 context.metrics());
@@ -75,6 +78,7 @@ final class Apis {
                 config.text("replica.selector.class") != null && !config.text("replica.selector.class").isEmpty());
         registry.register(FetchApi.of(fetch));
         context.metrics().gauge("milena_fetch_copied_bytes", "Heap held by fetch responses that are not yet sent", fetch::copiedBytes);
+        shares.register(registry, context, partitions.replicas(), fetch.copyBudget());
         registry.register(new ListOffsetsHandler(partitions.replicas()).api());
         registry.register(BacklogHandler.api(partitions.replicas(), context.clock()));
         registry.register(new OffsetForLeaderEpochHandler(partitions.replicas()).api());

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.milena.broker.access.AccessControl;
 import org.milena.broker.access.AccessStore;
+import org.milena.broker.api.registry.SchemaStorage;
 import org.milena.broker.cache.SegmentCache;
 import org.milena.broker.config.CurrentBrokerConfig;
 import org.milena.broker.controller.TopicAdministration;
@@ -20,8 +21,10 @@ import org.milena.broker.network.InVmAccess;
 import org.milena.broker.network.Server;
 import org.milena.broker.operation.BrokerReport;
 import org.milena.broker.operation.Operations;
+import org.milena.broker.registry.TopicSchemaStorage;
 import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.resource.DiskSpaceGuard;
+import org.milena.broker.share.SharePartitions;
 import org.milena.broker.time.Timer;
 import org.milena.broker.transaction.ProducerIds;
 import org.milena.broker.transaction.TransactionCoordinator;
@@ -198,6 +201,16 @@ public final class Broker implements AutoCloseable {
     /** For callers inside the application server, such as the console and the REST API. */
     public Operations operations() {
         return listeners.get().operations();
+    }
+
+    /** For the built-in schema registry. */
+    public SchemaStorage schemaStorage() {
+        return new TopicSchemaStorage(topics(), replicas(), partitions.get().topology().peers(), operations(), access(), config(), context.clock());
+    }
+
+    /** The share-partitions that this broker leads and has loaded. */
+    public SharePartitions sharePartitions() {
+        return listeners.get().shares().partitions();
     }
 
     /** What the console shows of this broker. */

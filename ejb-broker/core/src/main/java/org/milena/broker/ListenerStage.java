@@ -30,7 +30,7 @@ import org.milena.broker.quota.QuotaManager;
  *
  * @param self the advertised addresses, with the ports that were bound
  */
-record ListenerStage(ApiRegistry apis, Operations operations, Server server, BrokerImage self, BrokerMonitoring monitoring) {
+record ListenerStage(ApiRegistry apis, Operations operations, Server server, BrokerImage self, BrokerMonitoring monitoring, ShareDelivery shares) {
 
     /** With two threads, a large page of records does not delay other operations. */
     private static final int OPERATION_THREADS = 2;
@@ -40,7 +40,8 @@ record ListenerStage(ApiRegistry apis, Operations operations, Server server, Bro
         BrokerConfig config = context.config().get();
         BrokerMetrics metrics = context.metrics();
         Topology topology = partitions.topology();
-        ApiRegistry apis = new Apis(context, partitions, groups.coordinator(), transactions).registry(access.control());
+        ShareDelivery shares = ShareDelivery.start(context, logs, partitions, transactions);
+        ApiRegistry apis = new Apis(context, partitions, groups.coordinator(), transactions, shares).registry(access.control());
 
         Executor responses = context.pool("operations", OPERATION_THREADS);
         TopicRates rates = new TopicRates(partitions.replicas()::traffic, context.clock());
@@ -79,7 +80,7 @@ record ListenerStage(ApiRegistry apis, Operations operations, Server server, Bro
         housekeeping.tasks().everySecond(monitoring::tick);
         metrics.observe(monitoring);
         housekeeping.tasks().everySecond(operations::tick);
-        return new ListenerStage(apis, operations, server, self, monitoring);
+        return new ListenerStage(apis, operations, server, self, monitoring, shares);
     }
 
     private static QuotaManager startQuotas(BrokerContext context, PartitionStage partitions, HousekeepingStage housekeeping, ApiRegistry apis) {

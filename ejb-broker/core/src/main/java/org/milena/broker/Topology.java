@@ -2,6 +2,7 @@ package org.milena.broker;
 
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.milena.broker.access.AccessControl;
 import org.milena.broker.cluster.Membership.Seen;
 import org.milena.broker.cluster.Peers;
@@ -59,6 +60,11 @@ sealed interface Topology permits Standalone, Clustered {
     Map<List<Integer>, Integer> cacheMembers();
 
     LeaderOffsets leaderOffsets();
+
+    /** Completes when the metadata image has everything that is in the metadata store now. A standalone broker's always has. */
+    default CompletableFuture<Void> catchUp() {
+        return CompletableFuture.completedFuture(null);
+    }
 
     /** The arguments serve the partitions that this broker leads. */
     TransactionRouting routeTransactions(TransactionMarkers markers, TransactionDurability durability);

@@ -5,6 +5,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.function.Supplier;
 import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.ShareFetchResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.log.LogRead;
@@ -53,6 +54,12 @@ final class Responses {
     /** Releases the segment files that a fetch response holds. */
     static void discard(ApiMessage response) {
         if (response instanceof FetchResponseData fetch) {
+            fetch.responses().forEach(topic -> topic.partitions().forEach(partition -> {
+                if (partition.records() instanceof LogRead read) {
+                    read.release();
+                }
+            }));
+        } else if (response instanceof ShareFetchResponseData fetch) {
             fetch.responses().forEach(topic -> topic.partitions().forEach(partition -> {
                 if (partition.records() instanceof LogRead read) {
                     read.release();

@@ -8,7 +8,7 @@ import org.apache.kafka.common.record.internal.RecordsSend;
 import org.milena.broker.log.LogRead;
 
 /** Records that were copied off a directory other than the connection's own. */
-final class CopiedRead implements LogRead {
+public final class CopiedRead implements LogRead {
 
     private final long startOffset;
     private final ByteBuffer bytes;
@@ -16,7 +16,7 @@ final class CopiedRead implements LogRead {
     private final CopyBudget.Share share;
 
     /** @param original what the bytes were copied from */
-    CopiedRead(LogRead original, ByteBuffer bytes, CopyBudget.Share share) {
+    public CopiedRead(LogRead original, ByteBuffer bytes, CopyBudget.Share share) {
         this.share = share;
         this.startOffset = original.startOffset();
         this.bytes = bytes;

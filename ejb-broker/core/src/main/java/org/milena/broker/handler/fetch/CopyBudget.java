@@ -16,14 +16,14 @@ import org.milena.broker.time.BrokerClock;
  * Bounds the heap that copies for fetches hold, over all connections. A fetch that finds none left answers without those
  * partitions, or waits until somebody has read his answer. Whoever does not read while others wait is disconnected. Thread-safe.
  */
-final class CopyBudget {
+public final class CopyBudget {
 
     private static final Logger LOG = System.getLogger(CopyBudget.class.getName());
     private static final long STALLED_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** What one copy holds of the budget. */
-    final class Share {
+    public final class Share {
         private final RequestContext owner;
         private final Runnable retry;
         private int bytes;
@@ -38,7 +38,7 @@ final class CopyBudget {
          * The read turned out to have so many bytes. False when they are more than there is room for, or this was released meanwhile:
          * nothing is held any more then.
          */
-        boolean settle(int actual) {
+        public boolean settle(int actual) {
             boolean fits;
             List<Runnable> woken;
             synchronized (CopyBudget.this) {
@@ -71,7 +71,7 @@ final class CopyBudget {
         }
 
         /** Idempotent; also while the read is under way. */
-        void release() {
+        public void release() {
             List<Runnable> woken;
             synchronized (CopyBudget.this) {
                 give();
@@ -90,7 +90,7 @@ final class CopyBudget {
     private long lookedNanos;
 
     /** @param usual what a copy takes at most, normally: no more are woken than there is room for, so that they keep their order */
-    CopyBudget(long limit, int usual, BrokerClock clock) {
+    public CopyBudget(long limit, int usual, BrokerClock clock) {
         this.limit = limit;
         this.usual = usual;
         this.clock = clock;
@@ -106,7 +106,7 @@ final class CopyBudget {
      * Null when there is no room; then {@code retry} is called once there may be some, from any thread, unless {@link #forget}
      * comes first.
      */
-    Share take(RequestContext owner, int bytes, Runnable retry) {
+    public Share take(RequestContext owner, int bytes, Runnable retry) {
         List<RequestContext> stalled;
         synchronized (this) {
             if (free(bytes, used)) {
@@ -141,7 +141,7 @@ final class CopyBudget {
     }
 
     /** Who waited does not any more. */
-    void forget(Runnable retry) {
+    public void forget(Runnable retry) {
         List<Runnable> woken;
         synchronized (this) {
             waiting.remove(retry);

@@ -107,6 +107,11 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
                 : PartitionReader.of(request.isolationLevel() == 1);
     }
 
+    /** Share fetches draw on the same budget. */
+    public CopyBudget copyBudget() {
+        return budget;
+    }
+
     /** Bytes of copies that clients have not taken yet. */
     public long copiedBytes() {
         return budget.used();

@@ -1,0 +1,50 @@
+package org.milena.broker.share;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/** Runs an asynchronous call once for all callers that arrive while the previous one is running. Each gets a call that began after it arrived. */
+public final class CoalescedCall implements Supplier<CompletableFuture<Void>> {
+
+    private final Supplier<CompletableFuture<Void>> call;
+    private boolean running;
+    private CompletableFuture<Void> next;
+
+    public CoalescedCall(Supplier<CompletableFuture<Void>> call) {
+        this.call = call;
+    }
+
+    @Override
+    public CompletableFuture<Void> get() {
+        CompletableFuture<Void> result;
+        synchronized (this) {
+            next = next == null ? new CompletableFuture<>() : next;
+            result = next;
+            if (running) {
+                return result;
+            }
+            running = true;
+        }
+        runNext();
+        return result;
+    }
+
+    private void runNext() {
+        CompletableFuture<Void> result;
+        synchronized (this) {
+            result = next;
+            next = null;
+            running = result != null;
+        }
+        if (result != null) {
+            CompletableFuture.completedFuture(null).thenCompose(now -> call.get()).whenComplete((done, error) -> {
+                if (error == null) {
+                    result.complete(null);
+                } else {
+                    result.completeExceptionally(error);
+                }
+                runNext();
+            });
+        }
+    }
+}

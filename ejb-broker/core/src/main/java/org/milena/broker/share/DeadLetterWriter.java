@@ -1,0 +1,116 @@
+package org.milena.broker.share;
+
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.ByteBuffer;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.errors.KafkaStorageException;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.milena.broker.log.LogRead;
+import org.milena.broker.replication.Partition;
+
+/**
+ * Copies the archiving records of one share-partition to the group's dead-letter topic, one batch at a time. A record is archived only after its dead
+ * letter is committed, so a crash can duplicate a dead letter but not lose one. After a failure the records are tried singly and in turn, so that one
+ * which the topic refuses does not hold back the others.
+ *
+ * <p>{@link #write} runs without a lock, one call at a time. The other methods need the monitor of the share-partition.
+ */
+final class DeadLetterWriter {
+
+    private static final Logger LOG = System.getLogger(DeadLetterWriter.class.getName());
+    private static final int MAX_LETTERS = 500;
+    private static final long WARNING_INTERVAL_MS = 60_000;
+
+    /** The offsets up to {@code lastOffset} are dealt with. */
+    record Written(long lastOffset, int letters) {
+    }
+
+    private final ShareEnvironment environment;
+    private final String groupId;
+    private final Partition partition;
+    private final PacedCall pace = new PacedCall(20, 5_000);
+    private long nextOffset;
+    private long nextWarningMs = Long.MIN_VALUE;
+    private volatile int maxLetters = MAX_LETTERS;
+
+    DeadLetterWriter(ShareEnvironment environment, String groupId, Partition partition) {
+        this.environment = environment;
+        this.groupId = groupId;
+        this.partition = partition;
+    }
+
+    PacedCall pace() {
+        return pace;
+    }
+
+    /** Where to look for the next archiving records. */
+    long nextOffset() {
+        return nextOffset;
+    }
+
+    /**
+     * Writes the dead letters of the first records of a run.
+     *
+     * @param topic null if the group no longer has a dead-letter topic
+     */
+    CompletableFuture<Written> write(Run run, String topic) {
+        // A record of the dead-letter topic is there already, and a copy would be delivered and fail again without end.
+        if (topic == null || topic.equals(partition.topicPartition().topic())) {
+            return CompletableFuture.supplyAsync(() -> new Written(run.last, 0), partition::executeRead);
+        }
+        return CompletableFuture.supplyAsync(() -> read(run), partition::executeRead).thenCompose(letters -> {
+            Written written = new Written(letters.lastOffset(), letters.count());
+            return letters.count() == 0 ? CompletableFuture.completedFuture(written)
+                    : environment.deadLetters().produce(topic, partition.topicPartition().partition(), letters.records()).thenApply(done -> written);
+        });
+    }
+
+    private DeadLetterBatch read(Run run) {
+        long logStartOffset = partition.log().logStartOffset();
+        if (run.first < logStartOffset) {
+            long last = Math.min(run.last, logStartOffset - 1);
+            LOG.log(Level.WARNING, "Offsets {0} to {1} of {2} were deleted before their dead letters for share group {3} were written. "
+                    + "Increase the retention of the topic.", Long.toString(run.first), Long.toString(last), partition.topicPartition(), groupId);
+            return new DeadLetterBatch(MemoryRecords.EMPTY, 0, last);
+        }
+        LogRead read = partition.log().read(run.first, 1, partition.highWatermark(), true);
+        try {
+            if (read.sizeInBytes() == 0) {
+                if (run.last >= partition.highWatermark()) {
+                    throw Errors.OFFSET_NOT_AVAILABLE.exception();
+                }
+                return new DeadLetterBatch(MemoryRecords.EMPTY, 0, run.last); // removed by compaction
+            }
+            ByteBuffer batch = BatchScanner.readFully(read, ByteBuffer.allocate(read.sizeInBytes()), 0).flip();
+            return DeadLetterBatch.of(batch, run, maxLetters, groupId, partition.topicPartition(), environment.clock().millis());
+        } catch (IOException e) {
+            throw new KafkaStorageException("Cannot read offset " + run.first + ": " + e.getMessage(), e);
+        } finally {
+            read.release();
+        }
+    }
+
+    /** Applies the result of {@link #write}. */
+    void completed(InFlightRecords records, Run run, Written written, Throwable error) {
+        if (error == null) {
+            records.archived(run.first, written.lastOffset(), written.letters());
+            nextOffset = written.lastOffset() + 1;
+            maxLetters = Math.min(MAX_LETTERS, maxLetters * 2);
+            pace.succeeded();
+            return;
+        }
+        long nowMs = environment.clock().monotonicMillis();
+        nextOffset = maxLetters == 1 ? run.first + 1 : run.first;
+        maxLetters = 1;
+        if (pace.backOff(nowMs) >= 5 && nowMs >= nextWarningMs) {
+            nextWarningMs = nowMs + WARNING_INTERVAL_MS;
+            LOG.log(Level.WARNING, "Cannot write the dead letter for offset {0} of {1} in share group {2}: {3}. {4} record(s) keep their locks until "
+                    + "this succeeds. Check the topic that errors.deadletterqueue.topic.name names, or remove that group config to discard them.",
+                    Long.toString(run.first), partition.topicPartition(), groupId, Errors.maybeUnwrapException(error).getMessage(),
+                    records.count(RecordState.ARCHIVING));
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package org.milena.broker.share;
+
+/** Lets one asynchronous call run at a time, with an exponential backoff between attempts. Not thread-safe. */
+final class PacedCall {
+
+    private final long minDelayMs;
+    private final long maxDelayMs;
+    private boolean running;
+    private int attempts;
+    private long notBeforeMs = Long.MIN_VALUE;
+
+    PacedCall(long minDelayMs, long maxDelayMs) {
+        this.minDelayMs = minDelayMs;
+        this.maxDelayMs = maxDelayMs;
+    }
+
+    /** If this returns true, the caller must make the call and then report {@link #succeeded} or {@link #backOff}. */
+    boolean begin(long nowMs) {
+        if (running || nowMs < notBeforeMs) {
+            return false;
+        }
+        running = true;
+        return true;
+    }
+
+    void succeeded() {
+        running = false;
+        attempts = 0;
+    }
+
+    /** Returns the number of attempts since the last success. */
+    int backOff(long nowMs) {
+        running = false;
+        notBeforeMs = nowMs + Math.min(maxDelayMs, minDelayMs << Math.min(attempts, 20));
+        return ++attempts;
+    }
+
+    /** Returns to the shortest delay. */
+    void hurry(long nowMs) {
+        attempts = 0;
+        notBeforeMs = Math.min(notBeforeMs, nowMs + minDelayMs);
+    }
+
+    boolean isBackingOff() {
+        return attempts > 0;
+    }
+
+    /** The end of the current backoff; {@link Long#MAX_VALUE} if there is none. */
+    long dueAfter(long nowMs) {
+        return notBeforeMs > nowMs ? notBeforeMs : Long.MAX_VALUE;
+    }
+}

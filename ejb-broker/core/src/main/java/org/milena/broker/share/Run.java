@@ -1,0 +1,45 @@
+package org.milena.broker.share;
+
+/** Consecutive offsets that are in the same state. Mutable, and guarded by the {@link InFlightRecords} that contain it. */
+final class Run {
+
+    final long first;
+    /** Inclusive. */
+    long last;
+    RecordState state;
+    int deliveryCount;
+    /** The member that holds or last held the lock; null if that was at an earlier leader. */
+    String member;
+    /** On the monotonic clock: the end of the lock or the backoff. */
+    long deadlineMs;
+    /** While archiving: whether a member rejected the records. Otherwise they reached the delivery limit. */
+    boolean rejected;
+    /** Not null while the records are pending. */
+    PendingAcknowledgement pending;
+
+    Run(long first, long last, RecordState state, int deliveryCount) {
+        this.first = first;
+        this.last = last;
+        this.state = state;
+        this.deliveryCount = deliveryCount;
+    }
+
+    long size() {
+        return last - first + 1;
+    }
+
+    boolean isHeldBy(String memberId) {
+        return state == RecordState.ACQUIRED && member.equals(memberId);
+    }
+
+    /** Shortens this run, and returns the part from {@code offset} on. */
+    Run splitAt(long offset) {
+        Run tail = new Run(offset, last, state, deliveryCount);
+        tail.member = member;
+        tail.deadlineMs = deadlineMs;
+        tail.rejected = rejected;
+        tail.pending = pending;
+        last = offset - 1;
+        return tail;
+    }
+}

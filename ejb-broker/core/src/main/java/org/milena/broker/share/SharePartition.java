@@ -1,0 +1,533 @@
+package org.milena.broker.share;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.ConcurrentTransactionsException;
+import org.apache.kafka.common.errors.FencedLeaderEpochException;
+import org.apache.kafka.common.errors.FencedStateEpochException;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
+import org.apache.kafka.common.errors.InvalidRecordStateException;
+import org.apache.kafka.common.errors.NotLeaderOrFollowerException;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.protocol.Errors;
+import org.milena.broker.group.share.state.ShareKey;
+import org.milena.broker.group.share.state.ShareState;
+import org.milena.broker.group.share.state.StateRange;
+import org.milena.broker.group.share.state.TransactionalAck;
+import org.milena.broker.replication.Partition;
+import org.milena.broker.replication.ReadableReplica.Waiter;
+import org.milena.broker.time.Timer;
+
+/**
+ * One share group's view of a partition that this broker leads, for one leader epoch and one state epoch. It connects {@link InFlightRecords} with
+ * the group coordinator, the timer and the waiting fetches.
+ *
+ * <p>A change takes effect in memory at once, and the future of an acknowledgement completes once durable. One write is in flight at a time, and
+ * the next one carries all changes since, so the number of writes does not grow with the number of acknowledgements. While writes fail, no records
+ * are acquired.
+ *
+ * <p>Thread-safe. Only {@link #read} blocks. The monitor of this object guards the state, and is never held during I/O or a callback.
+ */
+public final class SharePartition {
+
+    private static final Logger LOG = System.getLogger(SharePartition.class.getName());
+    private static final long TICK_MS = 1_000;
+    /** Below the default {@code request.timeout.ms} of clients. */
+    private static final long ACKNOWLEDGE_TIMEOUT_MS = 20_000;
+    /** An idle share-partition checks this often whether its state was reset or deleted. */
+    private static final long FENCE_CHECK_MS = 5_000;
+    private static final long UNLOAD_AFTER_MS = 300_000;
+    private static final long ABANDON_LOAD_AFTER_MS = 30_000;
+
+    /** A caller that waits for the next write. */
+    private record Waiting(CompletableFuture<Void> durable, long sinceMs) {
+    }
+
+    private final ShareEnvironment environment;
+    private final ShareKey key;
+    private final Partition partition;
+    private final GroupConfigCache config;
+    private final Consumer<SharePartition> onClosed;
+    private final Waiter logWaiter = this::logChanged;
+    private final ShareReader reader;
+    private final DeadLetterWriter deadLetters;
+
+    private final Set<Runnable> fetches = new LinkedHashSet<>();
+    /** Paces the load, and then the writes. */
+    private final PacedCall writes = new PacedCall(20, 1_000);
+    /** Paces the reads that find out whether transactions have ended. */
+    private final PacedCall outcomeReads = new PacedCall(20, 500);
+    /** Null until the state is loaded. */
+    private InFlightRecords records;
+    private long stateEpoch;
+    private List<Waiting> awaitingWrite = new ArrayList<>();
+    private List<Waiting> inWrite = List.of();
+    private long lastWriteMs;
+    private long lastUsedMs;
+    private long readsBegun;
+    /** The log has no batch from this offset up to this bound. */
+    private long emptyFrom = -1;
+    private long emptyUpTo = -1;
+    private Timer.Task tick;
+    private long tickAtMs = Long.MAX_VALUE;
+    private volatile ApiException closeReason;
+
+    SharePartition(ShareEnvironment environment, ShareKey key, Partition partition, Consumer<SharePartition> onClosed) {
+        this.environment = environment;
+        this.key = key;
+        this.partition = partition;
+        this.onClosed = onClosed;
+        this.config = new GroupConfigCache(environment, key.groupId());
+        this.reader = new ShareReader(this);
+        this.deadLetters = new DeadLetterWriter(environment, key.groupId(), partition);
+        this.lastUsedMs = now();
+    }
+
+    /** Begins to load the state. */
+    void start() {
+        partition.addWaiter(logWaiter);
+        if (isClosed()) {
+            partition.removeWaiter(logWaiter);
+        }
+        proceed();
+    }
+
+    public Partition partition() {
+        return partition;
+    }
+
+    public boolean isClosed() {
+        return closeReason != null;
+    }
+
+    /** Null while it is open. */
+    public ApiException closeReason() {
+        return closeReason;
+    }
+
+    long now() {
+        return environment.clock().monotonicMillis();
+    }
+
+    // ---- fetches
+
+    /**
+     * Completes when the state is loaded and the coordinator has confirmed, after this call, that it is current. A new session waits for that,
+     * because the group's offsets may have been reset while the group was empty.
+     */
+    public CompletableFuture<Void> confirm() {
+        return change(this::nextWrite);
+    }
+
+    /**
+     * Returns true if records can probably be acquired now. Otherwise {@code fetch} is called once, on any thread, when that changes or this
+     * share-partition is closed. Fetches are woken one at a time in their order of arrival, and each wakes the next by {@link #stopWaiting}.
+     */
+    public synchronized boolean hasRecordsOrWait(Runnable fetch) {
+        lastUsedMs = now();
+        if (isClosed() || isDeliverable()) {
+            return true;
+        }
+        fetches.add(fetch);
+        return false;
+    }
+
+    /** Must be called when a fetch ends that has called {@link #hasRecordsOrWait}. */
+    public void stopWaiting(Runnable fetch) {
+        synchronized (this) {
+            fetches.remove(fetch);
+        }
+        proceed();
+    }
+
+    /**
+     * Acquires records and returns the batches that contain them. Blocks on the disk, so only a thread of the log directory may call it.
+     *
+     * @return null if nothing was acquired
+     */
+    public AcquiredBatches read(Acquisition acquisition, int maxBytes, boolean minOneBatch) {
+        partition.ensureLeading();
+        try {
+            return reader.read(acquisition, maxBytes, minOneBatch, config.get().readCommitted());
+        } finally {
+            proceed();
+        }
+    }
+
+    /** Takes back records that will not be sent. This does not count as a delivery. */
+    public void undo(Acquisition acquisition) {
+        update(loaded -> loaded.undo(acquisition));
+    }
+
+    private boolean isDeliverable() {
+        long bound = config.get().readCommitted() ? partition.lastStableOffset() : partition.highWatermark();
+        return nextOffset(bound) < bound;
+    }
+
+    /** The offset from which to read; at least {@code bound} if nothing can be acquired. */
+    synchronized long nextOffset(long bound) {
+        if (records == null || isClosed() || writes.isBackingOff()) {
+            return Long.MAX_VALUE;
+        }
+        records.configure(config.get());
+        long logStartOffset = partition.log().logStartOffset();
+        long offset = records.nextOffset();
+        if (offset < logStartOffset) {
+            records.skip(offset, logStartOffset - 1);
+            offset = records.nextOffset();
+        }
+        return offset == emptyFrom && bound == emptyUpTo ? Long.MAX_VALUE : offset;
+    }
+
+    synchronized void foundNoBatch(long offset, long bound) {
+        emptyFrom = offset;
+        emptyUpTo = bound;
+    }
+
+    synchronized void acquire(Acquisition acquisition, long first, long last, long nowMs) {
+        records.acquire(acquisition, first, last, nowMs);
+    }
+
+    synchronized void skip(long first, long last) {
+        records.skip(first, last);
+    }
+
+    private void logChanged() {
+        if (partition.online()) {
+            proceed();
+        } else {
+            close(notLeader());
+        }
+    }
+
+    private NotLeaderOrFollowerException notLeader() {
+        return new NotLeaderOrFollowerException("This broker no longer leads " + partition.topicPartition() + " in epoch " + partition.leaderEpoch());
+    }
+
+    // ---- acknowledgements
+
+    /**
+     * Applies all of the acknowledgements or none. The future completes when they are durable.
+     *
+     * @param acknowledgements ascending and disjoint
+     */
+    public CompletableFuture<Void> acknowledge(String member, List<Acknowledgement> acknowledgements) {
+        return change(() -> {
+            loaded().acknowledge(member, acknowledgements, now());
+            for (Acknowledgement each : acknowledgements) {
+                if (each.type() != Acknowledgement.Type.RENEW) {
+                    return nextWrite();
+                }
+            }
+            return CompletableFuture.completedFuture(null);
+        });
+    }
+
+    /** Releases the locks of a member whose session has ended. The future completes when their delivery counts are durable. */
+    public CompletableFuture<Void> releaseAll(String member) {
+        return change(() -> {
+            if (records != null) {
+                loaded().releaseAll(member);
+            }
+            return records != null && records.hasChanges() ? nextWrite() : CompletableFuture.completedFuture(null);
+        });
+    }
+
+    /**
+     * Accepts records within a transaction. They are pending until the coordinator reports its outcome, whatever happens to the member.
+     *
+     * @param ranges    ascending and disjoint
+     * @param backoffMs how long the records stay unavailable if the transaction aborts
+     */
+    public CompletableFuture<Void> acknowledgeInTransaction(String member, List<Acknowledgement> ranges, String transactionalId, long producerId,
+                                                            short producerEpoch, int backoffMs) {
+        InFlightRecords.Pinned pinned;
+        long epoch;
+        synchronized (this) {
+            try {
+                pinned = loaded().pin(member, ranges, new PendingAcknowledgement(producerId, producerEpoch, backoffMs));
+            } catch (ApiException e) {
+                return CompletableFuture.failedFuture(e);
+            }
+            epoch = stateEpoch;
+        }
+        TransactionalAck request = new TransactionalAck(transactionalId, producerId, producerEpoch, partition.topicPartition().topic(),
+                pinned.ranges());
+        return call(() -> environment.store().acknowledge(key, partition.leaderEpoch(), epoch, request)).handle((done, failure) -> {
+            Throwable error = failure == null ? null : Errors.maybeUnwrapException(failure);
+            if (closeIfFenced(error)) {
+                throw acknowledgeError(closeReason);
+            }
+            update(loaded -> {
+                loaded.pinCompleted(pinned, !(error instanceof ConcurrentTransactionsException), readsBegun + 1);
+                outcomeReads.hurry(now());
+            });
+            if (error != null) {
+                throw error instanceof ApiException known ? known : Errors.UNKNOWN_SERVER_ERROR.exception(error.toString());
+            }
+            return null;
+        });
+    }
+
+    /** The records, with the current config and without expired locks. */
+    private InFlightRecords loaded() {
+        if (isClosed()) {
+            throw acknowledgeError(closeReason);
+        }
+        if (records == null) {
+            throw noLocks();
+        }
+        lastUsedMs = now();
+        records.configure(config.get());
+        records.expire(lastUsedMs);
+        return records;
+    }
+
+    static InvalidRecordStateException noLocks() {
+        return new InvalidRecordStateException("This member holds no locks in the partition. Its leader or the group's offsets may have changed.");
+    }
+
+    private static ApiException acknowledgeError(ApiException closeReason) {
+        return closeReason instanceof NotLeaderOrFollowerException ? closeReason : noLocks();
+    }
+
+    private CompletableFuture<Void> nextWrite() {
+        Waiting waiting = new Waiting(new CompletableFuture<>(), now());
+        awaitingWrite.add(waiting);
+        return waiting.durable();
+    }
+
+    private CompletableFuture<Void> change(Supplier<CompletableFuture<Void>> change) {
+        CompletableFuture<Void> result;
+        synchronized (this) {
+            try {
+                result = isClosed() ? CompletableFuture.failedFuture(acknowledgeError(closeReason)) : change.get();
+            } catch (ApiException e) {
+                result = CompletableFuture.failedFuture(e);
+            }
+        }
+        proceed();
+        return result;
+    }
+
+    private void update(Consumer<InFlightRecords> update) {
+        synchronized (this) {
+            if (records != null) {
+                update.accept(records);
+            }
+        }
+        proceed();
+    }
+
+    // ---- background work
+
+    /** Starts whatever is due. Called after every change, without the monitor. */
+    private void proceed() {
+        List<Runnable> work = new ArrayList<>(0);
+        synchronized (this) {
+            if (isClosed()) {
+                return;
+            }
+            long nowMs = now();
+            long nextMs = nowMs + TICK_MS;
+            if (records != null) {
+                nextMs = Math.min(nextMs, planLoaded(nowMs, work));
+            } else if (writes.begin(nowMs)) {
+                work.add(this::load);
+            }
+            nextMs = Math.min(nextMs, writes.dueAfter(nowMs));
+            if (nextMs < tickAtMs) {
+                if (tick != null) {
+                    tick.cancel();
+                }
+                tickAtMs = nextMs;
+                tick = environment.timer().schedule(Math.max(0, nextMs - nowMs), this::onTick);
+            }
+        }
+        work.forEach(Runnable::run);
+    }
+
+    /** Returns when to look again. */
+    private long planLoaded(long nowMs, List<Runnable> work) {
+        if (!fetches.isEmpty() && isDeliverable()) {
+            Iterator<Runnable> first = fetches.iterator();
+            work.add(first.next());
+            first.remove();
+        }
+        if ((records.hasChanges() || !awaitingWrite.isEmpty() || nowMs - lastWriteMs >= FENCE_CHECK_MS) && writes.begin(nowMs)) {
+            inWrite = awaitingWrite;
+            awaitingWrite = new ArrayList<>();
+            lastWriteMs = nowMs;
+            long epoch = stateEpoch;
+            long startOffset = records.startOffset();
+            List<StateRange> changes = records.takeChanges();
+            work.add(() -> call(() -> environment.store().write(key, partition.leaderEpoch(), epoch, startOffset, changes))
+                    .whenComplete((done, error) -> written(error)));
+        }
+        if (records.count(RecordState.PENDING) > 0 && outcomeReads.begin(nowMs)) {
+            long read = ++readsBegun;
+            work.add(() -> call(() -> environment.store().read(key, partition.leaderEpoch()))
+                    .whenComplete((state, error) -> outcomesRead(state, read, error)));
+        }
+        if (records.count(RecordState.ARCHIVING) > 0 && deadLetters.pace().begin(nowMs)) {
+            Run run = records.nextArchiving(deadLetters.nextOffset());
+            String topic = config.get().deadLetterTopic();
+            work.add(() -> call(() -> deadLetters.write(run, topic))
+                    .whenComplete((written, error) -> update(loaded -> deadLetters.completed(loaded, run, written, error))));
+        }
+        return Math.min(records.nextDeadlineMs(), Math.min(outcomeReads.dueAfter(nowMs), deadLetters.pace().dueAfter(nowMs)));
+    }
+
+    private static <T> CompletableFuture<T> call(Supplier<CompletableFuture<T>> call) {
+        try {
+            return call.get();
+        } catch (RuntimeException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    private void load() {
+        call(new StateLoader(environment, key, partition, config)::load).thenAccept(state -> {
+            synchronized (this) {
+                records = new InFlightRecords(state, config.get());
+                stateEpoch = state.stateEpoch();
+                lastWriteMs = now();
+                writes.succeeded();
+            }
+            LOG.log(Level.DEBUG, () -> "Loaded " + this + " at start offset " + state.startOffset());
+        }).whenComplete((done, error) -> {
+            if (error != null && !closeIfFenced(Errors.maybeUnwrapException(error))) {
+                synchronized (this) {
+                    callFailed("load", error);
+                }
+            }
+            proceed();
+        });
+    }
+
+    private void written(Throwable error) {
+        if (error != null && closeIfFenced(Errors.maybeUnwrapException(error))) {
+            return;
+        }
+        List<Waiting> durable = List.of();
+        synchronized (this) {
+            if (error == null) {
+                writes.succeeded();
+                durable = inWrite;
+            } else {
+                callFailed("write", error);
+                records.changeAll();
+                awaitingWrite.addAll(0, inWrite);
+            }
+            inWrite = List.of();
+        }
+        proceed();
+        durable.forEach(waiting -> waiting.durable().complete(null));
+    }
+
+    /** A change of the coordinator causes a few failures, so only a series of them is worth a warning. */
+    private void callFailed(String action, Throwable error) {
+        if (writes.backOff(now()) == 10) {
+            LOG.log(Level.WARNING, "Cannot {0} the state of {1}: {2}. No records are delivered until the group coordinator is available.",
+                    action, this, Errors.maybeUnwrapException(error).toString());
+        }
+    }
+
+    private void outcomesRead(ShareState state, long read, Throwable error) {
+        boolean reset;
+        synchronized (this) {
+            reset = error == null && state.stateEpoch() != stateEpoch;
+        }
+        if (!closeIfFenced(reset ? Errors.FENCED_STATE_EPOCH.exception() : Errors.maybeUnwrapException(error))) {
+            update(loaded -> {
+                if (error == null && loaded.resolve(state, read, now())) {
+                    outcomeReads.succeeded();
+                }
+                outcomeReads.backOff(now());
+            });
+        }
+    }
+
+    private void onTick() {
+        List<Waiting> late = new ArrayList<>();
+        boolean unused;
+        synchronized (this) {
+            long nowMs = now();
+            if (tick != null) {
+                tick.cancel();
+            }
+            tickAtMs = Long.MAX_VALUE;
+            if (records != null) {
+                records.configure(config.get());
+                records.expire(nowMs);
+            }
+            for (List<Waiting> waiting : List.of(inWrite, awaitingWrite)) {
+                waiting.stream().filter(each -> nowMs - each.sinceMs() >= ACKNOWLEDGE_TIMEOUT_MS).forEach(late::add);
+            }
+            awaitingWrite.removeIf(each -> nowMs - each.sinceMs() >= ACKNOWLEDGE_TIMEOUT_MS);
+            unused = fetches.isEmpty() && (records == null ? nowMs - lastUsedMs >= ABANDON_LOAD_AFTER_MS
+                    : nowMs - lastUsedMs >= UNLOAD_AFTER_MS && records.isIdle() && inWrite.isEmpty());
+        }
+        late.forEach(waiting -> waiting.durable().completeExceptionally(
+                new TimeoutException("The coordinator of share group " + key.groupId() + " is not available")));
+        if (unused) {
+            close(new FencedStateEpochException("The share-partition was unloaded because it was not used"));
+        } else {
+            logChanged();
+        }
+    }
+
+    private boolean closeIfFenced(Throwable error) {
+        if (error instanceof FencedLeaderEpochException) {
+            close(notLeader());
+        } else if (error instanceof FencedStateEpochException || error instanceof GroupIdNotFoundException) {
+            close((ApiException) error);
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    /** Drops all locks, fails the acknowledgements that are not known to be durable, and wakes all fetches. Idempotent. */
+    void close(ApiException reason) {
+        List<Waiting> failed;
+        List<Runnable> woken;
+        synchronized (this) {
+            if (isClosed()) {
+                return;
+            }
+            closeReason = reason;
+            if (tick != null) {
+                tick.cancel();
+            }
+            failed = new ArrayList<>(inWrite);
+            failed.addAll(awaitingWrite);
+            woken = List.copyOf(fetches);
+            fetches.clear();
+        }
+        partition.removeWaiter(logWaiter);
+        onClosed.accept(this);
+        LOG.log(Level.DEBUG, () -> "Unloaded " + this + ": " + reason.getMessage());
+        failed.forEach(waiting -> waiting.durable().completeExceptionally(acknowledgeError(reason)));
+        woken.forEach(Runnable::run);
+    }
+
+    synchronized Optional<SharePartitionStatistics> statistics() {
+        return Optional.ofNullable(records).map(loaded -> loaded.statistics(key.groupId(), partition.topicPartition()));
+    }
+
+    @Override
+    public String toString() {
+        return partition.topicPartition() + " in share group " + key.groupId();
+    }
+}

@@ -1,0 +1,82 @@
+package org.milena.broker.share;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.NotLeaderOrFollowerException;
+import org.milena.broker.group.share.state.ShareKey;
+import org.milena.broker.replication.Partition;
+
+/**
+ * The share-partitions that this broker has loaded. One is loaded by its first fetch, and removes itself when its leader epoch or state epoch ends or
+ * it has been unused for some minutes. Thread-safe; no method blocks.
+ */
+public final class SharePartitions implements AutoCloseable {
+
+    private final ShareEnvironment environment;
+    private final Map<ShareKey, SharePartition> loaded = new ConcurrentHashMap<>();
+    private volatile boolean closed;
+
+    public SharePartitions(ShareEnvironment environment) {
+        this.environment = environment;
+    }
+
+    /** Returns the share-partition of this leader epoch, and begins to load it if necessary. */
+    public SharePartition open(String groupId, Partition partition) {
+        ShareKey key = key(groupId, partition);
+        SharePartition created = new SharePartition(environment, key, partition, ended -> loaded.remove(key, ended));
+        SharePartition[] replaced = new SharePartition[1];
+        SharePartition current = loaded.compute(key, (same, existing) -> {
+            if (existing != null && !existing.isClosed() && (existing.partition() == partition || !partition.online())) {
+                return existing;
+            }
+            replaced[0] = existing;
+            return created;
+        });
+        if (replaced[0] != null) {
+            replaced[0].close(new NotLeaderOrFollowerException("The leader epoch of " + partition.topicPartition() + " has ended"));
+        }
+        if (closed) {
+            current.close(stopped());
+        } else if (current == created) {
+            created.start();
+        }
+        return current;
+    }
+
+    /**
+     * Returns the share-partition in which a member may hold locks.
+     *
+     * @throws org.apache.kafka.common.errors.InvalidRecordStateException if it is not loaded, so that there are no locks
+     */
+    public SharePartition withLocks(String groupId, Partition partition) {
+        SharePartition found = loaded.get(key(groupId, partition));
+        if (found == null || found.partition() != partition) {
+            throw closed ? stopped() : SharePartition.noLocks();
+        }
+        return found;
+    }
+
+    private static ShareKey key(String groupId, Partition partition) {
+        return new ShareKey(groupId, partition.topicId(), partition.topicPartition().partition());
+    }
+
+    public GroupConfigCache configOf(String groupId) {
+        return new GroupConfigCache(environment, groupId);
+    }
+
+    public List<SharePartitionStatistics> statistics() {
+        return loaded.values().stream().flatMap(partition -> partition.statistics().stream()).toList();
+    }
+
+    private static ApiException stopped() {
+        return new NotLeaderOrFollowerException("The broker is shutting down");
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        loaded.values().forEach(partition -> partition.close(stopped()));
+    }
+}

@@ -4,6 +4,7 @@ import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
@@ -204,6 +205,11 @@ final class Clustered implements Topology {
     @Override
     public LeaderOffsets leaderOffsets() {
         return LeaderOffsets.of(nodeId, image, peers);
+    }
+
+    @Override
+    public CompletableFuture<Void> catchUp() {
+        return controllership.catchUp();
     }
 
     @Override

@@ -6,6 +6,8 @@ import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.CurrentBrokerConfig;
 import org.milena.broker.config.Endpoint;
 import org.milena.broker.housekeeping.Pulse;
+import org.milena.broker.handler.produce.schema.InstalledValidator;
+import org.milena.broker.handler.produce.schema.SchemaValidation;
 import org.milena.broker.metadata.MetadataCache;
 import org.milena.broker.metadata.MetadataImage.Address;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
@@ -22,14 +24,15 @@ import org.milena.broker.time.BrokerClock;
  * @param resources receives everything that a stage starts, as soon as it is started
  */
 record BrokerContext(BrokerEnvironment environment, CurrentBrokerConfig config, MetadataCache metadata, BrokerMetrics metrics, Pulse pulse,
-                     Resources resources) {
+                     Resources resources, InstalledValidator schemaValidator) {
 
     static BrokerContext of(BrokerEnvironment environment) {
         CurrentBrokerConfig config = new CurrentBrokerConfig(environment.config());
         MetadataCache metadata = new MetadataCache(MetadataImages.empty(""));
         metadata.addFollower(config);
         BrokerMetrics metrics = new BrokerMetrics(() -> config.get().intValue("milena.metrics.partitions"));
-        return new BrokerContext(environment, config, metadata, metrics, new Pulse(environment.clock()), new Resources());
+        return new BrokerContext(environment, config, metadata, metrics, new Pulse(environment.clock()), new Resources(),
+                new InstalledValidator());
     }
 
     int nodeId() {
@@ -47,6 +50,13 @@ record BrokerContext(BrokerEnvironment environment, CurrentBrokerConfig config, 
     /** A pool that is stopped with the broker. */
     ExecutorService pool(String name, int size) {
         return resources.add(name, threads().pool(name, size));
+    }
+
+    /** Creates the schema validation of produce requests. Its pools start no thread until a topic uses it. */
+    SchemaValidation newSchemaValidation() {
+        int workers = Math.max(2, Math.min(8, Runtime.getRuntime().availableProcessors() / 2));
+        return new SchemaValidation(metadata::newest, schemaValidator, pool("schema-catch-up", 1), pool("schema-validation", workers),
+                clock()::nanoTime);
     }
 
     /** Notifies a listener of the current metadata image, and of every later one. */

@@ -21,6 +21,7 @@ public final class TopicKeys {
         messages();
         replication();
         SchemaRegistryKeys.defineForTopics(KEYS);
+        SchemaValidationKeys.defineForTopics(KEYS);
         InactiveTopicKeys.define(KEYS);
     }
 

@@ -24,6 +24,8 @@ import org.milena.broker.authorizer.Resource;
 import org.milena.broker.authorizer.TopicAuthorization;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.handler.RequestHandler;
+import org.milena.broker.handler.produce.schema.RequestValidation;
+import org.milena.broker.handler.produce.schema.SchemaValidation;
 import org.milena.broker.log.AppendOrigin;
 import org.milena.broker.log.LogAppendInfo;
 import org.milena.broker.log.TransactionGuard;
@@ -40,7 +42,7 @@ import org.milena.broker.transaction.TransactionAdmission;
  * the thread that read the request; appends to another directory are handed to its threads. The answer leaves when every
  * partition's records are committed. Where a batch begins a transaction in its partition, the transaction coordinator is asked first,
  * and the connection's next requests wait behind; nobody else does. A topic that the principal may not write to fails, and the others
- * are served.
+ * are served. Schema validation comes before all of this, and holds back the connection's next requests in the same way.
  */
 public final class ProduceHandler implements RequestHandler<ProduceRequestData> {
 
@@ -55,9 +57,16 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
     private final ReplicaManager replicas;
     private final TopicMetrics metrics;
     private final TransactionAdmission admission;
+    private final SchemaValidation schemas;
     private final Turns turns = new Turns();
 
+    /** A handler without schema validation. */
     public ProduceHandler(ReplicaManager replicas, TopicMetrics metrics, TransactionAdmission admission) {
+        this(replicas, metrics, admission, null);
+    }
+
+    public ProduceHandler(ReplicaManager replicas, TopicMetrics metrics, TransactionAdmission admission, SchemaValidation schemas) {
+        this.schemas = schemas;
         this.replicas = replicas;
         this.metrics = metrics;
         this.admission = admission;
@@ -90,6 +99,28 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
 
     private void produce(RequestContext context, ProduceRequestData request) {
         ProduceOperation operation = new ProduceOperation(context, request.acks(), request.timeoutMs(), replicas::metadata);
+        RequestValidation validation = schemas == null ? null
+                : schemas.begin(request, context.apiVersion() >= TOPIC_IDS_SINCE, (topic, index) -> isWritable(operation, topic, index));
+        operation.validation(validation);
+        if (validation == null || validation.isFinished()) {
+            admit(operation, request);
+            return;
+        }
+        turns.hold(context);
+        validation.finish(context, () -> turns.resume(context, guarded(context, () -> admit(operation, request))));
+    }
+
+    private boolean isWritable(ProduceOperation operation, TopicProduceData topic, int index) {
+        try {
+            find(operation, topic, index);
+            return true;
+        } catch (ApiException e) { // the append reports it
+            return false;
+        }
+    }
+
+    private void admit(ProduceOperation operation, ProduceRequestData request) {
+        RequestContext context = operation.context();
         if (request.transactionalId() == null) {
             if (isTransactional(request)) {
                 context.fail(new TransactionalIdAuthorizationException("Transactional records come with a transactional id"));
@@ -188,9 +219,13 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
             return;
         }
         TransactionAdmissions.Admitted transaction = admitted.isEmpty() ? null : admitted.get(partition.topicPartition());
-        if (transaction != null && transaction.refused() != null) {
-            operation.failed(answer, transaction.refused());
-            metrics.appendFailed(partition.counters(), transaction.refused());
+        ApiException refusal = transaction == null ? null : transaction.refused();
+        if (refusal == null && schemas != null) {
+            refusal = schemas.refusal(operation.validation(), partition.topicPartition().topic(), data);
+        }
+        if (refusal != null) {
+            operation.failed(answer, refusal);
+            metrics.appendFailed(partition.counters(), refusal);
             return;
         }
         append(operation, partition, data, transaction == null ? null : transaction.guard(), answer);

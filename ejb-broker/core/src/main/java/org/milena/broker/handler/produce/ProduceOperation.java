@@ -14,6 +14,7 @@ import org.milena.broker.authorizer.Operation;
 import org.milena.broker.authorizer.TopicAuthorization;
 import org.milena.broker.handler.NewLeaders;
 import org.milena.broker.handler.RequestContext;
+import org.milena.broker.handler.produce.schema.RequestValidation;
 import org.milena.broker.metadata.MetadataImage;
 
 /**
@@ -36,6 +37,7 @@ final class ProduceOperation {
     private final ProduceResponseData response = new ProduceResponseData();
     private final AtomicInteger pending = new AtomicInteger(1);
     private volatile boolean anyFailed;
+    private RequestValidation validation;
 
     ProduceOperation(RequestContext context, short acks, int timeoutMs, Supplier<MetadataImage> metadata) {
         this.context = context;
@@ -47,6 +49,15 @@ final class ProduceOperation {
 
     TopicAuthorization authorization() {
         return authorization;
+    }
+
+    /** Null if no batch of the request needs schema validation. */
+    RequestValidation validation() {
+        return validation;
+    }
+
+    void validation(RequestValidation validation) {
+        this.validation = validation;
     }
 
     short acks() {

@@ -7,8 +7,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.milena.broker.handler.RequestContext;
 
 /**
- * Keeps the order of a connection's requests while one of them waits for the transaction coordinator: those behind it wait, too. What is
- * known of a connection is touched on its event loop only.
+ * Keeps the order of a connection's requests while one of them waits for schema validation or the transaction coordinator: those behind it
+ * wait, too. What is known of a connection is touched on its event loop only.
  */
 final class Turns {
 

@@ -1,0 +1,128 @@
+package org.milena.registry;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.milena.broker.api.operation.Caller;
+import org.milena.broker.api.registry.SchemaStorage;
+import org.milena.broker.api.registry.SchemaStorage.Right;
+import org.milena.records.schema.ParsedSchema;
+import org.milena.registry.model.RegistryException;
+import org.milena.registry.model.Schema;
+import org.milena.registry.model.SchemaVersion;
+import org.milena.registry.store.LogReader;
+import org.milena.registry.store.LogWriter;
+
+/**
+ * One broker's schema registry. Every broker has one, and all serve reads and writes from the same topic, which the first write creates.
+ *
+ * <p>It is thread-safe and has no thread of its own: its state advances only when a caller catches up, so an unused registry costs nothing.
+ * {@link #view} and {@link #editor} act for a user. The other methods are for the server's own decoding and validation, and authorize nothing.
+ */
+public final class Registry {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    /** How long a look-up of a known id waits for a possible deletion. */
+    private static final Duration KNOWN_ID_TIMEOUT = Duration.ofSeconds(1);
+
+    private final SchemaStorage storage;
+    private final LogReader reader;
+    private final SchemaParser parser = new SchemaParser();
+    private final RegistryEditor.Parts parts;
+
+    /** Who writes the topic. */
+    public enum Status {
+        /** There is no topic yet. */
+        ABSENT,
+        /** This registry, and no client. */
+        OWNED,
+        /** Possibly another registry, so this one is read-only until an administrator takes the topic over. */
+        FOREIGN
+    }
+
+    /** A registry whose schemas may take an eighth of the heap, but at least 128 MB. */
+    public Registry(SchemaStorage storage) {
+        this(storage, TIMEOUT, Math.max(128L << 20, Runtime.getRuntime().maxMemory() / 8));
+    }
+
+    /**
+     * @param timeout  how long a request waits for the storage
+     * @param maxBytes the estimated size at which nothing more is registered. A topic is read up to twice this size, for brokers with larger heaps
+     */
+    public Registry(SchemaStorage storage, Duration timeout, long maxBytes) {
+        this.storage = storage;
+        this.reader = new LogReader(storage, 2 * maxBytes);
+        this.parts = new RegistryEditor.Parts(reader, new LogWriter(storage, reader, timeout), parser, timeout, maxBytes);
+    }
+
+    public Status status() {
+        return storage.topic().map(topic -> topic.owned() ? Status.OWNED : Status.FOREIGN).orElse(Status.ABSENT);
+    }
+
+    /** Catches up, so that the view has every change that any broker has acknowledged. */
+    public RegistryView view(Caller caller) {
+        Rights rights = new Rights(storage, caller);
+        rights.require(Right.READ, null);
+        return new RegistryView(reader.catchUp(parts.timeout()), parser, rights);
+    }
+
+    /** As {@link #view}, but a known id is also served while the topic is unavailable, so that consumers keep working. */
+    public RegistryView viewOfId(Caller caller, int id) {
+        if (schema(id).isEmpty()) {
+            return view(caller);
+        }
+        try {
+            reader.catchUp(KNOWN_ID_TIMEOUT);
+        } catch (RegistryException e) {
+            // the schema of an id never changes
+        }
+        return new RegistryView(reader.state(), parser, new Rights(storage, caller));
+    }
+
+    public RegistryEditor editor(Caller caller) {
+        return new RegistryEditor(parts, new Rights(storage, caller));
+    }
+
+    /**
+     * Reads the topic to its end. Blocks, and creates no topic.
+     *
+     * @throws RegistryException if that is not possible in time
+     */
+    public void catchUp(Duration timeout) {
+        reader.catchUp(timeout);
+    }
+
+    /** From memory, as of the last catch-up, like the next three methods. Soft-deleted versions are included. */
+    public Optional<Schema> schema(int id) {
+        List<SchemaVersion> versions = reader.state().versionsOf(id);
+        return versions.isEmpty() ? Optional.empty() : Optional.of(versions.get(0).schema());
+    }
+
+    public Optional<SchemaVersion> version(String subject, int number) {
+        return Optional.ofNullable(reader.state().versions(subject).get(number));
+    }
+
+    /** Whether a version of the subject has this id. */
+    public boolean isRegistered(int id, String subject) {
+        for (SchemaVersion version : reader.state().versionsOf(id)) {
+            if (version.subject().equals(subject)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Changes whenever a version is deleted permanently. */
+    public long deletions() {
+        return reader.state().deletions();
+    }
+
+    /**
+     * Parses a stored schema with its references. Recent results are cached.
+     *
+     * @throws RegistryException if it is invalid, or a reference is missing
+     */
+    public ParsedSchema parsed(Schema schema) {
+        return parser.parse(reader.state(), schema);
+    }
+}

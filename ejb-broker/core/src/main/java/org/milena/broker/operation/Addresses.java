@@ -18,6 +18,8 @@ import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.NameLimits;
 import org.milena.broker.authorizer.Resource;
+import org.milena.broker.cluster.FeatureLevel;
+import org.milena.broker.group.OffsetsTopic;
 import org.milena.broker.handler.Api;
 import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.handler.Routing;
@@ -38,6 +40,7 @@ final class Addresses implements Node {
     private final int hereId;
     private final Node here;
     private final IntFunction<Node> others;
+    private final FeatureLevel features;
 
     /**
      * @param limits which names a caller may see
@@ -45,13 +48,14 @@ final class Addresses implements Node {
      * @param others by their ids
      */
     Addresses(ApiRegistry apis, Supplier<MetadataImage> metadata, Function<Caller, NameLimits> limits, int hereId, Node here,
-              IntFunction<Node> others) {
+              IntFunction<Node> others, FeatureLevel features) {
         this.apis = apis;
         this.metadata = metadata;
         this.limits = limits;
         this.hereId = hereId;
         this.here = here;
         this.others = others;
+        this.features = features;
     }
 
     MetadataImage image() {
@@ -61,6 +65,11 @@ final class Addresses implements Node {
     /** The names of all topics that the caller may see. */
     Stream<String> topics(Caller caller) {
         return image().topicsByName().keySet().stream().filter(limits(caller).topics());
+    }
+
+    /** If false, no share group exists, and a coordinator may be of a release that does not know their requests. */
+    boolean mayHaveShareGroups() {
+        return image().topic(OffsetsTopic.NAME) != null && features.olderBrokers().isEmpty();
     }
 
     /** Which names the caller may see. */
@@ -82,7 +91,8 @@ final class Addresses implements Node {
         if (routing instanceof Routing.Coordinator<ApiMessage> coordinator && coordinator.key().apply(request) != null) {
             List<Resource> affected = api.access().affectedOwners().apply(request);
             return coordinator(caller, coordinator.type(), coordinator.key().apply(request))
-                    .thenCompose(broker -> new TopicLimitGuard(broker, here, limits(caller), affected).ask(caller, request, response));
+                    .thenCompose(broker -> new TopicLimitGuard(broker, here, limits(caller), affected, mayHaveShareGroups())
+                            .ask(caller, request, response));
         }
         return here.ask(caller, request, response); // this broker forwards what only the controller can serve
     }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Several answers for one operation. */
@@ -17,6 +18,11 @@ final class Answers {
         List<CompletableFuture<R>> answers = asked.stream().map(question).toList();
         return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
                 .thenApply(done -> answers.stream().map(CompletableFuture::join).toList());
+    }
+
+    /** Both lists in one; fails if either fails. */
+    static <R> CompletableFuture<List<R>> concat(CompletableFuture<List<R>> first, CompletableFuture<List<R>> second) {
+        return first.thenCombine(second, (head, tail) -> tail.isEmpty() ? head : Stream.concat(head.stream(), tail.stream()).toList());
     }
 
     /** The answer; or another one, if it is an error of this kind. */

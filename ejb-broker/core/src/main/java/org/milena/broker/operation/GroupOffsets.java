@@ -3,13 +3,16 @@ package org.milena.broker.operation;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
 import org.apache.kafka.common.message.OffsetFetchResponseData;
@@ -28,6 +31,7 @@ import org.milena.broker.group.OffsetReset;
 import org.milena.broker.handler.group.OffsetResetMessages;
 import org.milena.broker.handler.offsets.BacklogMessages;
 import org.milena.broker.handler.offsets.BacklogMessages.Backlog;
+import org.milena.broker.operation.ShareGroupMessages.StartOffset;
 import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.StructMessage;
 
@@ -49,34 +53,59 @@ final class GroupOffsets {
         this.times = new OffsetsByTime(addresses);
     }
 
+    CompletableFuture<Boolean> isShareGroup(String group) {
+        return group == null || !addresses.mayHaveShareGroups() ? CompletableFuture.completedFuture(false)
+                : coordinators.ask(coordinator -> ShareGroupMessages.isShareGroup(coordinator, group));
+    }
+
     CompletionStage<List<Progress>> progress(Caller caller, String group) {
-        return Failures.told("The lag of group " + group + " can't be read", () -> committed(caller, group).thenCompose(offsets ->
-                backlogs.of(caller, offsets).thenApply(found -> offsets.entrySet().stream()
-                        .map(offset -> progress(offset.getKey(), offset.getValue(), found.get(offset.getKey())))
+        return Failures.told("The lag of group " + group + " can't be read", () -> positions(caller, group).thenCompose(positions ->
+                backlogs.of(caller, offsets(positions)).thenApply(found -> positions.entrySet().stream()
+                        .map(position -> progress(position.getKey(), position.getValue(), found.get(position.getKey())))
                         .sorted(Comparator.comparing(Progress::topic).thenComparing(Progress::partition)).toList())));
     }
 
     /** @param backlog null when nothing is known of the partition */
-    private static Progress progress(TopicPartition partition, long offset, Backlog backlog) {
+    private static Progress progress(TopicPartition partition, StartOffset position, Backlog backlog) {
+        long offset = position.offset();
         if (backlog == null) {
             return new Progress(partition.topic(), partition.partition(), offset, UNKNOWN, UNKNOWN, null);
         }
         if (backlog.isConsumed(offset)) {
             return new Progress(partition.topic(), partition.partition(), offset, backlog.start(), backlog.end(), Duration.ZERO);
         }
+        long finished = position.lag() < 0 ? 0 : Math.max(0, backlog.end() - Math.max(backlog.start(), offset) - position.lag());
         return new Progress(partition.topic(), partition.partition(), offset, backlog.start(), backlog.end(),
-                backlog.ageMs() == BacklogMessages.UNKNOWN ? null : Duration.ofMillis(Math.max(1, backlog.ageMs())), offset >= backlog.stable());
+                backlog.ageMs() == BacklogMessages.UNKNOWN ? null : Duration.ofMillis(Math.max(1, backlog.ageMs())), offset >= backlog.stable(),
+                finished);
     }
 
     private CompletableFuture<Map<TopicPartition, Long>> committed(Caller caller, String group) {
+        return positions(caller, group).thenApply(GroupOffsets::offsets);
+    }
+
+    private static Map<TopicPartition, Long> offsets(Map<TopicPartition, StartOffset> positions) {
+        return positions.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, position -> position.getValue().offset()));
+    }
+
+    /** The committed offsets of a consumer group, or the start offsets of a share group. A group that has the former needs only one request. */
+    private CompletableFuture<Map<TopicPartition, StartOffset>> positions(Caller caller, String group) {
+        return Answers.orElse(consumerOffsets(caller, group), GroupIdNotFoundException.class, () -> CompletableFuture.completedFuture(Map.of()))
+                .thenCompose(offsets -> !offsets.isEmpty() ? CompletableFuture.completedFuture(offsets) : isShareGroup(group).thenCompose(isShare ->
+                        isShare ? coordinators.ask(coordinator -> ShareGroupMessages.startOffsets(coordinator, caller, group))
+                                : CompletableFuture.completedFuture(offsets)));
+    }
+
+    private CompletableFuture<Map<TopicPartition, StartOffset>> consumerOffsets(Caller caller, String group) {
         OffsetFetchRequestData request = new OffsetFetchRequestData()
                 .setGroups(List.of(new OffsetFetchRequestGroup().setGroupId(group).setTopics(null)));
         return coordinators.ask(coordinator -> coordinator.ask(caller, request, OffsetFetchResponseData.class).thenApply(response -> {
             OffsetFetchResponseGroup found = response.groups().get(0);
             Failures.check(found.errorCode(), null);
-            Map<TopicPartition, Long> offsets = new HashMap<>();
+            Map<TopicPartition, StartOffset> offsets = new HashMap<>();
             found.topics().forEach(topic -> topic.partitions().stream().filter(partition -> partition.committedOffset() >= 0).forEach(partition ->
-                    offsets.put(new TopicPartition(topic.name(), partition.partitionIndex()), partition.committedOffset())));
+                    offsets.put(new TopicPartition(topic.name(), partition.partitionIndex()),
+                            new StartOffset(partition.committedOffset(), UNKNOWN))));
             return offsets;
         }));
     }
@@ -151,14 +180,32 @@ final class GroupOffsets {
 
     /** A group that is set beside the log would go on wherever its clients' {@code auto.offset.reset} says. */
     CompletionStage<Integer> set(Caller caller, String group, List<NewOffset> offsets, Members members) {
-        return Failures.told("The offsets of group " + group + " can't be reset", () -> {
-            Map<TopicPartition, Long> ends = new HashMap<>();
-            offsets.forEach(offset -> ends.put(new TopicPartition(offset.topic(), offset.partition()), BacklogMessages.NO_OFFSET));
-            return backlogs.of(caller, ends).thenCompose(found -> {
-                offsets.forEach(offset -> ensureWithin(offset, found.get(new TopicPartition(offset.topic(), offset.partition()))));
-                return reset(caller, group, offsets, members);
-            });
-        });
+        return Failures.told("The offsets of group " + group + " can't be reset", () -> ensureWithin(caller, offsets)
+                .thenCompose(checked -> members == Members.NEW_GROUP ? CompletableFuture.completedFuture(false) : isShareGroup(group))
+                .thenCompose(isShare -> isShare ? resetShareGroup(caller, group, offsets).thenApply(done -> 0)
+                        : reset(caller, group, offsets, members)));
+    }
+
+    CompletableFuture<Void> ensureWithin(Caller caller, List<NewOffset> offsets) {
+        Map<TopicPartition, Long> ends = new HashMap<>();
+        offsets.forEach(offset -> ends.put(new TopicPartition(offset.topic(), offset.partition()), BacklogMessages.NO_OFFSET));
+        return backlogs.of(caller, ends).thenAccept(found ->
+                offsets.forEach(offset -> ensureWithin(offset, found.get(new TopicPartition(offset.topic(), offset.partition())))));
+    }
+
+    /** AlterShareGroupOffsets applies the valid partitions of a request, so all are checked first: a reset covers all of them or none. */
+    CompletableFuture<Void> resetShareGroup(Caller caller, String group, List<NewOffset> offsets) {
+        if (offsets.isEmpty()) {
+            throw Errors.INVALID_REQUEST.exception("No partition was given");
+        }
+        Set<TopicPartition> seen = new HashSet<>();
+        for (NewOffset offset : offsets) {
+            TopicPartition partition = existing(new PartitionName(offset.topic(), offset.partition()));
+            if (offset.offset() < 0 || !seen.add(partition)) {
+                throw Errors.INVALID_REQUEST.exception("Partition " + partition + " needs exactly one offset, of 0 or more");
+            }
+        }
+        return coordinators.ask(coordinator -> ShareGroupMessages.alterOffsets(coordinator, caller, group, offsets));
     }
 
     /** What makes no sense at all is left for the coordinator to refuse. */

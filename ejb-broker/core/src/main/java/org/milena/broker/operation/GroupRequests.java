@@ -84,9 +84,13 @@ final class GroupRequests implements GroupOperations {
     /** A coordinator doesn't say of which kind a group is that it doesn't find under the first. */
     @Override
     public CompletionStage<GroupDescription> describe(Caller caller, String group) {
-        return Failures.told("Group " + group + " can't be described", () -> coordinators.ask(coordinator ->
-                Answers.orElse(describeConsumer(coordinator, caller, group), GroupIdNotFoundException.class,
-                        () -> describeClassic(coordinator, caller, group))));
+        return Failures.told("Group " + group + " can't be described", () -> description(caller, group));
+    }
+
+    CompletableFuture<GroupDescription> description(Caller caller, String group) {
+        return coordinators.ask(coordinator -> Answers.orElse(describeConsumer(coordinator, caller, group), GroupIdNotFoundException.class,
+                () -> offsets.isShareGroup(group).thenCompose(isShare -> isShare ? ShareGroupMessages.describe(coordinator, caller, group)
+                        : describeClassic(coordinator, caller, group))));
     }
 
     private static CompletableFuture<GroupDescription> describeConsumer(Node coordinator, Caller caller, String group) {
@@ -166,11 +170,12 @@ final class GroupRequests implements GroupOperations {
                     .map(partition -> new OffsetDeleteRequestPartition().setPartitionIndex(partition.index())).toList());
             OffsetDeleteRequestData request = new OffsetDeleteRequestData().setGroupId(group);
             request.topics().add(all);
-            return coordinators.ask(coordinator -> coordinator.ask(caller, request, OffsetDeleteResponseData.class)
-                    .thenAccept(response -> {
+            return offsets.isShareGroup(group).thenCompose(isShare -> coordinators.ask(coordinator -> isShare
+                    ? ShareGroupMessages.deleteOffsets(coordinator, caller, group, topic)
+                    : coordinator.ask(caller, request, OffsetDeleteResponseData.class).thenAccept(response -> {
                         Failures.check(response.errorCode(), null);
                         response.topics().forEach(each -> each.partitions().forEach(partition -> Failures.check(partition.errorCode(), null)));
-                    }));
+                    })));
         });
     }
 

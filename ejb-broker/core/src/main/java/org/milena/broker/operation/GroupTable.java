@@ -7,8 +7,10 @@ import java.util.Map;
 import java.util.Set;
 import org.milena.broker.api.operation.GroupOperations.GroupOverview;
 import org.milena.broker.api.operation.GroupQuery;
+import org.milena.broker.api.operation.GroupQuery.Kind;
 import org.milena.broker.api.operation.NameLimits;
 import org.milena.broker.api.operation.Page;
+import org.milena.broker.group.Group;
 import org.milena.broker.group.GroupLag;
 
 /** Sorts, searches and pages groups with their lag. */
@@ -32,6 +34,7 @@ final class GroupTable {
         List<GroupOverview> found = groups.stream()
                 .filter(group -> search.isEmpty() || group.groupId().toLowerCase(Locale.ROOT).contains(search))
                 .filter(group -> query.state().isEmpty() || isInState(group, query.state()))
+                .filter(group -> query.kind() == Kind.ALL || (query.kind() == Kind.SHARE) == (group.type() == Group.Type.SHARE))
                 .filter(group -> limits.groups().test(group.groupId()))
                 .map(group -> overview(group, limits))
                 .sorted((query.descending() ? order.reversed() : order).thenComparing(byName)).toList();

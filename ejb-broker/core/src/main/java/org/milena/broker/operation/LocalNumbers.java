@@ -4,11 +4,20 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.milena.broker.api.operation.BrokerOperations.CacheUse;
 import org.milena.broker.api.security.QuotaOperations.ThrottledClient;
+import org.milena.broker.cluster.FeatureLevel;
 import org.milena.broker.cluster.Membership.Seen;
 import org.milena.broker.group.GroupCoordinator;
 import org.milena.broker.replication.ReplicaManager;
+import org.milena.broker.share.SharePartitionStatistics;
 
 /** Where the numbers in lists come from: this broker's partitions and groups, the members that it sees, its segment cache and quotas. */
 public record LocalNumbers(ReplicaManager replicas, GroupCoordinator groups, TopicRates rates, Supplier<List<Seen>> members,
-                           Supplier<CacheUse> cache, Supplier<List<ThrottledClient>> throttled) {
+                           Supplier<CacheUse> cache, Supplier<List<ThrottledClient>> throttled,
+                           Supplier<List<SharePartitionStatistics>> sharePartitions, FeatureLevel features) {
+
+    /** For a broker that serves no share consumers. */
+    public LocalNumbers(ReplicaManager replicas, GroupCoordinator groups, TopicRates rates, Supplier<List<Seen>> members, Supplier<CacheUse> cache,
+                        Supplier<List<ThrottledClient>> throttled) {
+        this(replicas, groups, rates, members, cache, throttled, List::of, List::of);
+    }
 }

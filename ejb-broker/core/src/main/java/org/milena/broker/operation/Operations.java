@@ -10,6 +10,7 @@ import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.GroupOperations;
 import org.milena.broker.api.operation.NameLimits;
 import org.milena.broker.api.operation.RecordOperations;
+import org.milena.broker.api.operation.ShareGroupOperations;
 import org.milena.broker.api.operation.TopicOperations;
 import org.milena.broker.api.operation.TransactionOperations;
 import org.milena.broker.api.security.AclOperations;
@@ -35,6 +36,8 @@ public final class Operations implements AutoCloseable {
     private final BrokerOperations brokers;
     private final TransactionOperations transactions;
     private final GroupOperations groups;
+    private final ShareStatistics shareStatistics;
+    private final ShareGroupOperations shareGroups;
     private final RecordOperations records;
     private final AclAuthorizer authorizer;
     private final AclOperations acls;
@@ -60,20 +63,25 @@ public final class Operations implements AutoCloseable {
                       AclAuthorizer authorizer) {
         this.nodeId = config.get().nodeId();
         this.here = new LocalNode(registry, loops, answers, timer);
-        Addresses addresses = new Addresses(registry, metadata, limits, nodeId, here, id -> new OtherNode(id, here, peers));
+        Addresses addresses = new Addresses(registry, metadata, limits, nodeId, here, id -> new OtherNode(id, here, peers), numbers.features());
         this.numbers = numbers;
         this.answers = answers;
         ClusterNumbers others = new ClusterNumbers(metadata, nodeId, peers, answers, here::pause);
-        this.readers = new TopicReaders(numbers.groups(), numbers.replicas(), answers, here::pause, clock, others);
+        CoordinatedShareGroups coordinatedShares = new CoordinatedShareGroups(numbers.groups(), answers, here::pause);
+        this.readers = new TopicReaders(numbers.groups(), coordinatedShares, numbers.replicas(), answers, here::pause, clock, others);
         Overviews overviews = new Overviews(metadata, numbers, readers);
         this.topics = new TopicRequests(addresses, overviews, config);
         this.brokers = new BrokerRequests(addresses, new MemberRequests(addresses, nodeId, numbers, others),
                 new ReplicationReport(addresses, config, numbers, others));
         Coordinators coordinators = new Coordinators(addresses, here::pause);
         this.transactions = new TransactionRequests(addresses, coordinators);
-        this.lagSampler = new LagSampler(() -> numbers.groups().activity(), new Backlogs(addresses)::available, answers, clock);
+        this.lagSampler = new LagSampler(() -> Answers.concat(numbers.groups().activity(), coordinatedShares.activity()),
+                new Backlogs(addresses)::available, answers, clock);
         this.lagHistories = new LagHistories(lagSampler, others);
-        this.groups = new GroupRequests(addresses, coordinators, overviews, lagHistories);
+        GroupRequests groupRequests = new GroupRequests(addresses, coordinators, overviews, lagHistories);
+        this.groups = groupRequests;
+        this.shareStatistics = new ShareStatistics(numbers.sharePartitions(), coordinatedShares, others);
+        this.shareGroups = new ShareGroupRequests(addresses, coordinators, groupRequests, shareStatistics);
         this.quotas = new QuotaRequests(addresses, numbers.throttled(), others);
         this.records = new RecordRequests(addresses, clock);
         this.authorizer = authorizer;
@@ -94,6 +102,7 @@ public final class Operations implements AutoCloseable {
                 CompletableFuture.supplyAsync(() -> StalledMessages.response(StalledMessages.local(numbers.replicas())), answers)));
         registry.register(api(PrivateApiKey.DESCRIBE_LAG_HISTORY, request ->
                 CompletableFuture.supplyAsync(() -> lagHistories.respond(request), answers)));
+        registry.register(api(PrivateApiKey.SHARE_GROUP_STATISTICS, request -> shareStatistics.respond(request)));
     }
 
     private static Api<StructMessage, StructMessage> api(PrivateApiKey key, Supplier<CompletableFuture<Struct>> response) {
@@ -137,6 +146,10 @@ public final class Operations implements AutoCloseable {
 
     public GroupOperations groups() {
         return groups;
+    }
+
+    public ShareGroupOperations shareGroups() {
+        return shareGroups;
     }
 
     public TransactionOperations transactions() {

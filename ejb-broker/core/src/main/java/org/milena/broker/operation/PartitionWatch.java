@@ -66,7 +66,7 @@ final class PartitionWatch {
         } else if (group.absentMs() <= ACTIVE_MS && waited++ == 0) {
             waitingSinceMs = nowMs;
         }
-        return ends.equals(probedEnds) && probe.isConsumed(offset) ? 0 : lag(ends);
+        return ends.equals(probedEnds) && probe.isConsumed(offset) ? 0 : Math.max(0, lag(ends) - commit.finished());
     }
 
     private long lag(Backlog ends) {

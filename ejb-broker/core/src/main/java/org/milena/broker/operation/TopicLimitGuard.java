@@ -3,6 +3,7 @@ package org.milena.broker.operation;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.DescribeTransactionsRequestData;
 import org.apache.kafka.common.message.DescribeTransactionsResponseData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
@@ -24,8 +25,9 @@ import org.milena.broker.group.OffsetsTopic;
  *
  * @param here     this broker, which records a refusal in the audit
  * @param affected the groups or the transactional id whose topics the request affects
+ * @param shares   whether a group may be a share group
  */
-record TopicLimitGuard(Node coordinator, Node here, NameLimits limits, List<Resource> affected) implements Node {
+record TopicLimitGuard(Node coordinator, Node here, NameLimits limits, List<Resource> affected, boolean shares) implements Node {
 
     /** Responses to the user omit the forbidden topics, so the lookup runs as the server. */
     private static final Caller SERVER = new Caller("(server)", Caller.Origin.APPLICATION, null);
@@ -46,8 +48,19 @@ record TopicLimitGuard(Node coordinator, Node here, NameLimits limits, List<Reso
     }
 
     private CompletableFuture<List<String>> topicsOfGroups(List<String> groups) {
+        return Answers.ofAll(groups, group -> !shares ? topicsOfConsumerGroup(group) : ShareGroupMessages.isShareGroup(coordinator, group)
+                .thenCompose(isShare -> isShare ? topicsOfShareGroup(group) : topicsOfConsumerGroup(group)))
+                .thenApply(topics -> topics.stream().flatMap(List::stream).toList());
+    }
+
+    private CompletableFuture<List<String>> topicsOfShareGroup(String group) {
+        return ShareGroupMessages.startOffsets(coordinator, SERVER, group)
+                .thenApply(offsets -> offsets.keySet().stream().map(TopicPartition::topic).toList());
+    }
+
+    private CompletableFuture<List<String>> topicsOfConsumerGroup(String groupId) {
         OffsetFetchRequestData request = new OffsetFetchRequestData()
-                .setGroups(groups.stream().map(group -> new OffsetFetchRequestGroup().setGroupId(group).setTopics(null)).toList());
+                .setGroups(List.of(new OffsetFetchRequestGroup().setGroupId(groupId).setTopics(null)));
         return coordinator.ask(SERVER, request, OffsetFetchResponseData.class).thenApply(response -> {
             response.groups().forEach(group -> Failures.check(group.errorCode(), null));
             return response.groups().stream().flatMap(group -> group.topics().stream()).map(topic -> topic.name()).toList();

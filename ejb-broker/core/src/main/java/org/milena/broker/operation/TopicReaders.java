@@ -66,6 +66,7 @@ final class TopicReaders {
     }
 
     private final GroupCoordinator groups;
+    private final CoordinatedShareGroups shareGroups;
     private final ReplicaManager replicas;
     private final Executor threads;
     private final LongFunction<CompletableFuture<Void>> pauses;
@@ -79,9 +80,10 @@ final class TopicReaders {
      * @param pauses  by their length in milliseconds
      * @param cluster the other brokers
      */
-    TopicReaders(GroupCoordinator groups, ReplicaManager replicas, Executor threads, LongFunction<CompletableFuture<Void>> pauses,
-                 BrokerClock clock, ClusterNumbers cluster) {
+    TopicReaders(GroupCoordinator groups, CoordinatedShareGroups shareGroups, ReplicaManager replicas, Executor threads,
+                 LongFunction<CompletableFuture<Void>> pauses, BrokerClock clock, ClusterNumbers cluster) {
         this.groups = groups;
+        this.shareGroups = shareGroups;
         this.replicas = replicas;
         this.threads = threads;
         this.pauses = pauses;
@@ -108,8 +110,8 @@ final class TopicReaders {
     }
 
     private CompletableFuture<Own> makeOwn() {
-        return cluster.topics().thenCompose(others -> lags((partition, topicId) -> readable(partition, topicId, others))
-                .thenApply(found -> new Own(found, others)));
+        return cluster.topics().thenCompose(others -> Answers.concat(lags((partition, topicId) -> readable(partition, topicId, others)),
+                shareGroups.lags(partition -> readable(partition, Uuid.ZERO_UUID, others))).thenApply(found -> new Own(found, others)));
     }
 
     private CompletableFuture<List<GroupLag>> lags(BiFunction<TopicPartition, Uuid, Readable> readable) {

@@ -2,6 +2,7 @@ package org.milena.broker.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.common.message.ListGroupsResponseData;
@@ -33,7 +34,7 @@ class LoadingCoordinatorsTest extends OperationsFixture {
                 return response.isInstance(refusal) && refusals.getAndDecrement() > 0 ? CompletableFuture.completedFuture(response.cast(refusal))
                         : real.ask(caller, request, response);
             }
-        }, null);
+        }, null, List::of);
     }
 
     private static Coordinators coordinators(Addresses addresses) {

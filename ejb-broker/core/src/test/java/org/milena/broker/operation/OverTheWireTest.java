@@ -85,7 +85,7 @@ class OverTheWireTest extends OperationsFixture {
     void operationsNeedNoSharedMemory() throws Exception {
         int id = broker.broker().config().get().nodeId();
         Addresses addresses = new Addresses(broker.broker().apis(), broker.broker().metadata()::image, caller -> NameLimits.NONE, id,
-                new RemoteNode(broker.broker().apis(), broker.broker().inVmAccess().apply(id, () -> { })), null);
+                new RemoteNode(broker.broker().apis(), broker.broker().inVmAccess().apply(id, () -> { })), null, List::of);
         Coordinators coordinators = new Coordinators(addresses,
                 pause -> CompletableFuture.runAsync(() -> { }, CompletableFuture.delayedExecutor(pause, java.util.concurrent.TimeUnit.MILLISECONDS)));
         TopicOperations topics = new TopicRequests(addresses, null, null);

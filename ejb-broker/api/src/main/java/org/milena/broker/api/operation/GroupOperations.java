@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Administrative operations on consumer groups and their committed offsets. */
+/**
+ * Administrative operations on groups and their committed offsets. For a {@linkplain ShareGroupOperations share group}, the start offset of a
+ * partition takes the place of the committed offset, except in {@link #committedOffsets} and {@link #commitOffsets}.
+ */
 public interface GroupOperations {
 
     /** Requests all groups from the group coordinators and returns one page of them. */
@@ -38,6 +41,9 @@ public interface GroupOperations {
      * {@code NON_EMPTY_GROUP} as described in {@link Members}, with {@code INVALID_REQUEST} if {@link Members#NEW_GROUP} is given and the
      * group exists, and with {@code OFFSET_OUT_OF_RANGE} if an offset is outside the range of its partition.
      *
+     * <p>A share group must be empty, also with {@link Members#REJOIN}. The reset discards the delivery state of the given partitions, so every
+     * record from the new offset on is delivered again.
+     *
      * @return the number of members that were removed
      */
     CompletionStage<Integer> setOffsets(Caller caller, String group, List<NewOffset> offsets, Members members);
@@ -67,7 +73,7 @@ public interface GroupOperations {
     /**
      * A listing of a group.
      *
-     * @param type the group protocol, {@code classic} or {@code consumer}
+     * @param type the group protocol, {@code classic}, {@code consumer} or {@code share}
      * @param state Kafka's name of the group state, such as {@code Stable} or {@code Empty}
      */
     record Group(String name, String type, String state) {
@@ -139,8 +145,14 @@ public interface GroupOperations {
      * @param end the log end offset; -1 if currently unavailable
      * @param age the age of the oldest unconsumed record; zero if there is no lag, null if unknown
      * @param held whether an open transaction blocks that record for {@code read_committed} consumers
+     * @param finished how many records after the offset do not count as lag, because a share group has already finished them
      */
-    record Progress(String topic, int partition, long offset, long start, long end, Duration age, boolean held) {
+    record Progress(String topic, int partition, long offset, long start, long end, Duration age, boolean held, long finished) {
+
+        /** Creates the position of a consumer group. */
+        public Progress(String topic, int partition, long offset, long start, long end, Duration age, boolean held) {
+            this(topic, partition, offset, start, end, age, held, 0);
+        }
 
         /** Creates a position that no open transaction blocks. */
         public Progress(String topic, int partition, long offset, long start, long end, Duration age) {
@@ -152,7 +164,7 @@ public interface GroupOperations {
          * tools, it is 0 if only transaction markers and aborted records remain.
          */
         public long lag() {
-            return end < 0 ? -1 : Duration.ZERO.equals(age) ? 0 : Math.max(0, end - Math.max(start, offset));
+            return end < 0 ? -1 : Duration.ZERO.equals(age) ? 0 : Math.max(0, end - Math.max(start, offset) - finished);
         }
     }
 

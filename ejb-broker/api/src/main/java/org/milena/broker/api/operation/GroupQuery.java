@@ -8,8 +8,12 @@ import java.util.Objects;
  * @param part the search text and the page range
  * @param state Kafka's name of the group state to filter by; "" for all states
  * @param descending whether to sort in descending order
+ * @param kind the kind of groups to list
  */
-public record GroupQuery(ListQuery part, String state, Order order, boolean descending) {
+public record GroupQuery(ListQuery part, String state, Order order, boolean descending, Kind kind) {
+
+    /** Consumer groups of either protocol, share groups, or both. */
+    public enum Kind { ALL, CONSUMER, SHARE }
 
     /** The sort keys for groups. */
     public enum Order { NAME, STATE, MEMBERS, TOPICS, LAG }
@@ -18,5 +22,11 @@ public record GroupQuery(ListQuery part, String state, Order order, boolean desc
         Objects.requireNonNull(part, "part");
         Objects.requireNonNull(state, "state");
         Objects.requireNonNull(order, "order");
+        Objects.requireNonNull(kind, "kind");
+    }
+
+    /** Selects groups of all kinds. */
+    public GroupQuery(ListQuery part, String state, Order order, boolean descending) {
+        this(part, state, order, descending, Kind.ALL);
     }
 }

@@ -1,0 +1,114 @@
+package org.milena.broker.api.operation;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import org.milena.broker.api.operation.GroupOperations.NewOffset;
+
+/**
+ * The administrative operations that only share groups have. {@link GroupOperations} lists, describes, resets and deletes share groups as it does
+ * consumer groups, with the start offset of a partition in place of the committed offset.
+ */
+public interface ShareGroupOperations {
+
+    /** The type of a share group in {@link GroupOperations.Group#type}. */
+    String TYPE = "share";
+
+    /** The group config that names the dead-letter topic. */
+    String DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
+
+    /**
+     * Creates a share group without members, with the given start offsets. Fails with {@code INVALID_REQUEST} if a group with this id exists, and
+     * with {@code OFFSET_OUT_OF_RANGE} if an offset is outside the range of its partition.
+     */
+    CompletionStage<Void> create(Caller caller, String group, List<NewOffset> offsets);
+
+    /** Returns one status for each group, in the same order. It is empty for a group that is unknown, or that the caller may not see. */
+    CompletionStage<List<Status>> status(Caller caller, List<String> groups);
+
+    /** Returns the acknowledgements that are part of a producer's current transaction, in the groups and topics that the caller may see. */
+    CompletionStage<List<PendingAcknowledgement>> pendingAcknowledgements(Caller caller, long producerId);
+
+    /** Returns the topics that are configured as the dead-letter topic of a group, where the caller may see both. */
+    CompletionStage<Set<String>> deadLetterTopics(Caller caller);
+
+    /** Describes the group configs that apply to share groups, sorted by name. The group need not exist. */
+    CompletionStage<List<Setting>> settings(Caller caller, String group);
+
+    /** Alters group configs, all or none. A null value resets a config to its default. */
+    CompletionStage<Void> alterSettings(Caller caller, String group, Map<String, String> changes);
+
+    /** Fails as {@link #alterSettings} would, and changes nothing. */
+    CompletionStage<Void> validateSettings(Caller caller, String group, Map<String, String> changes);
+
+    /**
+     * What the brokers report about the records that a share group is processing. Both lists are sorted by topic and partition.
+     *
+     * @param partitions omits a partition whose leader has not served the group yet, or has not responded within a second
+     */
+    record Status(String group, List<PartitionDeliveries> partitions, List<PendingAcknowledgement> pending) {
+
+        public Status {
+            partitions = List.copyOf(partitions);
+            pending = List.copyOf(pending);
+        }
+
+        /** The sum over all partitions. */
+        public Deliveries total() {
+            return partitions.stream().map(PartitionDeliveries::deliveries).reduce(Deliveries.NONE, Deliveries::plus);
+        }
+    }
+
+    /**
+     * The deliveries of a group in one partition.
+     *
+     * @param lockLimit the group's {@code share.partition.max.record.locks}
+     */
+    record PartitionDeliveries(String topic, int partition, int lockLimit, Deliveries deliveries) {
+
+        /** Whether the partition hands out no new records until some are acknowledged. */
+        public boolean atLockLimit() {
+            return deliveries.inFlight() >= lockLimit;
+        }
+    }
+
+    /**
+     * Numbers of records. The first four describe the present. The others are counted by a partition's leader, and restart at zero when the
+     * leader changes or the group's offsets are reset.
+     *
+     * @param acquired           locked by a member
+     * @param inTransaction      acknowledged in a transaction that has not ended
+     * @param awaitingRedelivery delivered before, and available again
+     * @param awaitingDeadLetter not yet written to the dead-letter topic
+     * @param redeliveries       deliveries other than the first of a record
+     * @param exhausted          archived because they reached the delivery count limit
+     * @param deadLetters        written to the dead-letter topic
+     */
+    record Deliveries(long acquired, long inTransaction, long awaitingRedelivery, long awaitingDeadLetter, long accepted, long released,
+                      long rejected, long lockTimeouts, long redeliveries, long exhausted, long deadLetters) {
+
+        public static final Deliveries NONE = new Deliveries(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+
+        /** The records that are locked by a member or a transaction. */
+        public long inFlight() {
+            return acquired + inTransaction;
+        }
+
+        public Deliveries plus(Deliveries other) {
+            return new Deliveries(acquired + other.acquired, inTransaction + other.inTransaction, awaitingRedelivery + other.awaitingRedelivery,
+                    awaitingDeadLetter + other.awaitingDeadLetter, accepted + other.accepted, released + other.released, rejected + other.rejected,
+                    lockTimeouts + other.lockTimeouts, redeliveries + other.redeliveries, exhausted + other.exhausted,
+                    deadLetters + other.deadLetters);
+        }
+    }
+
+    /**
+     * The records of one partition that a transaction has acknowledged. They stay locked until the transaction ends.
+     *
+     * @param lastOffset inclusive
+     * @param records    less than the size of the range if the transaction has not acknowledged all offsets in it
+     */
+    record PendingAcknowledgement(String group, String topic, int partition, long producerId, long firstOffset, long lastOffset, long records) {
+    }
+}

@@ -1,0 +1,88 @@
+package org.milena.broker.operation;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
+import org.apache.kafka.common.protocol.Errors;
+import org.milena.broker.api.operation.Caller;
+import org.milena.broker.api.operation.GroupOperations;
+import org.milena.broker.api.operation.GroupOperations.NewOffset;
+import org.milena.broker.api.operation.NameLimits;
+import org.milena.broker.api.operation.Setting;
+import org.milena.broker.api.operation.ShareGroupOperations;
+import org.milena.broker.config.ShareKeys;
+
+/** The operations that only share groups have. See {@link GroupOperations} for those that all groups have. */
+final class ShareGroupRequests implements ShareGroupOperations {
+
+    private final Addresses addresses;
+    private final GroupRequests groups;
+    private final GroupOffsets offsets;
+    private final ShareStatistics statistics;
+
+    ShareGroupRequests(Addresses addresses, Coordinators coordinators, GroupRequests groups, ShareStatistics statistics) {
+        this.addresses = addresses;
+        this.groups = groups;
+        this.offsets = new GroupOffsets(addresses, coordinators);
+        this.statistics = statistics;
+    }
+
+    /** AlterShareGroupOffsets would reset an existing group, so the group is looked up first. */
+    @Override
+    public CompletionStage<Void> create(Caller caller, String group, List<NewOffset> startOffsets) {
+        return Failures.told("Share group " + group + " can't be created", () -> {
+            CompletableFuture<Void> absent = groups.description(caller, group).thenAccept(existing -> {
+                throw Errors.INVALID_REQUEST.exception("Group " + group + " already exists");
+            });
+            return Answers.orElse(absent, GroupIdNotFoundException.class, () ->
+                    offsets.ensureWithin(caller, startOffsets).thenCompose(checked -> offsets.resetShareGroup(caller, group, startOffsets)));
+        });
+    }
+
+    @Override
+    public CompletionStage<List<Status>> status(Caller caller, List<String> names) {
+        return Failures.told("The status of the share groups can't be read", () -> statistics.status(names, addresses.limits(caller)));
+    }
+
+    @Override
+    public CompletionStage<List<PendingAcknowledgement>> pendingAcknowledgements(Caller caller, long producerId) {
+        return Failures.told("The pending acknowledgements can't be read", () -> statistics.pending(producerId, addresses.limits(caller)));
+    }
+
+    @Override
+    public CompletionStage<Set<String>> deadLetterTopics(Caller caller) {
+        NameLimits limits = addresses.limits(caller);
+        Set<String> topics = new TreeSet<>();
+        addresses.image().groupConfigs().forEach((group, configs) -> {
+            String topic = configs.getOrDefault(DEAD_LETTER_TOPIC, "");
+            if (!topic.isEmpty() && limits.groups().test(group) && limits.topics().test(topic)) {
+                topics.add(topic);
+            }
+        });
+        return CompletableFuture.completedStage(topics);
+    }
+
+    @Override
+    public CompletionStage<List<Setting>> settings(Caller caller, String group) {
+        return Failures.told("The configs of group " + group + " can't be read", () ->
+                SettingRequests.describe(addresses, caller, ConfigResource.Type.GROUP, group)
+                        .thenApply(all -> all.stream().filter(config -> ShareKeys.isGroupKey(config.name())).toList()));
+    }
+
+    @Override
+    public CompletionStage<Void> alterSettings(Caller caller, String group, Map<String, String> changes) {
+        return Failures.told("The configs of group " + group + " can't be altered",
+                () -> SettingRequests.alter(addresses, caller, ConfigResource.Type.GROUP, group, changes));
+    }
+
+    @Override
+    public CompletionStage<Void> validateSettings(Caller caller, String group, Map<String, String> changes) {
+        return Failures.told("The configs of group " + group + " can't be altered",
+                () -> SettingRequests.validate(addresses, caller, ConfigResource.Type.GROUP, group, changes));
+    }
+}

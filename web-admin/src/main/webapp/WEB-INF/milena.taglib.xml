@@ -25,7 +25,7 @@
   </tag>
   <tag><description>A search field that goes into the address: name, value, label.</description><tag-name>search</tag-name><source>tags/search.xhtml</source></tag>
   <tag><description>The state of a group, in a word: state, as Kafka names it.</description><tag-name>group-state</tag-name><source>tags/group-state.xhtml</source></tag>
-  <tag><description>The pages about one group: group, shown.</description><tag-name>group-tabs</tag-name><source>tags/group-tabs.xhtml</source></tag>
+  <tag><description>The pages about one group: group, shown, share.</description><tag-name>group-tabs</tag-name><source>tags/group-tabs.xhtml</source></tag>
   <tag><description>The fields for the target of an offset reset: label, strategies, target (a Target).</description><tag-name>offset-target</tag-name><source>tags/offset-target.xhtml</source></tag>
   <tag>
     <description>A key or value in full: name (of its element), label, part (OpenMessage.Part), none (what to say when there is none).</description>

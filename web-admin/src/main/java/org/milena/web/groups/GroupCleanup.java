@@ -9,6 +9,7 @@ import jakarta.inject.Named;
 import java.util.List;
 import java.util.Objects;
 import org.milena.broker.api.operation.GroupOperations;
+import org.milena.broker.api.operation.GroupOperations.GroupDescription;
 import org.milena.broker.api.operation.GroupOperations.Member;
 import org.milena.broker.api.operation.GroupOperations.Progress;
 import org.milena.web.login.CurrentUser;
@@ -35,6 +36,7 @@ public class GroupCleanup {
 
     private String name;
     private String confirmation;
+    private GroupKind kind;
     private List<Member> members;
     private List<String> topics;
 
@@ -45,7 +47,9 @@ public class GroupCleanup {
     }
 
     public void load() {
-        members = Answers.of(groups.describe(me.caller(), name)).members();
+        GroupDescription group = Answers.of(groups.describe(me.caller(), name));
+        kind = GroupKind.of(group.type());
+        members = group.members();
         topics = Answers.of(groups.progress(me.caller(), name)).stream().map(Progress::topic).distinct().toList();
     }
 
@@ -59,7 +63,7 @@ public class GroupCleanup {
     public void forget() {
         String topic = choice("topic:name");
         Answers.of(groups.forgetOffsets(me.caller(), name, topic));
-        notices.done(Texts.of("Groups", "forgotten", name, topic), CurrentUrl.of("group-cleanup", "name", name));
+        notices.done(getKind().text("forgotten", name, topic), CurrentUrl.of("group-cleanup", "name", name));
     }
 
     private static String choice(String field) {
@@ -70,13 +74,21 @@ public class GroupCleanup {
         if (!name.strip().equals(confirmation)) {
             throw new InputException(Texts.of("Groups", "delete.wrong", name));
         }
+        String notice = getKind().text("deleted", name);
         Answers.of(groups.delete(me.caller(), name));
-        notices.done(Texts.of("Groups", "deleted", name), CurrentUrl.of("groups"));
+        notices.done(notice, CurrentUrl.of("groups"));
     }
 
     /** Every form takes a submit, even if the group has changed so that it is no longer shown: it is then refused with the cause. */
     public boolean isSubmitting() {
         return Faces.getCurrentPhaseId() != PhaseId.RENDER_RESPONSE;
+    }
+
+    public GroupKind getKind() {
+        if (kind == null) {
+            load();
+        }
+        return kind;
     }
 
     public List<Member> getMembers() {

@@ -9,25 +9,32 @@ import java.util.Map;
 import org.milena.broker.api.operation.GroupOperations;
 import org.milena.broker.api.operation.GroupOperations.GroupOverview;
 import org.milena.broker.api.operation.GroupQuery;
+import org.milena.broker.api.operation.GroupQuery.Kind;
 import org.milena.broker.api.operation.GroupQuery.Order;
 import org.milena.broker.api.operation.ListQuery;
 import org.milena.broker.api.operation.Page;
+import org.milena.broker.api.operation.ShareGroupOperations;
+import org.milena.broker.api.operation.ShareGroupOperations.Deliveries;
 import org.milena.web.login.CurrentUser;
 import org.milena.web.page.Answers;
 import org.milena.web.page.ListParameters;
 import org.omnifaces.util.Faces;
 
-/** The list of consumer groups, filtered and sorted by the query parameters. */
+/** The list of consumer groups and share groups, filtered and sorted by the query parameters. */
 @Named
 @RequestScoped
 public class GroupList {
 
     private static final Map<String, Order> ORDERS = Map.of("name", Order.NAME, "state", Order.STATE, "members", Order.MEMBERS,
             "topics", Order.TOPICS, "lag", Order.LAG);
+    private static final Map<String, Kind> KINDS = Map.of("consumer", Kind.CONSUMER, "share", Kind.SHARE);
     private static final List<String> STATES = List.of("Stable", "Rebalancing", "Empty");
 
     @EJB
     private GroupOperations groups;
+
+    @EJB
+    private ShareGroupOperations shares;
 
     @Inject
     private CurrentUser me;
@@ -36,13 +43,26 @@ public class GroupList {
     private ListParameters asked;
 
     private Page<GroupRow> page;
+    private Map<String, Deliveries> deliveries = Map.of();
 
     public void load() {
         Order order = ORDERS.getOrDefault(asked.getColumn(), Order.NAME);
         GroupQuery query = new GroupQuery(new ListQuery(asked.getSearch(), asked.getFrom(), asked.getSize()), getState(), order,
-                asked.isDescending());
+                asked.isDescending(), KINDS.getOrDefault(getType(), Kind.ALL));
         Page<GroupOverview> found = Answers.of(groups.overview(me.caller(), query, me.limits()));
         page = Answers.of(GroupRow.of(groups, me.caller(), found));
+        deliveries = Answers.of(ShareTotals.of(shares, me.caller(), found));
+    }
+
+    /** By group id, for the share groups on this page. */
+    public Map<String, Deliveries> getDeliveries() {
+        return deliveries;
+    }
+
+    /** The type filter: {@code consumer}, {@code share}, or "" for both. */
+    public String getType() {
+        String type = Faces.getRequestParameter("type");
+        return type != null && KINDS.containsKey(type) ? type : "";
     }
 
     public Page<GroupRow> getPage() {
@@ -60,6 +80,6 @@ public class GroupList {
     }
 
     public boolean isFiltered() {
-        return !getState().isEmpty() || !asked.getSearch().isEmpty();
+        return !getState().isEmpty() || !getType().isEmpty() || !asked.getSearch().isEmpty();
     }
 }

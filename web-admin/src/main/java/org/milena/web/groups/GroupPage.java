@@ -15,12 +15,15 @@ import org.milena.broker.api.operation.GroupOperations.GroupDescription;
 import org.milena.broker.api.operation.GroupOperations.Member;
 import org.milena.broker.api.operation.GroupOperations.Progress;
 import org.milena.broker.api.operation.LagHistory;
+import org.milena.broker.api.operation.LagHistory.PendingOffset;
 import org.milena.broker.api.operation.LagHistory.Sample;
 import org.milena.broker.api.operation.LagHistory.Stall;
 import org.milena.broker.api.operation.ListQuery;
 import org.milena.broker.api.operation.OperationException;
 import org.milena.broker.api.operation.Page;
 import org.milena.broker.api.operation.RecordOperations;
+import org.milena.broker.api.operation.Setting;
+import org.milena.broker.api.operation.ShareGroupOperations;
 import org.milena.broker.api.operation.TransactionOperations;
 import org.milena.broker.api.operation.UnfinishedTransaction;
 import org.milena.broker.api.operation.UnfinishedTransaction.State;
@@ -46,7 +49,7 @@ public class GroupPage {
     private static final ListQuery OLDEST_TRANSACTIONS = new ListQuery("", 0, 200);
     private static final int MAX_HINTS = 3;
 
-    /** A committed offset that has stalled, with the links to its record and to skipping it. */
+    /** A committed offset that has stalled, with the links to its record and to skipping it. A share group cannot skip a record. */
     public record StallHint(String text, String recordUrl, String skipUrl) {
     }
 
@@ -63,6 +66,9 @@ public class GroupPage {
     @EJB
     private TransactionOperations transactions;
 
+    @EJB
+    private ShareGroupOperations shares;
+
     @Inject
     private CurrentUser me;
 
@@ -74,6 +80,7 @@ public class GroupPage {
 
     private String name;
     private GroupDescription description;
+    private ShareDetails share;
     private List<PartitionRow> all;
     private Page<PartitionRow> shown;
     private LagSummary lag;
@@ -95,10 +102,24 @@ public class GroupPage {
         lag = LagSummary.of(progress, history, Instant.now());
         chart = LineChart.of(lag.timeline().stream().mapToLong(sample -> sample.at().toEpochMilli()).toArray(),
                 value -> Format.count(Math.round(value))).line("", lag.timeline().stream().mapToDouble(Sample::lag).toArray());
-        holds = history.pending().isEmpty() && all.stream().noneMatch(PartitionRow::held) ? List.of()
-                : Hold.find(all, history.pending(), unfinishedTransactions());
+        if (getKind().isShare()) {
+            share = new ShareDetails(description, Answers.of(shares.status(me.caller(), List.of(name))).get(0), deadLetterTopic());
+        }
+        List<PendingOffset> pending = share == null ? history.pending() : share.pending();
+        holds = pending.isEmpty() && all.stream().noneMatch(PartitionRow::held) ? List.of() : Hold.find(all, pending, unfinishedTransactions());
         stalls = history.stalls().stream().filter(stall -> progress.stream().anyMatch(stall::matches)).limit(MAX_HINTS)
                 .sorted(Comparator.comparing(Stall::topic).thenComparingInt(Stall::partition)).map(this::hint).toList();
+    }
+
+    /** Null if the user may not read the group's configs. */
+    private String deadLetterTopic() {
+        try {
+            return Answers.of(shares.settings(me.caller(), name)).stream()
+                    .filter(config -> config.name().equals(ShareGroupOperations.DEAD_LETTER_TOPIC) && config.value() != null)
+                    .map(Setting::value).findFirst().orElse("");
+        } catch (OperationException denied) {
+            return null;
+        }
     }
 
     private Page<PartitionRow> page() {
@@ -119,12 +140,13 @@ public class GroupPage {
 
     private StallHint hint(Stall stall) {
         String partition = stall.topic() + "-" + stall.partition();
-        String text = Texts.of(TEXTS, description.members().isEmpty() ? "stuck.empty" : "stuck", partition, Format.count(stall.offset()),
+        String text = getKind().text(description.members().isEmpty() ? "stuck.empty" : "stuck", partition, Format.count(stall.offset()),
                 Format.duration(stall.duration().toMillis()));
         OptionalLong next = me.isReader() ? nextRecord(stall) : OptionalLong.empty();
         String recordUrl = next.isEmpty() ? null : CurrentUrl.of("messages", "topic", stall.topic(), "partition", String.valueOf(stall.partition()),
                 "from", "offset", "offset", String.valueOf(next.getAsLong()), "show", stall.partition() + ":" + next.getAsLong());
-        return new StallHint(text, recordUrl, CurrentUrl.of("group-offsets", "name", name, "choose", partition, "to", Target.SKIP));
+        return new StallHint(text, recordUrl,
+                getKind().isShare() ? null : CurrentUrl.of("group-offsets", "name", name, "choose", partition, "to", Target.SKIP));
     }
 
     /** Empty also if an ACL denies the user the topic's records. */
@@ -145,7 +167,7 @@ public class GroupPage {
             UnfinishedTransaction transaction = hold.transaction();
             String cause = Texts.of(TEXTS, transaction.state() == State.IN_DOUBT ? "held.branch" : "held.transaction", transaction.transactionalId(),
                     Format.age(transaction.since()));
-            String effect = Texts.of(TEXTS, hold.byOffsets() ? "held.offsets" : "held.records", PartitionNames.abbreviate(hold.partitions()));
+            String effect = getKind().text(hold.byOffsets() ? "held.offsets" : "held.records", PartitionNames.abbreviate(hold.partitions()));
             return new HoldHint(cause + " " + effect, transactionList.address(transaction));
         }).toList();
     }
@@ -176,6 +198,15 @@ public class GroupPage {
             case STEADY -> "";
             case UNKNOWN -> Texts.of(TEXTS, "trend.wait");
         };
+    }
+
+    public GroupKind getKind() {
+        return GroupKind.of(description == null ? null : description.type());
+    }
+
+    /** Null for a consumer group. */
+    public ShareDetails getShare() {
+        return share;
     }
 
     public GroupDescription getDescription() {

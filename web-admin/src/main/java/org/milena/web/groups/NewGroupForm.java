@@ -11,6 +11,7 @@ import org.milena.broker.api.operation.GroupOperations;
 import org.milena.broker.api.operation.GroupOperations.Members;
 import org.milena.broker.api.operation.GroupOperations.PartitionName;
 import org.milena.broker.api.operation.RecordOperations;
+import org.milena.broker.api.operation.ShareGroupOperations;
 import org.milena.broker.api.operation.TopicOperations;
 import org.milena.web.login.CurrentUser;
 import org.milena.web.page.Answers;
@@ -20,7 +21,7 @@ import org.milena.web.page.Notices;
 import org.milena.web.page.Texts;
 import org.omnifaces.util.Faces;
 
-/** Creates a group with committed offsets before its first member joins. */
+/** Creates a consumer group with committed offsets, or a share group with start offsets, before its first member joins. */
 @Named
 @RequestScoped
 public class NewGroupForm {
@@ -33,6 +34,9 @@ public class NewGroupForm {
 
     @EJB
     private RecordOperations records;
+
+    @EJB
+    private ShareGroupOperations shares;
 
     @Inject
     private CurrentUser me;
@@ -55,9 +59,13 @@ public class NewGroupForm {
         }
         OffsetPlanner planner = new OffsetPlanner(groups, records, me.caller(), group);
         List<OffsetRow> planned = planner.plan(planner.rows(partitions), getTarget(), false);
-        Answers.of(groups.setOffsets(me.caller(), group, OffsetPlanner.offsets(planned), Members.NEW_GROUP));
+        if (getKind().isShare()) {
+            Answers.of(shares.create(me.caller(), group, OffsetPlanner.offsets(planned)));
+        } else {
+            Answers.of(groups.setOffsets(me.caller(), group, OffsetPlanner.offsets(planned), Members.NEW_GROUP));
+        }
         List<String> adjusted = OffsetPlanner.adjusted(planned);
-        notices.done(Texts.of("Groups", adjusted.isEmpty() ? "created" : "created.adjusted", group, PartitionNames.abbreviate(adjusted)),
+        notices.done(getKind().text(adjusted.isEmpty() ? "created" : "created.adjusted", group, PartitionNames.abbreviate(adjusted)),
                 CurrentUrl.of("group", "name", group));
     }
 
@@ -68,6 +76,10 @@ public class NewGroupForm {
     /** Those that need no committed offset. */
     public List<String> getStrategies() {
         return List.of("earliest", "latest", "time", "offset", "group");
+    }
+
+    public GroupKind getKind() {
+        return GroupKind.of(Faces.getRequestParameter("type"));
     }
 
     public Target getTarget() {

@@ -136,7 +136,8 @@ public class OffsetForm {
     public void reset() {
         List<OffsetRow> planned = plan(OffsetRow.chosen(parameter("chosen")), previewed.equals(target.signature()));
         List<NewOffset> offsets = OffsetPlanner.offsets(planned);
-        long changed = planned.stream().filter(row -> row.after() != row.before()).count();
+        // A share group's reset also discards delivery counts, so it changes a partition whose start offset stays the same.
+        long changed = planned.stream().filter(row -> row.after() != row.before() || getKind().isShare()).count();
         List<String> adjusted = OffsetPlanner.adjusted(planned);
         if (changed == 0) {
             throw new InputException(Texts.of(TEXTS, "refused.unchanged"));
@@ -145,7 +146,7 @@ public class OffsetForm {
             throw new InputException(Texts.of(TEXTS, "refused.adjusted", PartitionNames.abbreviate(adjusted)));
         }
         int removed = Answers.of(groups.setOffsets(me.caller(), name, offsets, parameter("rejoin").equals("true") ? Members.REJOIN : Members.NONE));
-        notices.done(Texts.of(TEXTS, removed == 0 ? "offsets.set" : "offsets.set.rejoin", name, changed, removed),
+        notices.done(getKind().text(removed == 0 ? "offsets.set" : "offsets.set.rejoin", name, changed, removed),
                 CurrentUrl.of("group", "name", name));
     }
 
@@ -169,13 +170,18 @@ public class OffsetForm {
         return group.members().size();
     }
 
+    public GroupKind getKind() {
+        rows();
+        return GroupKind.of(group.type());
+    }
+
     /** Whether the form shows all of the group's topics. */
     public boolean isAll() {
         return topic.isEmpty();
     }
 
     public List<String> getStrategies() {
-        return Target.STRATEGIES;
+        return Target.STRATEGIES.stream().filter(strategy -> !strategy.equals(Target.SKIP) || !getKind().isShare()).toList();
     }
 
     public Target getTarget() {

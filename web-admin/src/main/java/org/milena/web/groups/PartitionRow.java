@@ -17,7 +17,7 @@ import org.milena.broker.api.operation.GroupOperations.Progress;
  * @param start  the log start offset
  * @param end    the log end offset
  * @param ageMs  the age of the oldest unread record
- * @param member the client id of the assigned member; "" if there is none
+ * @param member the client id of the assigned member, or those of a share group's members; "" if there is none
  * @param held   whether an open transaction keeps {@code read_committed} consumers from the next record
  */
 public record PartitionRow(String topic, int partition, long offset, long start, long end, long lag, long ageMs, String member, boolean held) {
@@ -41,7 +41,7 @@ public record PartitionRow(String topic, int partition, long offset, long start,
     static List<PartitionRow> of(GroupDescription group, List<Progress> progress) {
         Map<String, String> assignees = new HashMap<>();
         for (Member member : group.members()) {
-            member.assigned().forEach(partition -> assignees.put(partition, member.client()));
+            member.assigned().forEach(partition -> assignees.merge(partition, member.client(), (first, next) -> first + ", " + next));
         }
         List<PartitionRow> rows = new ArrayList<>();
         for (Progress each : progress) {

@@ -23,8 +23,12 @@ import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.GroupOperations;
 import org.milena.broker.api.operation.GroupQuery;
 import org.milena.broker.api.operation.GroupQuery.Order;
+import org.milena.broker.api.operation.Page;
+import org.milena.broker.api.operation.ShareGroupOperations;
+import org.milena.broker.api.operation.ShareGroupOperations.Deliveries;
 import org.milena.broker.api.operation.TopicOperations;
 import org.milena.web.groups.GroupRow;
+import org.milena.web.groups.ShareTotals;
 import org.milena.web.login.CurrentUser;
 import org.milena.web.rest.json.Words;
 import org.milena.web.rest.view.GroupSummary;
@@ -33,7 +37,7 @@ import org.milena.web.rest.view.Listed;
 import org.milena.web.rest.view.NewOffsetsInput;
 import org.milena.web.rest.view.OffsetsView;
 
-/** Consumer groups: their members, committed offsets and lag. */
+/** Consumer groups and share groups: their members, committed offsets and lag. */
 @Path("groups")
 @RequestScoped
 @Produces(MediaType.APPLICATION_JSON)
@@ -48,6 +52,9 @@ public class GroupResource {
     @EJB
     private TopicOperations topics;
 
+    @EJB
+    private ShareGroupOperations shares;
+
     @Inject
     private CurrentUser me;
 
@@ -56,13 +63,18 @@ public class GroupResource {
 
     @GET
     public CompletionStage<Listed<GroupSummary>> list(@QueryParam("q") String search, @QueryParam("state") String state,
-                                                      @QueryParam("sort") String sort,
+                                                      @QueryParam("type") String type, @QueryParam("sort") String sort,
                                                       @BeanParam Paging part) {
         Parameters.Sort<Order> order = Parameters.sort(sort, COLUMNS, Order.NAME);
-        GroupQuery query = new GroupQuery(part.query(search), state == null ? "" : state, order.column(), order.descending());
+        GroupQuery query = new GroupQuery(part.query(search), state == null ? "" : state, order.column(), order.descending(),
+                Parameters.word("type", type, GroupQuery.Kind.class, GroupQuery.Kind.ALL));
         Caller caller = me.caller();
-        return replies.of(groups.overview(caller, query, me.limits()).thenCompose(page -> GroupRow.of(groups, caller, page)),
-                part.of(GroupSummary::of));
+        return replies.of(groups.overview(caller, query, me.limits()).thenCompose(page -> GroupRow.of(groups, caller, page)
+                .thenCombine(ShareTotals.of(shares, caller, page), GroupResource::summaries)), part.of(Function.identity()));
+    }
+
+    private static Page<GroupSummary> summaries(Page<GroupRow> rows, Map<String, Deliveries> deliveries) {
+        return new Page<>(rows.entries().stream().map(row -> GroupSummary.of(row, deliveries.get(row.group().name()))).toList(), rows.total());
     }
 
     @GET

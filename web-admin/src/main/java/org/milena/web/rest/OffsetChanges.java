@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.GroupOperations;
@@ -16,8 +17,8 @@ import org.milena.broker.api.operation.GroupOperations.PlannedOffset;
 import org.milena.broker.api.operation.GroupOperations.Remark;
 import org.milena.broker.api.operation.OffsetTarget;
 import org.milena.broker.api.operation.TopicOperations;
-import org.milena.web.rest.view.OffsetChange;
 import org.milena.web.rest.view.NewOffsetsInput;
+import org.milena.web.rest.view.OffsetChange;
 import org.milena.web.rest.view.OffsetsView;
 
 /** Plans where a group goes on, and sets it. */
@@ -54,6 +55,11 @@ record OffsetChanges(GroupOperations groups, TopicOperations topics, Caller call
 
     /** Sets what the plan has an offset for. Where a partition can't be asked now nothing is set at all: the caller wanted it, too. */
     CompletionStage<OffsetsView> apply(List<PlannedOffset> plan, Members members) {
+        return apply(plan, offsets -> groups.setOffsets(caller, group, offsets, members));
+    }
+
+    /** @param change sets the offsets, and returns the number of members that it removed */
+    static CompletionStage<OffsetsView> apply(List<PlannedOffset> plan, Function<List<NewOffset>, CompletionStage<Integer>> change) {
         plan.stream().filter(planned -> planned.remark() == Remark.NOT_AVAILABLE).findFirst().ifPresent(missing -> {
             throw new ProblemException(Problem.of(503, "No offsets were changed: partition " + missing.topic() + "-" + missing.partition()
                     + " is unavailable. Try again, or omit the partition"));
@@ -63,7 +69,6 @@ record OffsetChanges(GroupOperations groups, TopicOperations topics, Caller call
         if (offsets.isEmpty()) {
             return nothingDone(plan);
         }
-        return groups.setOffsets(caller, group, offsets, members)
-                .thenApply(removed -> new OffsetsView(true, removed, plan.stream().map(OffsetChange::of).toList()));
+        return change.apply(offsets).thenApply(removed -> new OffsetsView(true, removed, plan.stream().map(OffsetChange::of).toList()));
     }
 }

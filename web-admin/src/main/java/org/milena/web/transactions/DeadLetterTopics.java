@@ -5,9 +5,11 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.milena.broker.api.operation.ListQuery;
 import org.milena.broker.api.operation.NameLimits;
+import org.milena.broker.api.operation.ShareGroupOperations;
 import org.milena.broker.api.operation.TopicOperations;
 import org.milena.broker.api.operation.TopicOperations.Reader;
 import org.milena.broker.api.operation.TopicOperations.TopicOverview;
@@ -15,7 +17,7 @@ import org.milena.broker.api.operation.TopicQuery;
 import org.milena.web.login.CurrentUser;
 import org.milena.web.page.Answers;
 
-/** The topics whose names mark them as dead-letter topics, largest first. Any other topic can be opened by its name. */
+/** The dead-letter topics of share groups, and the topics that are named like one, largest first. Any other topic can be opened by its name. */
 @Named
 @RequestScoped
 public class DeadLetterTopics {
@@ -26,6 +28,9 @@ public class DeadLetterTopics {
     @EJB
     private TopicOperations topics;
 
+    @EJB
+    private ShareGroupOperations shares;
+
     @Inject
     private CurrentUser me;
 
@@ -33,7 +38,8 @@ public class DeadLetterTopics {
 
     public void load() {
         TopicQuery query = new TopicQuery(new ListQuery("", 0, ListQuery.MAX_SIZE), TopicQuery.Order.BYTES, true, false);
-        NameLimits limits = new NameLimits(DeadLetterTopics::isDeadLetterTopic, group -> true).and(me.limits());
+        Set<String> configured = Answers.of(shares.deadLetterTopics(me.caller()));
+        NameLimits limits = new NameLimits(topic -> configured.contains(topic) || isDeadLetterTopic(topic), group -> true).and(me.limits());
         found = Answers.of(topics.overview(me.caller(), query, limits)).entries();
     }
 

@@ -6,10 +6,13 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.event.PhaseId;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
+import java.util.List;
 import java.util.Objects;
 import org.milena.broker.api.TransactionCoordination.BranchAnswer;
 import org.milena.broker.api.WaitingBranch;
 import org.milena.broker.api.operation.ListQuery;
+import org.milena.broker.api.operation.ShareGroupOperations;
+import org.milena.broker.api.operation.ShareGroupOperations.PendingAcknowledgement;
 import org.milena.broker.api.operation.TransactionOperations;
 import org.milena.broker.api.operation.UnfinishedTransaction;
 import org.milena.broker.api.operation.UnfinishedTransaction.State;
@@ -31,6 +34,9 @@ public class TransactionPage {
     @EJB
     private TransactionOperations transactions;
 
+    @EJB
+    private ShareGroupOperations shares;
+
     @Inject
     private CurrentUser me;
 
@@ -41,6 +47,7 @@ public class TransactionPage {
     private String xid;
     private UnfinishedTransaction transaction;
     private boolean loaded;
+    private List<PendingAcknowledgement> acknowledgements;
 
     /** From the address, which forms keep: Faces looks at the page's forms before it hands over a view parameter. */
     @PostConstruct
@@ -66,6 +73,15 @@ public class TransactionPage {
             load();
         }
         return transaction;
+    }
+
+    /** The records of share groups that stay locked until the transaction ends. After a decision, the producer id may be in another transaction. */
+    public List<PendingAcknowledgement> getAcknowledgements() {
+        if (acknowledgements == null) {
+            acknowledgements = getTransaction() == null || transaction.state() == State.DECIDED ? List.of()
+                    : Answers.of(shares.pendingAcknowledgements(me.caller(), transaction.producerId()));
+        }
+        return acknowledgements;
     }
 
     private WaitingBranch branch() {

@@ -1,22 +1,27 @@
 package org.milena.web.rest.view;
 
 import org.milena.broker.api.operation.GroupOperations.GroupOverview;
+import org.milena.broker.api.operation.ShareGroupOperations.Deliveries;
 import org.milena.web.groups.GroupRow;
 import org.milena.web.groups.LagTrend.Direction;
 
 /**
- * A consumer group in a list.
+ * A consumer group or share group in a list.
  *
- * @param type   the group protocol: {@code classic} or {@code consumer}
+ * @param type   the group protocol: {@code classic}, {@code consumer} or {@code share}
  * @param state  Kafka's name, e.g. {@code Stable}
  * @param topics the number of topics with committed offsets
  * @param lagMs  the age of the oldest unread record; null if it is unknown
+ * @param inFlight the locked records of a share group; null for a consumer group, like {@code redeliveries}
  */
-public record GroupSummary(String name, String type, String state, int members, int topics, long lag, Long lagMs, Direction trend) {
+public record GroupSummary(String name, String type, String state, int members, int topics, long lag, Long lagMs, Direction trend,
+                           Long inFlight, Long redeliveries) {
 
-    public static GroupSummary of(GroupRow row) {
+    /** @param deliveries null for a consumer group */
+    public static GroupSummary of(GroupRow row, Deliveries deliveries) {
         GroupOverview group = row.group();
         return new GroupSummary(group.name(), group.type(), group.state(), group.members(), group.topics(), row.lag().records(),
-                Known.orNull(row.lag().ageMs()), row.lag().trend().direction());
+                Known.orNull(row.lag().ageMs()), row.lag().trend().direction(), deliveries == null ? null : (Long) deliveries.inFlight(),
+                deliveries == null ? null : (Long) deliveries.redeliveries());
     }
 }

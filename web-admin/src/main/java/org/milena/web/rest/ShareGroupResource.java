@@ -1,0 +1,82 @@
+package org.milena.web.rest;
+
+import jakarta.ejb.EJB;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.PATCH;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.milena.broker.api.operation.Caller;
+import org.milena.broker.api.operation.GroupOperations;
+import org.milena.broker.api.operation.ShareGroupOperations;
+import org.milena.broker.api.operation.TopicOperations;
+import org.milena.web.login.CurrentUser;
+import org.milena.web.rest.view.Listed;
+import org.milena.web.rest.view.NewShareGroupInput;
+import org.milena.web.rest.view.OffsetsView;
+import org.milena.web.rest.view.SettingView;
+import org.milena.web.rest.view.SettingsInput;
+import org.milena.web.rest.view.ShareGroupView;
+
+/** What only share groups have: deliveries and configs. {@link GroupResource} lists, resets and deletes them. */
+@Path("share-groups")
+@RequestScoped
+@Produces(MediaType.APPLICATION_JSON)
+@Consumes(MediaType.APPLICATION_JSON)
+public class ShareGroupResource {
+
+    @EJB
+    private ShareGroupOperations shares;
+
+    @EJB
+    private GroupOperations groups;
+
+    @EJB
+    private TopicOperations topics;
+
+    @Inject
+    private CurrentUser me;
+
+    @Inject
+    private Replies replies;
+
+    @POST
+    public CompletionStage<OffsetsView> create(NewShareGroupInput group) {
+        Caller caller = me.caller();
+        return replies.of(new OffsetChanges(groups, topics, caller, group.name()).plan(group.offsets()).thenCompose(plan ->
+                OffsetChanges.apply(plan, offsets -> shares.create(caller, group.name(), offsets).thenApply(created -> 0))), Function.identity());
+    }
+
+    @GET
+    @Path("{group}")
+    public CompletionStage<ShareGroupView> get(@PathParam("group") String group) {
+        Caller caller = me.caller();
+        return replies.of(groups.describe(caller, group).thenCompose(description -> {
+            if (!description.type().equals(ShareGroupOperations.TYPE)) {
+                throw new ProblemException(Problem.of(404, "Group " + group + " is a consumer group, not a share group"));
+            }
+            return groups.progress(caller, group).thenCombine(shares.status(caller, List.of(group)),
+                    (progress, status) -> ShareGroupView.of(description, progress, status.get(0)));
+        }), Function.identity());
+    }
+
+    @GET
+    @Path("{group}/settings")
+    public CompletionStage<Listed<SettingView>> settings(@PathParam("group") String group) {
+        return replies.of(shares.settings(me.caller(), group), settings -> Listed.whole(settings.stream().map(SettingView::of).toList()));
+    }
+
+    @PATCH
+    @Path("{group}/settings")
+    public CompletionStage<Void> alterSettings(@PathParam("group") String group, SettingsInput changes) {
+        return replies.of(shares.alterSettings(me.caller(), group, changes.settings()), Function.identity());
+    }
+}

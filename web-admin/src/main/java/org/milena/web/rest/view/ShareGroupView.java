@@ -1,0 +1,60 @@
+package org.milena.web.rest.view;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.milena.broker.api.operation.GroupOperations.GroupDescription;
+import org.milena.broker.api.operation.GroupOperations.PartitionName;
+import org.milena.broker.api.operation.GroupOperations.Progress;
+import org.milena.broker.api.operation.ShareGroupOperations.Deliveries;
+import org.milena.broker.api.operation.ShareGroupOperations.PartitionDeliveries;
+import org.milena.broker.api.operation.ShareGroupOperations.Status;
+import org.milena.web.rest.view.GroupView.GroupMember;
+
+/**
+ * One share group with its members and the state of its records.
+ *
+ * @param lag the sum over the partitions whose lag is known
+ */
+public record ShareGroupView(String name, String state, long lag, ShareDeliveries deliveries, List<GroupMember> members,
+                             List<SharePartition> partitions, List<ShareAcknowledgement> pendingAcknowledgements) {
+
+    /** Numbers of records, as described by {@link Deliveries}. */
+    public record ShareDeliveries(long acquired, long inTransaction, long awaitingRedelivery, long awaitingDeadLetter, long accepted, long released,
+                                  long rejected, long lockTimeouts, long redeliveries, long deliveryLimitReached, long deadLetters) {
+
+        static ShareDeliveries of(Deliveries counts) {
+            return new ShareDeliveries(counts.acquired(), counts.inTransaction(), counts.awaitingRedelivery(), counts.awaitingDeadLetter(),
+                    counts.accepted(), counts.released(), counts.rejected(), counts.lockTimeouts(), counts.redeliveries(), counts.exhausted(),
+                    counts.deadLetters());
+        }
+    }
+
+    /**
+     * A partition for which the group has a start offset. Unknown values are null.
+     *
+     * @param lagMs the age of the oldest unfinished record; 0 if there is none
+     */
+    public record SharePartition(String topic, int partition, long startOffset, Long endOffset, Long lag, Long lagMs, ShareDeliveries deliveries) {
+
+        static SharePartition of(Progress progress, Deliveries counts) {
+            return new SharePartition(progress.topic(), progress.partition(), progress.offset(), Known.orNull(progress.end()),
+                    Known.orNull(progress.lag()), progress.age() == null ? null : (Long) progress.age().toMillis(), ShareDeliveries.of(counts));
+        }
+    }
+
+    /** The records of one partition that an unfinished transaction has acknowledged. */
+    public record ShareAcknowledgement(String topic, int partition, long producerId, long firstOffset, long lastOffset, long records) {
+    }
+
+    public static ShareGroupView of(GroupDescription group, List<Progress> progress, Status status) {
+        Map<PartitionName, Deliveries> deliveries = status.partitions().stream()
+                .collect(Collectors.toMap(each -> new PartitionName(each.topic(), each.partition()), PartitionDeliveries::deliveries));
+        return new ShareGroupView(group.name(), group.state(), progress.stream().mapToLong(each -> Math.max(0, each.lag())).sum(),
+                ShareDeliveries.of(status.total()), group.members().stream().map(GroupMember::of).toList(),
+                progress.stream().map(each -> SharePartition.of(each,
+                        deliveries.getOrDefault(new PartitionName(each.topic(), each.partition()), Deliveries.NONE))).toList(),
+                status.pending().stream().map(each -> new ShareAcknowledgement(each.topic(), each.partition(), each.producerId(), each.firstOffset(),
+                        each.lastOffset(), each.records())).toList());
+    }
+}

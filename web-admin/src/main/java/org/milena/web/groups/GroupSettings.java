@@ -23,7 +23,7 @@ import org.omnifaces.util.Faces;
 @RequestScoped
 public class GroupSettings extends SettingsPage {
 
-    private static final String OVERRIDE = "DYNAMIC_GROUP_CONFIG";
+    private static final String OVERRIDE = "GROUP_CONFIG";
 
     @EJB
     private ShareGroupOperations shares;

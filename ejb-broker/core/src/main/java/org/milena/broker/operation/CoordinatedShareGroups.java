@@ -69,7 +69,8 @@ final class CoordinatedShareGroups {
     /** The groups that have start offsets. */
     CompletableFuture<List<GroupActivity>> activity() {
         return all().thenApply(groups -> groups.stream().filter(group -> !group.positions().isEmpty()).map(group -> new GroupActivity(
-                group.groupId(), group.members(), absentMs(group), group.positions().stream().map(CoordinatedShareGroups::commit).toList())).toList());
+                group.groupId(), group.members(), absentMs(group),
+                group.positions().stream().map(CoordinatedShareGroups::commit).toList())).toList());
     }
 
     /** Only a transaction that holds the record at the start offset keeps that offset from advancing. */

@@ -47,7 +47,8 @@ final class SettingRequests {
     /** The first synonym is what holds now, unless the setting is at its default. */
     private static String otherwise(DescribeConfigsResourceResult config) {
         List<DescribeConfigsSynonym> synonyms = config.synonyms();
-        if (config.isSensitive() || synonyms.size() < 2 || !ConfigSource.forId(config.configSource()).name().startsWith("DYNAMIC")) {
+        ConfigSource source = ConfigSource.forId(config.configSource());
+        if (config.isSensitive() || synonyms.size() < 2 || !source.name().startsWith("DYNAMIC") && source != ConfigSource.GROUP_CONFIG) {
             return null;
         }
         DescribeConfigsSynonym next = synonyms.get(1);

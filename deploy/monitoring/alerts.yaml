@@ -132,6 +132,33 @@ groups:
         annotations:
           summary: "Group {{ $labels.consumergroup }} has members and lag, but commits no new offset for {{ $labels.topic }}-{{ $labels.partition }}."
           runbook: docs/operate/troubleshooting.md#consumer-lag-grows
+      - alert: MilenaShareGroupLagHigh
+        expr: max by (job, group, topic) (milena_share_group_lag_sum{job=~"milena.*"}) > 10000
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Share group {{ $labels.group }} has a lag of {{ $value | humanize }} on {{ $labels.topic }}."
+          runbook: docs/operate/troubleshooting.md#share-group-lag-grows
+      - alert: MilenaShareGroupStalled
+        expr: |-
+          milena_share_group_lag{job=~"milena.*"} > 0
+          and changes(milena_share_group_start_offset{job=~"milena.*"}[10m]) == 0
+          and on (job, group) milena_share_group_members{job=~"milena.*"} > 0
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Share group {{ $labels.group }} has members, but does not finish its oldest record of {{ $labels.topic }}-{{ $labels.partition }}."
+          runbook: docs/operate/troubleshooting.md#share-group-lag-grows
+      - alert: MilenaDeadLettersBlocked
+        expr: sum by (job, group, topic) (milena_share_group_records{job=~"milena.*", state="awaiting_dead_letter"}) > 0
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Share group {{ $labels.group }} cannot write failed records of {{ $labels.topic }} to its dead-letter topic."
+          runbook: docs/operate/troubleshooting.md#share-group-lag-grows
       - alert: MilenaXaBranchInDoubt
         expr: milena_transaction_oldest_branch_in_doubt_seconds{job=~"milena.*"} > 600
         labels:

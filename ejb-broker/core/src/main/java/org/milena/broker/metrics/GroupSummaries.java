@@ -16,10 +16,14 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.milena.broker.group.GroupCoordinator;
 import org.milena.broker.group.GroupSummary;
 import org.milena.broker.group.GroupSummary.Readable;
+import org.milena.broker.group.ShareProgress;
+import org.milena.broker.group.ShareProgress.Position;
 import org.milena.broker.metrics.prometheus.GroupSource;
 import org.milena.broker.replication.Partition;
 import org.milena.broker.replication.ReplicaManager;
@@ -90,20 +94,20 @@ public final class GroupSummaries implements GroupSource {
         Map<TopicPartition, Readable> remote = new HashMap<>();
         responses.forEach(response -> remote.putAll(response.exceptionally(unreachable -> Map.of()).getNow(Map.of())));
         for (Shard shard : answered) {
-            shard.answer = shard.answer.stream().map(group -> withLag(group, remote)).toList();
+            shard.answer = shard.answer.stream().map(group -> withLag(group, remote::get)).toList();
             shard.isLocalOnly = false;
         }
     }
 
-    private static GroupSnapshot withLag(GroupSnapshot group, Map<TopicPartition, Readable> remote) {
+    private static GroupSnapshot withLag(GroupSnapshot group, Function<TopicPartition, Readable> logs) {
         Map<TopicPartition, Long> lag = new HashMap<>(group.lag());
         group.committed().forEach((partition, offset) -> {
-            Readable readable = remote.get(partition);
+            Readable readable = logs.apply(partition);
             if (readable != null) {
-                lag.putIfAbsent(partition, readable.from(offset));
+                lag.putIfAbsent(partition, Math.max(0, readable.from(offset) - group.finished().getOrDefault(partition, 0L)));
             }
         });
-        return new GroupSnapshot(group.groupId(), group.state(), group.members(), group.committed(), lag);
+        return new GroupSnapshot(group.groupId(), group.state(), group.members(), group.committed(), lag, group.share(), group.finished());
     }
 
     /** Asks those that owe no answer, and returns the questions. */
@@ -115,7 +119,9 @@ public final class GroupSummaries implements GroupSource {
             takeAnswer(shard); // one that came too late for the last scrape
             if (shard.question == null) {
                 try {
-                    shard.question = groups.summaries(partition).thenApply(summaries -> snapshots(summaries, readable));
+                    shard.question = groups.summaries(partition).thenApply(summaries -> snapshots(summaries, readable)).thenCombine(
+                            groups.shareProgress(partition).thenApply(shares -> shareSnapshots(shares, readable)),
+                            (consumers, shares) -> Stream.concat(consumers.stream(), shares.stream()).toList());
                     shard.askedNanos = clock.nanoTime();
                     asked.add(shard.question);
                 } catch (RejectedExecutionException stopping) {
@@ -140,6 +146,13 @@ public final class GroupSummaries implements GroupSource {
     private static List<GroupSnapshot> snapshots(List<GroupSummary> summaries, Function<TopicPartition, Readable> readable) {
         return summaries == null ? List.of() : summaries.stream()
                 .map(g -> new GroupSnapshot(g.groupId(), g.state(), g.members(), g.offsets(), g.lag(readable))).toList();
+    }
+
+    /** @param groups null while the groups are being loaded */
+    private static List<GroupSnapshot> shareSnapshots(List<ShareProgress> groups, Function<TopicPartition, Readable> readable) {
+        return groups == null ? List.of() : groups.stream().map(group -> withLag(new GroupSnapshot(group.groupId(), group.state(), group.members(),
+                group.positions().stream().collect(Collectors.toMap(Position::partition, Position::startOffset)), Map.of(), true,
+                group.positions().stream().collect(Collectors.toMap(Position::partition, Position::finished))), readable)).toList();
     }
 
     private void await(List<CompletableFuture<?>> questions) {

@@ -22,6 +22,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -29,6 +30,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.security.QuotaOperations.Entity;
@@ -82,9 +84,11 @@ final class ExportedMetrics {
         InMemoryMetadataStore store = new InMemoryMetadataStore();
         Map<String, String> config = Map.of("node.id", "1", "listeners", "PLAINTEXT://127.0.0.1:0,SSL://127.0.0.1:0",
                 "ssl.keystore.location", keystore.toString(), "milena.tls.provider", "jdk", "milena.segment.cache.bytes", "0",
-                "offsets.topic.num.partitions", "1", "quota.window.num", "2", "quota.window.size.seconds", "86400");
+                "offsets.topic.num.partitions", "1", "quota.window.num", "2", "quota.window.size.seconds", "86400",
+                "group.share.min.heartbeat.interval.ms", "50", "group.share.heartbeat.interval.ms", "50");
         try (EmbeddedBroker first = EmbeddedBroker.startMember(dir.resolve("1"), store.forAnother(), config)) {
             use(first);
+            useShareGroup(first);
             try (EmbeddedBroker second = EmbeddedBroker.startMember(dir.resolve("2"), store.forAnother(),
                     Map.of("node.id", "2", "milena.segment.cache.bytes", "0")); Admin admin = Admin.create(first.properties())) {
                 Wait.until("the second broker has joined", () -> hasBrokers(first, 2) && hasBrokers(second, 2));
@@ -123,6 +127,17 @@ final class ExportedMetrics {
         }
         broker.broker().metrics().connectionRejected("max.connections");
         broker.broker().metrics().answered("prepare", "XA_OK");
+    }
+
+    private static void useShareGroup(EmbeddedBroker broker) throws Exception {
+        try (Admin admin = Admin.create(broker.properties())) {
+            admin.alterShareGroupOffsets("invoicing", Map.of(new TopicPartition("orders", 0), 0L)).all().get();
+        }
+        try (var member = new KafkaShareConsumer<>(broker.properties("group.id", "invoicing"), new ByteArrayDeserializer(),
+                new ByteArrayDeserializer())) {
+            member.subscribe(List.of("orders"));
+            Wait.until("a record is delivered", () -> !member.poll(Duration.ofMillis(50)).isEmpty());
+        }
     }
 
     private static boolean hasBrokers(EmbeddedBroker broker, int count) {

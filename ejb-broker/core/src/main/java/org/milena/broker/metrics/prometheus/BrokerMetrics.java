@@ -37,6 +37,7 @@ import org.milena.broker.replication.TopicCounters;
 import org.milena.broker.replication.TopicMetrics;
 import org.milena.broker.resource.DescriptorBudget;
 import org.milena.broker.resource.DiskSpaceGuard;
+import org.milena.broker.share.SharePartitionStatistics;
 import org.milena.broker.time.BrokerClock;
 
 /**
@@ -138,6 +139,11 @@ public final class BrokerMetrics implements RequestListener, TopicMetrics, Flush
 
     public void observe(GroupSource groups) {
         registry.register(new GroupMetrics(groups, maxPartitionSeries));
+    }
+
+    /** @param partitions the share-partitions that this broker has loaded; must not block */
+    public void observeShares(Supplier<List<SharePartitionStatistics>> partitions, IntSupplier sessions) {
+        registry.register(new ShareGroupMetrics(partitions, sessions, maxPartitionSeries));
     }
 
     /** The numbers are those of the last samples: a scrape never touches a disk that may hang. */

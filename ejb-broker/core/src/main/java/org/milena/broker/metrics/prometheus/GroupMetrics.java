@@ -3,10 +3,12 @@ package org.milena.broker.metrics.prometheus;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.Collection;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.IntSupplier;
+import java.util.stream.Collectors;
 import org.milena.broker.metrics.prometheus.GroupSource.GroupSnapshot;
 
 /**
@@ -29,7 +31,9 @@ final class GroupMetrics implements MultiCollector {
     @Override
     public MetricSnapshots collect() {
         Snapshots out = new Snapshots();
-        Collection<GroupSnapshot> groups = source.groups();
+        Map<Boolean, List<GroupSnapshot>> byKind = source.groups().stream().collect(Collectors.partitioningBy(GroupSnapshot::share));
+        ShareGroupMetrics.coordinated(byKind.get(true), maxPartitionSeries.getAsInt(), out);
+        Collection<GroupSnapshot> groups = byKind.get(false);
         Map<String, Integer> states = new TreeMap<>();
         for (String state : KNOWN_STATES) {
             states.put(state, 0);

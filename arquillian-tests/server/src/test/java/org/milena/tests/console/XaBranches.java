@@ -5,13 +5,18 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import javax.transaction.xa.Xid;
+import org.milena.client.AcquiredRecord;
 import org.milena.client.ClientConfig;
 import org.milena.client.Cluster;
+import org.milena.client.ConsumerConfig;
 import org.milena.client.Endpoint;
 import org.milena.client.ResourceManager;
 import org.milena.client.ServerProcess;
+import org.milena.client.ShareConsumer;
+import org.milena.client.ShareGroupConfigs;
 import org.milena.client.SocketIo;
 import org.milena.connector.OutboundRecord;
+import org.milena.testing.Wait;
 
 /** XA branches as an application server leaves them that dies between both phases. */
 final class XaBranches {
@@ -43,6 +48,24 @@ final class XaBranches {
             manager.prepare(cluster, xid);
         } finally {
             thread.shutdown();
+        }
+    }
+
+    /** Leaves a branch that has accepted the first record of a topic for a share group. The member then leaves the group. */
+    static void leaveAcknowledgementInDoubt(String bootstrap, String server, String group, String topic) throws Exception {
+        ExecutorService threads = Executors.newCachedThreadPool();
+        try (SocketIo sockets = new SocketIo(Endpoint.parse(bootstrap), threads);
+             Cluster cluster = new Cluster(sockets, ClientConfig.DEFAULT); Cluster fetching = new Cluster(sockets, ClientConfig.DEFAULT)) {
+            ConsumerConfig config = ConsumerConfig.of(group, List.of(topic));
+            ShareConsumer member = new ShareConsumer(cluster, fetching, config, new ShareGroupConfigs(cluster, config, 2, topic + ".failed"));
+            AcquiredRecord first = Wait.forValue("a record", () -> member.poll(1, 100), records -> !records.isEmpty()).get(0);
+            ResourceManager manager = new ResourceManager(new ServerProcess(server, "first"), "i");
+            Id xid = new Id(server.getBytes(StandardCharsets.US_ASCII));
+            manager.begin(cluster, xid, 60_000).acknowledge(List.of(first.lock()), 0);
+            manager.prepare(cluster, xid);
+            member.leave(60_000);
+        } finally {
+            threads.shutdown();
         }
     }
 }

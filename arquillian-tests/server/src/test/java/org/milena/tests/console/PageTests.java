@@ -24,6 +24,7 @@ public final class PageTests {
         tests.put("frame: redirects and cookies work behind a TLS proxy", FramePages::worksBehindATlsProxy);
         tests.put("a topic is made and found", TopicPages::aTopicIsMadeAndFound);
         tests.put("REST: a job lives by its token", RestApi::aJobLivesByItsToken);
+        tests.put("share groups: REST has the operations of the pages", ShareGroupPages::restHasTheOperationsOfThePages);
         tests.put("forms and query parameters keep non-ASCII text", NonAsciiText::formsKeepText);
         tests.put("non-ASCII and garbled credentials log in", NonAsciiText::credentialsLogIn);
         tests.put("REST: an expiring token creates no lasting credentials", RestApi::anExpiringTokenCreatesNoLastingCredentials);
@@ -66,6 +67,8 @@ public final class PageTests {
                 OverviewPages::recordsThatVanishTooEarlyLeadToTheTopicsRetention);
         tests.put("a stuck group is moved on", GroupPages::aStuckGroupIsMovedOn);
         tests.put("a group is made, moved and deleted", GroupPages::aGroupIsMadeMovedAndDeleted);
+        tests.put("share groups: one is created, fails on a record, and is reset and deleted", ShareGroupPages::aShareGroupIsOperated);
+        tests.put("share groups: an acknowledgement in doubt is committed", ShareGroupPages::anAcknowledgementInDoubtIsCommitted);
         tests.put("what holds readers back is ended", TransactionPages::whatHoldsReadersBackIsEnded);
         tests.put("dead letters are sent again", TransactionPages::deadLettersAreSentAgain);
         tests.put("security: an ACL is added, checked and deleted", SecurityPages::anAclIsAddedCheckedAndDeleted);

@@ -13,6 +13,7 @@
     <dependency><groupId>org.milena</groupId><artifactId>milena-schema-registry</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>jakarta.platform</groupId><artifactId>jakarta.jakartaee-api</artifactId></dependency>
     <dependency><groupId>org.omnifaces</groupId><artifactId>omnifaces</artifactId></dependency>
+    <dependency><groupId>io.github.java-diff-utils</groupId><artifactId>java-diff-utils</artifactId><version>4.16</version></dependency>
     <dependency><groupId>com.nimbusds</groupId><artifactId>oauth2-oidc-sdk</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><scope>test</scope></dependency>
     <!-- JSON as the servers have it -->

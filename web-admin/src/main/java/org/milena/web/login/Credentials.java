@@ -30,13 +30,27 @@ record Credentials(String scheme, String value) {
         return switch (scheme) {
             case "" -> Optional.empty();
             case "bearer" -> Optional.of(users.authenticateToken(value, address));
-            case "basic" -> Optional.of(new Login(byPassword(users, address), null));
-            default -> throw new LoginRefusedException("The Authorization scheme must be Basic (user name and password) or Bearer (token).",
-                    Duration.ZERO);
+            case "basic" -> Optional.of(new Login(users.login(basic()[0], basic()[1], address), null));
+            default -> throw unknownScheme();
         };
     }
 
-    private User byPassword(Users users, String address) throws LoginRefusedException {
+    /** As {@link #login}, for a client of the schema registry. */
+    Optional<User> loginClient(Users users, String address) throws LoginRefusedException {
+        return switch (scheme) {
+            case "" -> Optional.empty();
+            case "bearer" -> Optional.of(users.loginClient(null, value, address));
+            case "basic" -> Optional.of(users.loginClient(basic()[0], basic()[1], address));
+            default -> throw unknownScheme();
+        };
+    }
+
+    private static LoginRefusedException unknownScheme() {
+        return new LoginRefusedException("The Authorization scheme must be Basic (user name and password) or Bearer (token).", Duration.ZERO);
+    }
+
+    /** The name and the password. */
+    private String[] basic() throws LoginRefusedException {
         String pair;
         try {
             pair = text(Base64.getDecoder().decode(value));
@@ -47,7 +61,7 @@ record Credentials(String scheme, String value) {
         if (colon < 0) {
             throw new LoginRefusedException("Basic credentials must be name:password in Base64.", Duration.ZERO);
         }
-        return users.login(pair.substring(0, colon), pair.substring(colon + 1), address);
+        return pair.split(":", 2);
     }
 
     /** The challenge asks for UTF-8, but some clients send ISO-8859-1. */

@@ -50,6 +50,10 @@ public class LoginFilter extends HttpFilter {
     @Override
     protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain) throws IOException, ServletException {
         String path = path(request);
+        if (RegistryLogin.covers(path)) {
+            new RegistryLogin(users, configuration).filter(request, response, chain);
+            return;
+        }
         boolean api = isApi(request) || path.equals(METRICS) && !isOpen(path);
         if (!SameSite.accepts(request)) {
             Refusal.OTHER_SITE.send(response, api);
@@ -75,9 +79,9 @@ public class LoginFilter extends HttpFilter {
         }
     }
 
-    /** Whether a request is for the REST API rather than a page. */
+    /** Whether a request is for the REST API or the schema registry rather than a page. */
     public static boolean isApi(HttpServletRequest request) {
-        return path(request).startsWith(API);
+        return path(request).startsWith(API) || RegistryLogin.covers(path(request));
     }
 
     public static boolean isLoginPage(HttpServletRequest request) {

@@ -5,6 +5,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.time.Duration;
 import org.milena.broker.api.access.LoginRefusedException;
+import org.milena.registry.rest.Response;
 
 /** The response to a request that is not admitted: an error page for browsers, and an RFC 9457 problem for scripts. */
 record Refusal(int status, String title, String reason, Duration delay) {
@@ -22,19 +23,34 @@ record Refusal(int status, String title, String reason, Duration delay) {
     }
 
     void send(HttpServletResponse response, boolean program) throws IOException {
-        if (!delay.isZero()) {
-            response.setHeader("Retry-After", String.valueOf(delay.plusMillis(999).toSeconds()));
-        }
+        setRetryAfter(response);
         if (!program) {
             response.sendError(status, reason);
             return;
         }
+        setStatus(response);
+        response.setContentType("application/problem+json");
+        response.setCharacterEncoding("UTF-8");
+        response.getWriter().write(Json.createObjectBuilder().add("title", title).add("status", status).add("detail", reason).build().toString());
+    }
+
+    void sendToRegistryClient(HttpServletResponse response) throws IOException {
+        setRetryAfter(response);
+        setStatus(response);
+        response.setContentType(Response.contentType(null));
+        response.getOutputStream().write(Response.error(status, status, reason).body());
+    }
+
+    private void setRetryAfter(HttpServletResponse response) {
+        if (!delay.isZero()) {
+            response.setHeader("Retry-After", String.valueOf(delay.plusMillis(999).toSeconds()));
+        }
+    }
+
+    private void setStatus(HttpServletResponse response) {
         response.setStatus(status);
         if (status == HttpServletResponse.SC_UNAUTHORIZED) {
             response.setHeader("WWW-Authenticate", "Basic realm=\"Milena\", charset=\"UTF-8\"");
         }
-        response.setContentType("application/problem+json");
-        response.setCharacterEncoding("UTF-8");
-        response.getWriter().write(Json.createObjectBuilder().add("title", title).add("status", status).add("detail", reason).build().toString());
     }
 }

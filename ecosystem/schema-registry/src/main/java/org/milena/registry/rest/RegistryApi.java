@@ -1,0 +1,97 @@
+package org.milena.registry.rest;
+
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.milena.registry.Registry;
+import org.milena.registry.model.RegistryError;
+import org.milena.registry.model.RegistryException;
+import org.milena.registry.model.SchemaJson;
+
+/** Serves the REST API. Thread-safe; a request blocks its thread. Every failure becomes a response with {@code error_code} and {@code message}. */
+public final class RegistryApi {
+
+    /** The largest schema, with room for the escapes of JSON. */
+    static final int MAX_BODY_BYTES = 3 << 20;
+
+    private static final Logger LOG = System.getLogger(RegistryApi.class.getName());
+    private static final int INTERNAL_ERROR = 500;
+    private static final int MEMORY_WAIT_SECONDS = 5;
+    private static final Set<String> MEDIA_TYPES = Set.of("", "application/vnd.schemaregistry.v1+json", "application/vnd.schemaregistry+json",
+            "application/json", "application/octet-stream");
+
+    private final Registry registry;
+    private final Routes routes = new Routes();
+    /** The bytes of the bodies being processed. Parsing multiplies them. */
+    private final Semaphore memory = new Semaphore(MAX_BODY_BYTES);
+
+    public RegistryApi(Registry registry) {
+        this.registry = registry;
+        SubjectRoutes.addTo(routes);
+        SchemaRoutes.addTo(routes);
+        ConfigRoutes.addTo(routes);
+        routes.add("GET", "/", call -> Response.of(SchemaJson.object()));
+        routes.add("GET", "/contexts", call -> Response.of(SchemaJson.array().add(".")));
+        routes.add("GET", "/status", RegistryApi::status);
+        routes.add("POST", "/takeover", call -> {
+            call.editor().takeOver();
+            return status(call);
+        });
+    }
+
+    private static Response status(Call call) {
+        return Response.of(SchemaJson.object().put("topic", call.status().name()));
+    }
+
+    /** @throws IOException if the request's body cannot be read */
+    public Response handle(Request request) throws IOException {
+        try {
+            List<String> path = Call.segments(request.rawPath());
+            if (path.size() > 1 && path.get(0).equals("contexts")) {
+                throw RegistryError.INVALID_SUBJECT.exception("Schema contexts are not supported. Remove /contexts/... from the registry's URL");
+            }
+            Routes.Match match = routes.match(request.method().equals("HEAD") ? "GET" : request.method(), path);
+            byte[] body = request.method().equals("POST") || request.method().equals("PUT") ? read(request) : new byte[0];
+            reserve(body.length);
+            try {
+                return match.handler().apply(new Call(registry, request, match.variables(), body));
+            } finally {
+                memory.release(body.length);
+            }
+        } catch (RegistryException e) {
+            return Response.error(e);
+        } catch (RuntimeException e) {
+            LOG.log(Level.ERROR, "A " + request.method() + " request to the schema registry failed", e);
+            return Response.error(INTERNAL_ERROR, INTERNAL_ERROR, "Internal Server Error. The server's log has the details");
+        }
+    }
+
+    private static byte[] read(Request request) throws IOException {
+        byte[] body = request.body().readNBytes(MAX_BODY_BYTES + 1);
+        if (body.length > MAX_BODY_BYTES) {
+            throw RegistryError.REQUEST_TOO_LARGE.exception("The request is larger than " + MAX_BODY_BYTES + " bytes");
+        }
+        String type = request.contentType() == null ? "" : request.contentType().split(";", 2)[0].strip().toLowerCase(Locale.ROOT);
+        if (!MEDIA_TYPES.contains(type) && (body.length > 0 || type.equals("application/x-www-form-urlencoded"))) {
+            throw RegistryError.UNSUPPORTED_MEDIA_TYPE.exception("The Content-Type must be application/vnd.schemaregistry.v1+json or "
+                    + "application/json");
+        }
+        return body;
+    }
+
+    private void reserve(int bytes) {
+        try {
+            if (memory.tryAcquire(bytes, MEMORY_WAIT_SECONDS, TimeUnit.SECONDS)) {
+                return;
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        throw RegistryError.TOO_MANY_REQUESTS.exception("The registry is busy with other large schemas. Try again");
+    }
+}

@@ -1,0 +1,56 @@
+package org.milena.web.login;
+
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.Optional;
+import org.milena.broker.api.Configuration;
+import org.milena.broker.api.access.LoginRefusedException;
+import org.milena.broker.api.access.User;
+import org.milena.broker.api.access.Users;
+
+/**
+ * Admits requests to the schema registry. Unlike the console's REST API, it accepts users without a role, a token as the password, and no
+ * credentials at all if an operator has opened it. A console session does not count. Refusals have the registry's error format.
+ */
+record RegistryLogin(Users users, Configuration configuration) {
+
+    private static final String PATH = "/registry";
+    private static final String ANONYMOUS_ACCESS = "milena.schema.registry.anonymous.access";
+
+    /** @param path normalized, below the context path */
+    static boolean covers(String path) {
+        return path.equals(PATH) || path.startsWith(PATH + "/");
+    }
+
+    void filter(HttpServletRequest request, HttpServletResponse response, FilterChain chain) throws IOException, ServletException {
+        if (!SameSite.accepts(request)) {
+            Refusal.OTHER_SITE.sendToRegistryClient(response);
+            return;
+        }
+        Optional<User> user;
+        try {
+            user = users.loginByHeaders(name -> Collections.list(request.getHeaders(name)), request.getRemoteAddr());
+            user = user.isPresent() ? user : Credentials.of(request).loginClient(users, request.getRemoteAddr());
+        } catch (LoginRefusedException e) {
+            Refusal.of(e).sendToRegistryClient(response);
+            return;
+        }
+        if (user.isPresent()) {
+            chain.doFilter(new UserRequest(request, user.get()), response);
+        } else if (isOpen() && request.getRemoteUser() == null) { // a user of the application server is not one of ours
+            chain.doFilter(request, response);
+        } else {
+            Refusal.UNKNOWN.sendToRegistryClient(response);
+        }
+    }
+
+    /** The broker decides what an anonymous caller may do. */
+    private boolean isOpen() {
+        Configuration.Setting access = configuration.settings().get(ANONYMOUS_ACCESS);
+        return access != null && (access.value().strip().equals("read") || access.value().strip().equals("write"));
+    }
+}

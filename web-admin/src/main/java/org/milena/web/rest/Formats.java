@@ -9,6 +9,8 @@ import org.milena.web.rest.view.ContentFormat;
 import org.milena.web.rest.view.NewRecordInput;
 import org.milena.web.rest.view.RecordPageView;
 import org.milena.web.rest.view.RecordView;
+import org.milena.web.rest.view.SchemaDecoder;
+import org.milena.web.rest.view.SchemaEncoder;
 
 /** How keys and values of records stand in JSON, as the caller says. */
 public class Formats {
@@ -28,16 +30,16 @@ public class Formats {
     }
 
     /** May be used when the request's own thread has gone on. */
-    Function<Records, RecordPageView> records() {
+    Function<Records, RecordPageView> records(SchemaDecoder decoder) {
         ContentFormat keys = keys();
         ContentFormat values = values();
         return found -> new RecordPageView(found.items().stream()
-                .map(record -> RecordView.of(record.partition(), record.stored(), keys, values)).toList(),
+                .map(record -> RecordView.of(record.partition(), record.stored(), keys, values, decoder)).toList(),
                 found.end(), found.next(), found.previous(), found.truncated() ? Optional.of(true) : Optional.empty());
     }
 
     /** @param field where it stands in the request's body */
-    NewRecord content(String field, NewRecordInput record) {
-        return record.record(field, keys(), values());
+    NewRecord content(String field, NewRecordInput record, SchemaEncoder encoder) {
+        return record.record(field, keys(), values(), encoder);
     }
 }

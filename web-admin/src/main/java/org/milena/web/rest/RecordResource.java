@@ -25,11 +25,14 @@ import org.milena.broker.api.operation.RecordOperations.NewRecord;
 import org.milena.broker.api.operation.TopicOperations;
 import org.milena.records.TopicReader;
 import org.milena.web.login.CurrentUser;
+import org.milena.web.messages.MessageSchemas;
 import org.milena.web.rest.json.InvalidFieldException;
 import org.milena.web.rest.view.RemainderView;
 import org.milena.web.rest.view.Listed;
 import org.milena.web.rest.view.RecordPageView;
 import org.milena.web.rest.view.RecordsInput;
+import org.milena.web.rest.view.SchemaDecoder;
+import org.milena.web.rest.view.SchemaEncoder;
 import org.milena.web.rest.view.SentRecordView;
 
 /** Fetches, produces and deletes the records of a topic. */
@@ -51,19 +54,23 @@ public class RecordResource {
     @Inject
     private Replies replies;
 
+    @Inject
+    private MessageSchemas schemas;
+
     /** From an offset of a partition, from a time, or the newest; else from the beginning. */
     @GET
     public CompletionStage<RecordPageView> fetch(@PathParam("topic") String topic, @BeanParam Place place, @BeanParam Formats formats,
                                                  @QueryParam("committed") String committed) {
         TopicReader reader = new TopicReader(topics, records, me.caller(), topic, Parameters.truth("committed", committed, true));
-        return replies.of(place.read(reader, replies.threads()), formats.records());
+        return replies.of(place.read(reader, replies.threads()), formats.records(new SchemaDecoder(schemas.reader())));
     }
 
     @POST
     public CompletionStage<Listed<SentRecordView>> send(@PathParam("topic") String topic, @BeanParam Formats formats, RecordsInput wanted) {
+        SchemaEncoder encoder = new SchemaEncoder(topic, schemas::find);
         List<NewRecord> contents = new ArrayList<>();
         for (int i = 0; i < wanted.records().size(); i++) {
-            contents.add(formats.content("records[" + i + "]", wanted.records().get(i)));
+            contents.add(formats.content("records[" + i + "]", wanted.records().get(i), encoder));
         }
         return replies.of(new RecordSending(records, me.caller(), topic, contents, replies.threads()).send(), Listed::whole);
     }

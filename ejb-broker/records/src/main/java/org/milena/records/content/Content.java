@@ -7,14 +7,19 @@ import org.milena.broker.api.operation.RecordOperations.StoredRecord;
 /**
  * A key, a value, or the value of a header.
  *
- * @param bytes null when there is none; a long one may be cut
- * @param size  its whole length; -1 when there is none
+ * @param bytes        null when there is none; a long one may be cut
+ * @param size         its whole length; -1 when there is none
+ * @param schemaHeader the value of the record header that identifies its schema; null if there is none
  */
-public record Content(byte[] bytes, int size) {
+public record Content(byte[] bytes, int size, byte[] schemaHeader) {
 
     /** The broker returns at most this many headers of a record, and this many bytes of a header's name or value. */
     private static final int MAX_HEADERS = 100;
     private static final int MAX_HEADER_BYTES = 1 << 14;
+
+    public Content(byte[] bytes, int size) {
+        this(bytes, size, null);
+    }
 
     /** Whether the record's headers reach one of the broker's limits, so that they may be incomplete. */
     public static boolean hasCutHeaders(StoredRecord stored) {
@@ -28,11 +33,21 @@ public record Content(byte[] bytes, int size) {
     }
 
     public static Content ofKey(StoredRecord stored) {
-        return new Content(stored.key(), stored.keyBytes());
+        return new Content(stored.key(), stored.keyBytes(), lastHeader(stored, "__key_schema_id"));
     }
 
     public static Content ofValue(StoredRecord stored) {
-        return new Content(stored.value(), stored.valueBytes());
+        return new Content(stored.value(), stored.valueBytes(), lastHeader(stored, "__value_schema_id"));
+    }
+
+    private static byte[] lastHeader(StoredRecord stored, String name) {
+        byte[] value = null;
+        for (Header header : stored.headers()) {
+            if (header.name().equals(name)) {
+                value = header.value();
+            }
+        }
+        return value;
     }
 
     public static Content of(Header header) {

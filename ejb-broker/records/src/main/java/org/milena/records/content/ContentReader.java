@@ -1,21 +1,17 @@
 package org.milena.records.content;
 
 import jakarta.json.JsonException;
-import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.UUID;
 import java.util.regex.Pattern;
-import org.apache.avro.AvroRuntimeException;
+import org.milena.records.schema.InvalidPayloadException;
 
 /** Decodes keys and values. It never fails: content that does not fit the requested format is returned in another one, with the reason. */
 public final class ContentReader {
 
-    /** A zero byte, then the schema id in four bytes. */
-    private static final int SCHEMA_BYTES = 5;
     private static final int BYTES_A_LINE = 16;
     private static final int UUID_BYTES = 16;
     private static final Pattern WHITESPACE = Pattern.compile("\\s+");
@@ -25,10 +21,6 @@ public final class ContentReader {
     /** @param registry null when there is none */
     public ContentReader(SchemaRegistry registry) {
         this.registry = registry;
-    }
-
-    public boolean hasRegistry() {
-        return registry != null;
     }
 
     /** Decodes content without changing its text. The text is null for null content and for {@link Format#HEX}, which needs only the bytes. */
@@ -77,15 +69,24 @@ public final class ContentReader {
     }
 
     private Shown detect(Content content) {
-        if (registry != null && hasSchema(content) && schemaId(content) > 0) {
-            try {
-                return bySchema(content, registry.schema(schemaId(content)));
-            } catch (RegistryException e) {
-                if (!e.isUnknown()) {
-                    return binary(e.getMessage());
-                }
-            }
+        SchemaFrame frame = frame(content);
+        if (frame == null) {
+            return detectWithoutSchema(content);
         }
+        try {
+            return decode(content, frame).shown();
+        } catch (RegistryException | InvalidPayloadException e) {
+            Shown plain = detectWithoutSchema(content);
+            if (frame.inHeader()) {
+                return plain.format() == Format.JSON ? plain.with(e.getMessage()) : binary(e.getMessage());
+            }
+            // A Long between 2^24 and 2^56 also begins with a zero byte and a positive number.
+            boolean coincidence = e instanceof RegistryException failure ? failure.isUnknown() : plain.format() == Format.LONG;
+            return coincidence ? plain : binary(e.getMessage());
+        }
+    }
+
+    private Shown detectWithoutSchema(Content content) {
         String text = PlainText.decode(content);
         if (text != null && PlainText.isReadable(text)) {
             return Shown.as(JsonText.mayBe(text) && JsonText.problem(text) == null ? Format.JSON : Format.TEXT, text);
@@ -135,45 +136,31 @@ public final class ContentReader {
         return uuid.variant() == 2 && uuid.version() >= 1 && uuid.version() <= 8;
     }
 
-    private static boolean hasSchema(Content content) {
-        return content.bytes().length >= SCHEMA_BYTES && content.bytes()[0] == 0;
+    private SchemaFrame frame(Content content) {
+        return registry == null ? null : SchemaFrame.of(content);
     }
 
-    private static int schemaId(Content content) {
-        return ByteBuffer.wrap(content.bytes()).getInt(1);
+    private SchemaContent decode(Content content, SchemaFrame frame) throws RegistryException, InvalidPayloadException {
+        return SchemaContent.decode(content, frame, frame.schemaIn(registry));
+    }
+
+    /** Decodes content that is not null with the schema that it names. The message of either exception can be shown to a user. */
+    public SchemaContent decodeWithSchema(Content content) throws RegistryException, InvalidPayloadException {
+        if (registry == null) {
+            throw RegistryException.unavailable("No schema registry is available");
+        }
+        SchemaFrame frame = SchemaFrame.of(content);
+        if (frame == null) {
+            throw new InvalidPayloadException("The bytes do not begin with a schema id");
+        }
+        return decode(content, frame);
     }
 
     private Shown bySchema(Content content) {
-        if (registry == null) {
-            return binary("No schema registry is configured. Set milena.schema.registry.url");
-        }
-        if (!hasSchema(content)) {
-            return binary("The bytes do not begin with a schema id");
-        }
         try {
-            return bySchema(content, registry.schema(schemaId(content)));
-        } catch (RegistryException e) {
+            return decodeWithSchema(content).shown();
+        } catch (RegistryException | InvalidPayloadException e) {
             return binary(e.getMessage());
-        }
-    }
-
-    private static Shown bySchema(Content content, RegisteredSchema schema) {
-        if (content.isCut()) {
-            return binary(schema.description() + ": truncated content cannot be decoded");
-        }
-        try {
-            if (schema.avro() != null) {
-                String json = JsonText.write(AvroContent.read(schema.avro(), content.bytes(), SCHEMA_BYTES));
-                return new Shown(Format.SCHEMA, json, schema.description(), null);
-            }
-            if (schema.type().equals("JSON")) {
-                String text = jsonBehindSchema(content);
-                String problem = JsonText.problem(text);
-                return problem == null ? new Shown(Format.SCHEMA, text, schema.description(), null) : binary(schema.description() + ": " + problem);
-            }
-            return binary(schema.description() + ": only Avro and JSON Schema can be decoded");
-        } catch (IOException | AvroRuntimeException e) {
-            return binary(schema.description() + ": the bytes do not match the schema (" + e.getMessage() + ")");
         }
     }
 
@@ -188,17 +175,13 @@ public final class ContentReader {
         if (content.isNull()) {
             return new Exported("null", null);
         }
-        Object value = registry != null && hasSchema(content) ? value(content) : null;
-        if (value != null && !(value instanceof byte[])) {
-            return new Exported("schema", JsonText.write(value));
+        Shown decoded = frame(content) == null ? null : bySchema(content);
+        if (decoded != null && decoded.format() == Format.SCHEMA) {
+            return new Exported("schema", decoded.text());
         }
         String text = PlainText.decode(content);
         return text != null && PlainText.isReadable(text) ? new Exported("text", text)
                 : new Exported("base64", Base64.getEncoder().encodeToString(content.bytes()));
-    }
-
-    private static String jsonBehindSchema(Content content) {
-        return new String(content.bytes(), SCHEMA_BYTES, content.bytes().length - SCHEMA_BYTES, StandardCharsets.UTF_8);
     }
 
     /** As {@link #value(Content)}, but a number or a UUID if the reader has chosen that format and the content fits it. */
@@ -218,19 +201,18 @@ public final class ContentReader {
         if (content.isNull()) {
             return null;
         }
-        if (registry != null && hasSchema(content) && !content.isCut()) {
+        SchemaFrame frame = frame(content);
+        if (frame != null) {
             try {
-                RegisteredSchema schema = registry.schema(schemaId(content));
-                if (schema.avro() != null) {
-                    return AvroContent.read(schema.avro(), content.bytes(), SCHEMA_BYTES);
-                }
-                if (schema.type().equals("JSON")) {
-                    return JsonText.parse(jsonBehindSchema(content));
-                }
-            } catch (RegistryException | IOException | JsonException e) {
-                return content.bytes();
+                return decode(content, frame).value();
+            } catch (RegistryException | InvalidPayloadException e) {
+                return detectWithoutSchema(content).format() == Format.JSON ? valueWithoutSchema(content) : content.bytes();
             }
         }
+        return valueWithoutSchema(content);
+    }
+
+    private static Object valueWithoutSchema(Content content) {
         String text = PlainText.decode(content);
         if (text == null || !PlainText.isReadable(text)) {
             return content.bytes();

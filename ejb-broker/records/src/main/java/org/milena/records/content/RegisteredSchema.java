@@ -1,16 +1,36 @@
 package org.milena.records.content;
 
-import org.apache.avro.Schema;
+import java.nio.ByteBuffer;
+import org.milena.records.schema.InvalidPayloadException;
+import org.milena.records.schema.ParsedSchema;
 
 /**
- * A schema as the registry has it.
+ * A schema with its id in a registry.
  *
- * @param type AVRO, JSON, PROTOBUF, or what else the registry may know
- * @param avro null for another type
+ * @param id 0 if the schema was found by its GUID and the registry did not report an id
  */
-record RegisteredSchema(int id, String type, Schema avro) {
+public record RegisteredSchema(int id, ParsedSchema parsed) {
 
-    String description() {
-        return (avro != null ? "Avro" : type.equals("JSON") ? "JSON Schema" : type.equals("PROTOBUF") ? "Protobuf" : type) + ", schema " + id;
+    /** Such as "Avro, schema 12". */
+    public String description() {
+        return parsed.type().displayName() + (id > 0 ? ", schema " + id : "");
+    }
+
+    /**
+     * Encodes JSON in Confluent's wire format: a zero byte, the schema id, and the payload.
+     *
+     * @param messageName the Protobuf message; null for the first one, and for the other formats
+     */
+    public byte[] encode(String json, String messageName) throws InvalidPayloadException {
+        String problem = JsonText.problem(json);
+        if (problem != null) {
+            throw new InvalidPayloadException(problem);
+        }
+        if (messageName != null && !parsed.messageNames().contains(messageName)) {
+            throw new InvalidPayloadException("the schema has no Protobuf message " + messageName
+                    + (parsed.messageNames().isEmpty() ? "" : ". Its messages are " + String.join(", ", parsed.messageNames())));
+        }
+        byte[] payload = parsed.encode(json, messageName);
+        return ByteBuffer.allocate(SchemaFrame.ID_BYTES + payload.length).put(SchemaFrame.ID_MAGIC).putInt(id).put(payload).array();
     }
 }

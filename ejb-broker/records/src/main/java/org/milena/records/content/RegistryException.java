@@ -1,27 +1,48 @@
 package org.milena.records.content;
 
-/** A schema that can't be had. The message says why, and can be shown to a user. */
-final class RegistryException extends Exception {
+/** A schema cannot be obtained. The message states the cause and can be shown to a user. */
+public final class RegistryException extends Exception {
 
     private static final long serialVersionUID = 1L;
 
-    private final boolean unknown;
+    private enum Kind { UNKNOWN, UNAVAILABLE, FORBIDDEN, FAILED }
 
-    private RegistryException(String message, boolean unknown, Throwable cause) {
-        super(message, cause);
-        this.unknown = unknown;
+    private final Kind kind;
+
+    private RegistryException(String message, Kind kind, Throwable cause) {
+        super(message, cause, false, false); // A search can cause one for every record.
+        this.kind = kind;
     }
 
-    static RegistryException failed(String message, Throwable cause) {
-        return new RegistryException(message, false, cause);
+    /** This one schema cannot be read or parsed. */
+    public static RegistryException failed(String message, Throwable cause) {
+        return new RegistryException(message, Kind.FAILED, cause);
     }
 
-    /** The registry answers, and has no such schema. */
-    static RegistryException unknown(String message) {
-        return new RegistryException(message, true, null);
+    /** The registry works, and has no such schema. */
+    public static RegistryException unknown(String message) {
+        return new RegistryException(message, Kind.UNKNOWN, null);
     }
 
-    boolean isUnknown() {
-        return unknown;
+    /** The registry cannot provide any schema at present. */
+    public static RegistryException unavailable(String message) {
+        return new RegistryException(message, Kind.UNAVAILABLE, null);
+    }
+
+    /** The user may not read the schema. */
+    public static RegistryException forbidden(String message) {
+        return new RegistryException(message, Kind.FORBIDDEN, null);
+    }
+
+    public boolean isForbidden() {
+        return kind == Kind.FORBIDDEN;
+    }
+
+    public boolean isUnknown() {
+        return kind == Kind.UNKNOWN;
+    }
+
+    public boolean isUnavailable() {
+        return kind == Kind.UNAVAILABLE;
     }
 }

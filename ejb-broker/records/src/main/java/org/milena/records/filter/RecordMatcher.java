@@ -131,7 +131,7 @@ public final class RecordMatcher {
         if (search.isInBytes(content.bytes())) {
             return true;
         }
-        if (search.needsDecoding(content.bytes(), format)) {
+        if (content.schemaHeader() != null || search.needsDecoding(content.bytes(), format)) {
             Shown decoded = reader.decode(content, format);
             if (decoded.format() == Format.HEX ? search.isInHexOf(content.bytes()) : search.isInText(decoded.text())) {
                 return true;

@@ -53,7 +53,7 @@ class ContentReaderTest {
         byte[] latin = {'K', (byte) 0xe4, 's', 'e'};
         assertThat(show(latin, Format.TEXT)).isEqualTo(Shown.as(Format.HEX, "4b e4 73 65").with("The bytes are not valid UTF-8"));
         assertThat(show(bytes("{\"a\":}"), Format.JSON).problem()).startsWith("Invalid JSON: ").contains("line");
-        assertThat(show(bytes("x"), Format.SCHEMA).problem()).isEqualTo("No schema registry is configured. Set milena.schema.registry.url");
+        assertThat(show(bytes("x"), Format.SCHEMA).problem()).isEqualTo("No schema registry is available");
     }
 
     @Test

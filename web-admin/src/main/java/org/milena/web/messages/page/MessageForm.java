@@ -13,11 +13,15 @@ import org.milena.broker.api.operation.RecordOperations.NewRecord;
 import org.milena.broker.api.operation.RecordOperations.SentRecord;
 import org.milena.broker.api.operation.RecordOperations.StoredRecord;
 import org.milena.broker.api.operation.TopicOperations;
+import org.milena.records.content.Content;
 import org.milena.records.content.ContentWriter;
 import org.milena.records.content.Format;
+import org.milena.records.content.RegistryException;
 import org.milena.web.live.Refresh;
 import org.milena.web.login.CurrentUser;
 import org.milena.web.messages.HeaderLines;
+import org.milena.web.messages.MessageSchemas;
+import org.milena.web.messages.SchemaChoice;
 import org.milena.web.page.Answers;
 import org.milena.web.page.CurrentUrl;
 import org.milena.web.page.InputException;
@@ -45,6 +49,9 @@ public class MessageForm {
     private MessageServices services;
 
     @Inject
+    private MessageSchemas schemas;
+
+    @Inject
     private Notices notices;
 
     @Inject
@@ -53,6 +60,8 @@ public class MessageForm {
     @Inject
     private OpenMessage original;
 
+    private final SchemaFields keySchema = new SchemaFields("key");
+    private final SchemaFields valueSchema = new SchemaFields("value");
     private String topic = "";
     private String partition = "";
     private Format keyFormat = Format.TEXT;
@@ -71,7 +80,12 @@ public class MessageForm {
             headers = Faces.getRequestParameterMap().getOrDefault("headers", "");
             return;
         }
-        if (Faces.isPostback() || !original.isAsked()) {
+        if (Faces.isPostback()) {
+            return;
+        }
+        if (!original.isAsked()) {
+            keyFormat = suggestedFormat("key");
+            valueFormat = suggestedFormat("value");
             return;
         }
         if (original.getMessage() == null || !original.isComplete()) {
@@ -80,16 +94,27 @@ public class MessageForm {
         }
         StoredRecord stored = original.getMessage().stored();
         partition = String.valueOf(original.getMessage().partition());
-        keyFormat = ContentWriter.formatFor(stored.key());
-        key = ContentWriter.text(stored.key(), keyFormat);
+        String keyJson = keySchema.fill(Content.ofKey(stored), schemas);
+        keyFormat = keyJson != null ? Format.SCHEMA : ContentWriter.formatFor(stored.key());
+        key = keyJson != null ? keyJson : ContentWriter.text(stored.key(), keyFormat);
         emptyKey = stored.keyBytes() == 0;
-        valueFormat = ContentWriter.formatFor(stored.value());
-        value = ContentWriter.text(stored.value(), valueFormat);
+        String valueJson = valueSchema.fill(Content.ofValue(stored), schemas);
+        valueFormat = valueJson != null ? Format.SCHEMA : ContentWriter.formatFor(stored.value());
+        value = valueJson != null ? valueJson : ContentWriter.text(stored.value(), valueFormat);
         tombstone = stored.value() == null;
         headers = HeaderLines.write(stored.headers());
     }
 
-    /** Why the message to resend could not be filled in, or null. */
+    private Format suggestedFormat(String part) {
+        try {
+            return !topic.isEmpty() && schemas.latest(SchemaChoice.subjectOf(topic, part)).isPresent() ? Format.SCHEMA : Format.TEXT;
+        } catch (RegistryException e) {
+            problem = Texts.of(TEXTS, "produce.schema.unknown", e.getMessage());
+            return Format.TEXT;
+        }
+    }
+
+    /** Why the form could not be filled in, or null. */
     public String getProblem() {
         return problem;
     }
@@ -106,8 +131,8 @@ public class MessageForm {
         if (emptyKey && !key.isEmpty()) {
             throw new InputException(Texts.of(TEXTS, "produce.key.conflict"));
         }
-        byte[] keyBytes = emptyKey ? new byte[0] : key.isEmpty() ? null : encode("key", key, keyFormat);
-        byte[] valueBytes = tombstone ? null : encode("value", value, valueFormat);
+        byte[] keyBytes = emptyKey ? new byte[0] : key.isEmpty() ? null : encode("key", key, keyFormat, keySchema);
+        byte[] valueBytes = tombstone ? null : encode("value", value, valueFormat, valueSchema);
         NewRecord message = new NewRecord(partitionIn(name), null, keyBytes, valueBytes, HeaderLines.read(headers));
         SentRecord sent = Answers.of(records.send(me.caller(), name, message));
         notices.done(Texts.of(TEXTS, "produce.done", sent.partition(), sent.offset()),
@@ -127,7 +152,10 @@ public class MessageForm {
         return Integer.parseInt(typed);
     }
 
-    private static byte[] encode(String field, String typed, Format format) {
+    private byte[] encode(String field, String typed, Format format, SchemaFields schema) {
+        if (format == Format.SCHEMA) {
+            return schema.encode(topic.strip(), typed, schemas);
+        }
         try {
             return ContentWriter.write(typed, format);
         } catch (IllegalArgumentException e) {
@@ -155,8 +183,16 @@ public class MessageForm {
     }
 
     public List<SelectItem> getFormats() {
-        return Stream.of(Format.TEXT, Format.JSON, Format.LONG, Format.INTEGER, Format.UUID, Format.HEX, Format.BASE64)
+        return Stream.of(Format.TEXT, Format.JSON, Format.SCHEMA, Format.LONG, Format.INTEGER, Format.UUID, Format.HEX, Format.BASE64)
                 .map(format -> new SelectItem(format, label(format))).toList();
+    }
+
+    public SchemaFields getKeySchema() {
+        return keySchema;
+    }
+
+    public SchemaFields getValueSchema() {
+        return valueSchema;
     }
 
     public String getTopic() {

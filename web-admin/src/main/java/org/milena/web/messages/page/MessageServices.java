@@ -6,19 +6,17 @@ import jakarta.annotation.Resource;
 import jakarta.ejb.EJB;
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import jakarta.enterprise.context.ApplicationScoped;
-import org.milena.broker.api.Configuration;
+import jakarta.inject.Inject;
 import org.milena.broker.api.operation.RecordOperations;
 import org.milena.broker.api.operation.TopicOperations;
 import org.milena.records.Searches;
 import org.milena.records.Tails;
 import org.milena.records.content.ContentReader;
-import org.milena.records.content.SchemaRegistry;
+import org.milena.web.messages.MessageSchemas;
 
 /** What all pages of messages share. Its threads come from the server, and end with the application. */
 @ApplicationScoped
 public class MessageServices {
-
-    private static final String REGISTRY = "milena.schema.registry.url";
 
     @EJB
     private RecordOperations records;
@@ -26,22 +24,19 @@ public class MessageServices {
     @EJB
     private TopicOperations topics;
 
-    @EJB
-    private Configuration configuration;
+    @Inject
+    private MessageSchemas schemas;
 
     @Resource
     private ManagedThreadFactory threads;
 
-    private SchemaRegistry registry;
     private ContentReader reader;
     private Searches searches;
     private Tails tails;
 
     @PostConstruct
     void start() {
-        Configuration.Setting url = configuration.settings().get(REGISTRY);
-        registry = url == null || url.value().isBlank() ? null : new SchemaRegistry(url.value(), threads, System::nanoTime);
-        reader = new ContentReader(registry);
+        reader = schemas.reader();
         searches = new Searches(records, topics, reader, threads);
         tails = new Tails(records, topics, reader);
     }
@@ -49,9 +44,6 @@ public class MessageServices {
     @PreDestroy
     void stop() {
         searches.close();
-        if (registry != null) {
-            registry.close();
-        }
     }
 
     public Searches searches() {

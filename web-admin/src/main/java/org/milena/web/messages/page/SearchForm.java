@@ -28,9 +28,6 @@ public class SearchForm {
     @Inject
     private CurrentUser me;
 
-    @Inject
-    private MessageServices services;
-
     private final SearchParameters parameters = new SearchParameters(Faces::getRequestParameter, Instant.now());
 
     /**
@@ -113,7 +110,6 @@ public class SearchForm {
     }
 
     public List<String> getFormats() {
-        return Arrays.stream(Format.values()).filter(format -> format != Format.SCHEMA || services.reader().hasRegistry())
-                .map(SearchParameters::word).toList();
+        return Arrays.stream(Format.values()).map(SearchParameters::word).toList();
     }
 }

@@ -92,6 +92,19 @@ public enum ContentFormat {
         byte[] read(String field, JsonValue content) {
             return number(field, content, Format.INTEGER);
         }
+    },
+
+    /** JSON that {@link SchemaDecoder} and {@link SchemaEncoder} convert from and to the schema registry's wire format. */
+    SCHEMA {
+        @Override
+        Optional<JsonValue> show(byte[] content) {
+            return JSON.show(content);
+        }
+
+        @Override
+        byte[] read(String field, JsonValue content) {
+            return JSON.read(field, content);
+        }
     };
 
     private static final JsonProvider PROVIDER = JsonProvider.provider();

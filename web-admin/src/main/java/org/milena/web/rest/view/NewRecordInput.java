@@ -2,6 +2,7 @@ package org.milena.web.rest.view;
 
 import jakarta.json.JsonValue;
 import jakarta.json.JsonValue.ValueType;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import org.milena.broker.api.operation.RecordOperations.Header;
@@ -17,9 +18,11 @@ import org.milena.web.rest.json.InvalidFieldException;
  * @param keyBase64   may stand in its place
  * @param value       likewise
  * @param valueBase64 likewise
+ * @param keySchema   for the format {@code schema}; null for the latest version of the topic's subject
+ * @param valueSchema likewise
  */
 public record NewRecordInput(Integer partition, Instant timestamp, JsonValue key, String keyBase64, JsonValue value, String valueBase64,
-                             List<HeaderInput> headers) {
+                             List<HeaderInput> headers, NewRecordSchemaInput keySchema, NewRecordSchemaInput valueSchema) {
 
     /** A header with a text, or with bytes in Base64. */
     public record HeaderInput(String name, String value, String valueBase64) {
@@ -49,6 +52,12 @@ public record NewRecordInput(Integer partition, Instant timestamp, JsonValue key
         if (isGiven(value) && valueBase64 != null) {
             throw new InvalidFieldException("valueBase64", "cannot be combined with value");
         }
+        if (keySchema != null && keyBase64 != null) {
+            throw new InvalidFieldException("keyBase64", "cannot be combined with keySchema");
+        }
+        if (valueSchema != null && valueBase64 != null) {
+            throw new InvalidFieldException("valueBase64", "cannot be combined with valueSchema");
+        }
         headers = headers == null ? List.of() : headers;
     }
 
@@ -57,9 +66,24 @@ public record NewRecordInput(Integer partition, Instant timestamp, JsonValue key
     }
 
     /** @param field its own name in the body */
-    public NewRecord record(String field, ContentFormat keys, ContentFormat values) {
-        return new NewRecord(partition == null ? -1 : partition, timestamp, bytes(field + ".key", key, keyBase64, keys),
-                bytes(field + ".value", value, valueBase64, values), headers.stream().map(header -> header.header(field + ".headers")).toList());
+    public NewRecord record(String field, ContentFormat keys, ContentFormat values, SchemaEncoder encoder) {
+        byte[] keyBytes = bytes(field + ".key", key, keyBase64, keys);
+        byte[] valueBytes = bytes(field + ".value", value, valueBase64, values);
+        if (usesSchema(field + ".keySchema", key, keys, keySchema)) {
+            keyBytes = encoder.encode(field, "key", new String(keyBytes, StandardCharsets.UTF_8), keySchema);
+        }
+        if (usesSchema(field + ".valueSchema", value, values, valueSchema)) {
+            valueBytes = encoder.encode(field, "value", new String(valueBytes, StandardCharsets.UTF_8), valueSchema);
+        }
+        return new NewRecord(partition == null ? -1 : partition, timestamp, keyBytes, valueBytes,
+                headers.stream().map(header -> header.header(field + ".headers")).toList());
+    }
+
+    private static boolean usesSchema(String field, JsonValue content, ContentFormat format, NewRecordSchemaInput schema) {
+        if (schema != null && format != ContentFormat.SCHEMA) {
+            throw new InvalidFieldException(field, "needs format=schema or keyFormat=schema in the URL");
+        }
+        return format == ContentFormat.SCHEMA && isGiven(content);
     }
 
     private static byte[] bytes(String field, JsonValue content, String base64, ContentFormat format) {

@@ -8,6 +8,9 @@ import java.util.Optional;
 import org.milena.broker.api.operation.RecordOperations.Header;
 import org.milena.broker.api.operation.RecordOperations.StoredRecord;
 import org.milena.records.content.Content;
+import org.milena.records.content.RegistryException;
+import org.milena.records.content.SchemaContent;
+import org.milena.records.schema.InvalidPayloadException;
 
 /**
  * A record of a topic.
@@ -19,40 +22,58 @@ import org.milena.records.content.Content;
  * @param valueBase64      as {@code keyBase64}
  * @param valueBytes       as {@code keyBytes}
  * @param headersTruncated present if the headers reach a limit on their number or size, and may be incomplete
+ * @param keySchema        the schema with which the key was decoded
+ * @param keyError         why the key could not be decoded with a schema
+ * @param valueSchema      as {@code keySchema}
+ * @param valueError       as {@code keyError}
  */
 public record RecordView(int partition, long offset, Instant timestamp, Optional<JsonValue> key, Optional<String> keyBase64,
                          Optional<Integer> keyBytes, Optional<JsonValue> value, Optional<String> valueBase64, Optional<Integer> valueBytes,
-                         List<HeaderView> headers, Optional<Boolean> headersTruncated) {
+                         List<HeaderView> headers, Optional<Boolean> headersTruncated, Optional<RecordSchemaView> keySchema,
+                         Optional<String> keyError, Optional<RecordSchemaView> valueSchema, Optional<String> valueError) {
 
     /** A header. Its value is text, or else in {@code valueBase64}. */
     public record HeaderView(String name, Optional<JsonValue> value, Optional<String> valueBase64) {
 
         static HeaderView of(Header header) {
-            Field value = Field.of(header.value(), -1, ContentFormat.TEXT);
+            Field value = Field.of(Content.of(header), ContentFormat.TEXT, null);
             return new HeaderView(header.name(), value.shown(), value.base64());
         }
     }
 
-    /** Either is there, never both. */
-    private record Field(Optional<JsonValue> shown, Optional<String> base64, Optional<Integer> bytes) {
+    /** Either {@code shown} or {@code base64} is present, never both. */
+    private record Field(Optional<JsonValue> shown, Optional<String> base64, Optional<Integer> bytes, Optional<RecordSchemaView> schema,
+                         Optional<String> error) {
 
-        /** @param length the whole one; what is given may be its beginning only */
-        static Field of(byte[] content, int length, ContentFormat format) {
-            if (content == null) {
-                return new Field(Optional.of(JsonValue.NULL), Optional.empty(), Optional.empty());
+        static Field of(Content content, ContentFormat format, SchemaDecoder decoder) {
+            if (content.isNull()) {
+                return new Field(Optional.of(JsonValue.NULL), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
             }
-            boolean cut = length > content.length;
-            Optional<JsonValue> shown = cut ? Optional.empty() : format.show(content);
-            return new Field(shown, shown.isPresent() ? Optional.empty() : Optional.of(Base64.getEncoder().encodeToString(content)),
-                    cut ? Optional.of(length) : Optional.empty());
+            if (format != ContentFormat.SCHEMA) {
+                Optional<JsonValue> shown = content.isCut() ? Optional.empty() : format.show(content.bytes());
+                return shown.isPresent() ? new Field(shown, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty())
+                        : inBase64(content, Optional.empty());
+            }
+            try {
+                SchemaContent decoded = decoder.decode(content);
+                return new Field(Optional.of(decoder.json(decoded)), Optional.empty(), Optional.empty(), Optional.of(RecordSchemaView.of(decoded)),
+                        Optional.empty());
+            } catch (RegistryException | InvalidPayloadException e) {
+                return inBase64(content, Optional.of(e.getMessage()));
+            }
+        }
+
+        private static Field inBase64(Content content, Optional<String> error) {
+            return new Field(Optional.empty(), Optional.of(Base64.getEncoder().encodeToString(content.bytes())),
+                    content.isCut() ? Optional.of(content.size()) : Optional.empty(), Optional.empty(), error);
         }
     }
 
-    public static RecordView of(int partition, StoredRecord record, ContentFormat keys, ContentFormat values) {
-        Field key = Field.of(record.key(), record.keyBytes(), keys);
-        Field value = Field.of(record.value(), record.valueBytes(), values);
+    public static RecordView of(int partition, StoredRecord record, ContentFormat keys, ContentFormat values, SchemaDecoder decoder) {
+        Field key = Field.of(Content.ofKey(record), keys, decoder);
+        Field value = Field.of(Content.ofValue(record), values, decoder);
         return new RecordView(partition, record.offset(), record.timestamp(), key.shown(), key.base64(), key.bytes(), value.shown(), value.base64(),
                 value.bytes(), record.headers().stream().map(HeaderView::of).toList(),
-                Content.hasCutHeaders(record) ? Optional.of(true) : Optional.empty());
+                Content.hasCutHeaders(record) ? Optional.of(true) : Optional.empty(), key.schema(), key.error(), value.schema(), value.error());
     }
 }

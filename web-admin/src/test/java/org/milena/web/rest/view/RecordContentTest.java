@@ -29,7 +29,7 @@ class RecordContentTest {
 
     private static String shown(ContentFormat format, StoredRecord record) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        JsonOutput.write(RecordView.of(0, record, ContentFormat.TEXT, format), out);
+        JsonOutput.write(RecordView.of(0, record, ContentFormat.TEXT, format, null), out);
         return out.toString(StandardCharsets.UTF_8).replaceFirst(".*\"key\":null,", "").replace(",\"headers\":[]}", "");
     }
 
@@ -71,7 +71,7 @@ class RecordContentTest {
     }
 
     private static NewRecord taken(ContentFormat format, String json) {
-        return JsonInput.read(utf8(json), NewRecordInput.class).record("records[0]", ContentFormat.TEXT, format);
+        return JsonInput.read(utf8(json), NewRecordInput.class).record("records[0]", ContentFormat.TEXT, format, null);
     }
 
     @Test

@@ -11,6 +11,7 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -26,13 +27,15 @@ import org.apache.avro.io.EncoderFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.milena.broker.api.ExternalRegistrySettings;
+import org.milena.broker.api.operation.RecordOperations.Header;
 import org.milena.broker.api.operation.RecordOperations.StoredRecord;
 import org.milena.records.Records;
 import org.milena.records.filter.Filter;
 import org.milena.records.filter.RecordMatcher;
 import org.milena.records.filter.Skipped;
 
-class SchemaRegistryTest {
+class ExternalRegistryTest {
 
     private static final String MONEY = """
             {"type":"record","name":"Money","namespace":"shop","fields":[
@@ -50,7 +53,8 @@ class SchemaRegistryTest {
     private final List<String> asked = new CopyOnWriteArrayList<>();
     private final AtomicLong nanos = new AtomicLong();
     private HttpServer server;
-    private SchemaRegistry registry;
+    private volatile String requiredLogin;
+    private ExternalRegistry registry;
     private ContentReader reader;
 
     @BeforeEach
@@ -59,19 +63,31 @@ class SchemaRegistryTest {
         server.createContext("/", exchange -> {
             String path = exchange.getRequestURI().getRawPath();
             asked.add(path);
-            String answer = answers.get(path);
+            String answer = answers.getOrDefault(exchange.getRequestURI().toString(), answers.get(path));
+            boolean refused = requiredLogin != null && !requiredLogin.equals(exchange.getRequestHeaders().getFirst("Authorization"));
             byte[] body = (answer == null ? "{\"error_code\":40403}" : answer).getBytes(StandardCharsets.UTF_8);
             if (path.endsWith("/302")) {
                 exchange.getResponseHeaders().add("Location", "http://127.0.0.1:" + server.getAddress().getPort() + "/elsewhere");
             }
-            exchange.sendResponseHeaders(path.endsWith("/302") ? 302 : answer == null ? 404 : 200, body.length);
+            exchange.sendResponseHeaders(refused ? 401 : path.startsWith("/broken") ? 503 : path.endsWith("/302") ? 302 : answer == null ? 404 : 200,
+                    body.length);
             exchange.getResponseBody().write(body);
             exchange.close();
         });
         server.start();
-        registry = new SchemaRegistry("http://127.0.0.1:" + server.getAddress().getPort() + "/registry/", Executors.defaultThreadFactory(),
-                nanos::get);
+        connect(null, url("/registry/"));
+    }
+
+    private void connect(String authorization, String... urls) {
+        if (registry != null) {
+            registry.close();
+        }
+        registry = new ExternalRegistry(new ExternalRegistrySettings(List.of(urls), authorization), Executors.defaultThreadFactory(), nanos::get);
         reader = new ContentReader(registry);
+    }
+
+    private String url(String path) {
+        return "http://127.0.0.1:" + server.getAddress().getPort() + path;
     }
 
     @AfterEach
@@ -81,9 +97,9 @@ class SchemaRegistryTest {
     }
 
     @Test
-    void readsAvroWithASchemaThatRefersToAnother() throws IOException {
+    void readsAvroWithASchemaThatRefersToASoftDeletedOne() throws IOException {
         answers.put("/registry/schemas/ids/7", answer(ORDER, ",\"references\":[{\"name\":\"shop.Money\",\"subject\":\"shop/money\",\"version\":3}]"));
-        answers.put("/registry/subjects/shop%2Fmoney/versions/3", answer(MONEY, ""));
+        answers.put("/registry/subjects/shop%2Fmoney/versions/3?deleted=true", answer(MONEY, ""));
         Content order = order();
 
         Shown shown = reader.show(order, Format.AUTO);
@@ -110,11 +126,11 @@ class SchemaRegistryTest {
     void aSearchFindsDecodedFieldsOrReportsWhyItCouldNotDecode() throws Exception {
         StoredRecord order = Records.record(0, Instant.EPOCH, null, order().bytes());
         RecordMatcher matcher = new RecordMatcher(new Filter("", "\"amount\": 12.30", "", "2026-12-24T06", ""), reader, () -> false);
-        answers.put("/registry/schemas/ids/7", answer("", ",\"schemaType\":\"PROTOBUF\""));
+        answers.put("/registry/schemas/ids/7", answer("", ",\"schemaType\":\"THRIFT\""));
         answers.put("/registry/schemas/ids/8", answer(ORDER.replace("\"shop.Money\"", MONEY), ""));
 
         assertThat(matcher.matches(0, order)).isFalse();
-        assertThat(matcher.skipped()).extracting(Skipped::detail).containsExactly("Protobuf, schema 7: only Avro and JSON Schema can be decoded");
+        assertThat(matcher.skipped()).extracting(Skipped::detail).containsExactly("Schema 7 has the unsupported type THRIFT");
         order.value()[4] = 8;
         assertThat(matcher.matches(0, order)).isTrue();
     }
@@ -141,8 +157,8 @@ class SchemaRegistryTest {
         answers.put("/registry/schemas/ids/9", answer("\"string\"", ""));
         answers.put("/registry/schemas/ids/10", answer("{\"type\":\"array\",\"items\":\"null\"}", ""));
 
-        assertThat(reader.show(framed(9, zigzag(1L << 30)), Format.AUTO).problem()).isEqualTo(
-                "Avro, schema 9: the bytes do not match the schema (a field of 1073741824 bytes in 10)");
+        assertThat(reader.show(framed(9, zigzag(1L << 30)), Format.AUTO).problem())
+                .startsWith("Avro, schema 9: the bytes do not match the schema (").contains("1073741824");
         assertThat(reader.show(framed(10, zigzag(1L << 29)), Format.AUTO).problem()).contains("more than 1000000 values");
     }
 
@@ -177,11 +193,136 @@ class SchemaRegistryTest {
     }
 
     @Test
-    void refusesWhatIsNoAddress() {
-        for (String url : List.of("registry:8081", "file:/etc/passwd", "http://user:secret@registry")) {
-            assertThatThrownBy(() -> new SchemaRegistry(url, Thread::new, System::nanoTime)).isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageContaining("http://registry:8081").hasMessageNotContaining("secret");
+    void reportsAUrlThatCannotBeUsed() {
+        connect(null, "registry:8081");
+
+        assertThat(reader.show(framed(1, new byte[1]), Format.AUTO).problem()).contains("must look like http://registry:8081");
+    }
+
+    @Test
+    void triesEachUrlAndStaysWithTheOneThatResponds() throws RegistryException {
+        connect(null, "registry:8081", url("/broken"), url("/registry"));
+        answers.put("/registry/schemas/ids/1", answer("\"long\"", ""));
+        answers.put("/registry/schemas/ids/2", answer("\"int\"", ""));
+
+        registry.schema(1);
+        registry.schema(2);
+
+        assertThat(asked).containsExactly("/broken/schemas/ids/1", "/registry/schemas/ids/1", "/registry/schemas/ids/2");
+    }
+
+    @Test
+    void logsInAndDoesNotRepeatARefusedLoginForEverySchema() throws RegistryException {
+        requiredLogin = "Basic a2ltOnNlY3JldA==";
+        answers.put("/registry/schemas/ids/1", answer("\"long\"", ""));
+        assertThatThrownBy(() -> registry.schema(1)).hasMessageContaining("requires a login. Set milena.schema.registry.basic.auth.user.info");
+
+        connect("Bearer wrong", url("/registry"));
+        assertThatThrownBy(() -> registry.schema(1)).hasMessageContaining("refused the login").hasMessageNotContaining("wrong");
+        assertThatThrownBy(() -> registry.schema(2)).hasMessageContaining("refused the login");
+        assertThat(asked).hasSize(2);
+
+        connect(requiredLogin, url("/registry"));
+        assertThat(registry.schema(1).id()).isEqualTo(1);
+    }
+
+    @Test
+    void cachedSchemasSurviveAnOutage() throws RegistryException {
+        answers.put("/registry/schemas/ids/1", answer("\"long\"", ""));
+        registry.schema(1);
+        server.stop(0);
+
+        assertThatThrownBy(() -> registry.schema(2)).hasMessageContaining("not reachable");
+        assertThat(registry.schema(1).id()).isEqualTo(1);
+    }
+
+    @Test
+    void largeSchemasDisplaceOthersFromTheCache() throws RegistryException {
+        for (int id = 1; id <= 3; id++) {
+            answers.put("/registry/schemas/ids/" + id, answer("\"long\"" + " ".repeat(900_000), ""));
+            registry.schema(id);
         }
+        asked.clear();
+
+        registry.schema(3);
+        registry.schema(1);
+
+        assertThat(asked).containsExactly("/registry/schemas/ids/1");
+    }
+
+    @Test
+    void acceptsInvalidNamesAndDefaults() {
+        answers.put("/registry/schemas/ids/3", answer("""
+                {"type":"record","name":"old-order","fields":[{"name":"unit price","type":"int","default":"none"}]}""", ""));
+
+        assertThat(reader.decode(framed(3, zigzag(4)), Format.AUTO).text()).isEqualTo("{\"unit price\":4}");
+    }
+
+    @Test
+    void aTopLevelBytesSchemaHasNoLength() {
+        answers.put("/registry/schemas/ids/4", answer("\"bytes\"", ""));
+
+        assertThat(reader.decode(framed(4, new byte[] {-1, 0}), Format.AUTO)).isEqualTo(new Shown(Format.SCHEMA, "\"/wA=\"", "Avro, schema 4", null));
+    }
+
+    @Test
+    void aMissingReferenceIsNamed() {
+        answers.put("/registry/schemas/ids/7", answer(ORDER, ",\"references\":[{\"name\":\"shop.Money\",\"subject\":\"money\",\"version\":3}]"));
+
+        assertThat(reader.show(framed(7, new byte[1]), Format.AUTO).problem())
+                .isEqualTo("The schema registry has no version 3 of the referenced subject money");
+    }
+
+    @Test
+    void aLongThatBeginsWithTheIdOfASchemaStaysALong() {
+        answers.put("/registry/schemas/ids/1", answer(MONEY, ""));
+
+        assertThat(reader.show(Content.of(ByteBuffer.allocate(8).putLong(20_000_000).array()), Format.AUTO))
+                .isEqualTo(Shown.as(Format.LONG, "20000000"));
+    }
+
+    @Test
+    void readsTheSchemaIdOrGuidFromAHeader() throws Exception {
+        answers.put("/registry/schemas/ids/5", answer("\"int\"", ""));
+        answers.put("/registry/schemas/guids/00112233-4455-6677-8899-aabbccddeeff", answer("\"string\"", ""));
+        StoredRecord stored = new StoredRecord(0, Instant.EPOCH, new byte[] {'A'}, 1, new byte[] {4, 'o', 'k'}, 3, List.of(
+                header("__key_schema_id", "0000000005"), header("__value_schema_id", "0100112233445566778899aabbccddeeff")));
+
+        assertThat(reader.decode(Content.ofKey(stored), Format.AUTO)).isEqualTo(new Shown(Format.SCHEMA, "-33", "Avro, schema 5", null));
+        assertThat(reader.decode(Content.ofValue(stored), Format.AUTO)).isEqualTo(new Shown(Format.SCHEMA, "\"ok\"", "Avro", null));
+        assertThat(new RecordMatcher(new Filter("33", "", "", "", "value == 'ok'"), reader, () -> false).matches(0, stored)).isTrue();
+    }
+
+    @Test
+    void jsonStaysReadableIfTheSchemaInItsHeaderIsUnknown() {
+        Content content = new Content("{\"a\":1}".getBytes(StandardCharsets.UTF_8), 7, header("", "0000000006").value());
+
+        assertThat(reader.decode(content, Format.AUTO)).isEqualTo(new Shown(Format.JSON, "{\"a\":1}", null, "The schema registry has no schema 6"));
+        assertThat(reader.value(content)).isEqualTo(Map.of("a", 1L));
+    }
+
+    @Test
+    void producesDecodesAndSearchesProtobuf() throws Exception {
+        answers.put("/registry/subjects/orders-value/versions/latest", answer("", ",\"id\":20"));
+        answers.put("/registry/schemas/ids/20", answer("""
+                syntax = "proto3"; package shop; message Ping { bool up = 1; } message Order { int64 id = 1; string city = 2; }""",
+                ",\"schemaType\":\"PROTOBUF\""));
+        RegisteredSchema schema = registry.version("orders-value", null);
+
+        byte[] bytes = schema.encode("{\"id\": 5, \"city\": \"A\"}", "shop.Order");
+
+        assertThat(HexFormat.of().formatHex(bytes)).isEqualTo("0000000014" + "0202" + "0805120141");
+        Shown expected = new Shown(Format.SCHEMA, "{\"id\":5,\"city\":\"A\"}", "Protobuf, schema 20, shop.Order", null);
+        assertThat(reader.decode(Content.of(bytes), Format.AUTO)).isEqualTo(expected);
+        assertThat(reader.decode(new Content(HexFormat.of().parseHex("0805120141"), 5, HexFormat.of().parseHex("00000000140202")), Format.AUTO))
+                .as("with the message indexes in the header").isEqualTo(expected);
+        assertThat(new RecordMatcher(new Filter("", "", "", "", "value.id == 5"), reader, () -> false)
+                .matches(0, Records.record(0, Instant.EPOCH, null, bytes))).isTrue();
+        assertThatThrownBy(() -> schema.encode("{}", "Order")).hasMessageContaining("Its messages are shop.Ping, shop.Order");
+    }
+
+    private static Header header(String name, String hex) {
+        return new Header(name, HexFormat.of().parseHex(hex));
     }
 
     private static Content order() throws IOException {

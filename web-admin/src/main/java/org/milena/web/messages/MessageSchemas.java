@@ -1,0 +1,93 @@
+package org.milena.web.messages;
+
+import jakarta.annotation.PostConstruct;
+import jakarta.annotation.PreDestroy;
+import jakarta.annotation.Resource;
+import jakarta.ejb.EJB;
+import jakarta.enterprise.concurrent.ManagedThreadFactory;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Optional;
+import org.milena.broker.api.Configuration;
+import org.milena.records.content.ContentReader;
+import org.milena.records.content.ExternalRegistry;
+import org.milena.records.content.RegisteredSchema;
+import org.milena.records.content.RegistryException;
+import org.milena.web.login.CurrentUser;
+import org.milena.web.registry.RegistryService;
+
+/**
+ * The registry with which the console and the REST API decode and produce messages: the external one if it is configured, otherwise the built-in
+ * one. They are never combined, because the same id means different schemas in each.
+ */
+@ApplicationScoped
+public class MessageSchemas {
+
+    @EJB
+    private Configuration configuration;
+
+    @Inject
+    private RegistryService service;
+
+    @Inject
+    private CurrentUser me;
+
+    @Resource
+    private ManagedThreadFactory threads;
+
+    private ExternalRegistry external;
+    private BuiltInRegistry builtIn;
+    private ContentReader reader;
+
+    @PostConstruct
+    void start() {
+        external = configuration.externalRegistry().map(settings -> new ExternalRegistry(settings, threads, System::nanoTime)).orElse(null);
+        builtIn = new BuiltInRegistry(service::registry, System::nanoTime);
+        reader = new ContentReader(isExternal() ? external : builtIn);
+    }
+
+    @PreDestroy
+    void stop() {
+        if (isExternal()) {
+            external.close();
+        }
+    }
+
+    public boolean isExternal() {
+        return external != null;
+    }
+
+    public ContentReader reader() {
+        return reader;
+    }
+
+    /** Finds a schema for the user of the current request. An external registry sees only the broker's login, so the user needs a role. */
+    public RegisteredSchema find(SchemaChoice choice) throws RegistryException {
+        if (!isExternal()) {
+            return builtIn.find(me.caller(), choice);
+        }
+        if (!me.isReader() || choice.id() == null && !me.limits().topics().test(choice.subject().replaceFirst("-(key|value)$", ""))) {
+            throw RegistryException.forbidden("Reading from the external schema registry needs the reader role, and access to the subject's topic");
+        }
+        return choice.id() != null ? external.schema(choice.id()) : external.version(choice.subject(), choice.version());
+    }
+
+    /**
+     * Returns the latest version of a subject, or empty if there is none that the user may read.
+     *
+     * @throws RegistryException if the registry is unavailable or the schema cannot be parsed
+     */
+    public Optional<RegisteredSchema> latest(String subject) throws RegistryException {
+        try {
+            if (!isExternal()) {
+                builtIn.catchUp();
+            }
+            return Optional.of(find(new SchemaChoice(null, subject, null)));
+        } catch (RegistryException e) {
+            if (e.isUnknown() || e.isForbidden()) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+}

@@ -12,6 +12,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.util.Iterator;
 import java.util.regex.Pattern;
 import org.milena.broker.api.operation.OperationException;
+import org.milena.registry.model.RegistryException;
 import org.omnifaces.util.Exceptions;
 import org.omnifaces.util.Faces;
 import org.omnifaces.util.Messages;
@@ -49,8 +50,7 @@ public class ProblemHandler extends ExceptionHandlerWrapper {
             if (cause instanceof ViewExpiredException) {
                 events.remove();
                 Faces.responseSendError(HttpServletResponse.SC_CONFLICT, null);
-            } else if (context.getCurrentPhaseId() != PhaseId.RENDER_RESPONSE
-                    && (cause instanceof OperationException || cause instanceof InputException)) {
+            } else if (context.getCurrentPhaseId() != PhaseId.RENDER_RESPONSE && isRefusal(cause)) {
                 events.remove();
                 if (!context.isPostback()) {
                     Faces.setRequestAttribute(NOTHING, true);
@@ -63,7 +63,15 @@ public class ProblemHandler extends ExceptionHandlerWrapper {
         getWrapped().handle();
     }
 
+    private static boolean isRefusal(Throwable cause) {
+        return cause instanceof OperationException || cause instanceof InputException || cause instanceof RegistryException;
+    }
+
     private static int status(Throwable cause) {
+        if (cause instanceof RegistryException refused) {
+            int status = refused.error().status();
+            return status == HttpServletResponse.SC_NOT_FOUND || status == HttpServletResponse.SC_FORBIDDEN ? status : HttpServletResponse.SC_OK;
+        }
         String error = cause instanceof OperationException failed ? failed.error() : "";
         return MISSING.matcher(error).matches() ? HttpServletResponse.SC_NOT_FOUND
                 : error.endsWith("_AUTHORIZATION_FAILED") ? HttpServletResponse.SC_FORBIDDEN : HttpServletResponse.SC_OK;
@@ -71,7 +79,7 @@ public class ProblemHandler extends ExceptionHandlerWrapper {
 
     private static Throwable root(Throwable thrown) {
         for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
-            if (cause instanceof OperationException || cause instanceof InputException || cause instanceof ViewExpiredException) {
+            if (isRefusal(cause) || cause instanceof ViewExpiredException) {
                 return cause;
             }
         }

@@ -1,0 +1,162 @@
+package org.milena.web.schemas;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.faces.model.SelectItem;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.milena.broker.api.registry.SchemaStorage.Right;
+import org.milena.records.schema.CompatibilityLevel;
+import org.milena.registry.Registry;
+import org.milena.registry.RegistryEditor;
+import org.milena.registry.RegistryView;
+import org.milena.registry.model.Config;
+import org.milena.registry.model.Mode;
+import org.milena.web.login.CurrentUser;
+import org.milena.web.page.CurrentUrl;
+import org.milena.web.page.InputException;
+import org.milena.web.page.Notices;
+import org.milena.web.registry.RegistryService;
+
+/** The compatibility level and the mode of a subject or, without one in the URL, of the registry; and the hand-over of a foreign topic. */
+@Named
+@RequestScoped
+public class SchemaConfigForm {
+
+    @Inject
+    private RegistryService service;
+    @Inject
+    private CurrentUser me;
+    @Inject
+    private Notices notices;
+
+    private RegistryView view;
+    /** The name of a level or a mode; empty if the subject uses the global one. */
+    private String level;
+    private String mode;
+    private boolean stopped;
+
+    /** Also runs after a form was submitted, and then keeps what was entered. */
+    public void load() {
+        RegistryView loaded = service.registry().view(me.caller());
+        if (level == null) {
+            level = name(isGlobal() ? Optional.of(loaded.config(null).level()) : loaded.ownConfig(subject()).map(Config::level));
+        }
+        if (mode == null) {
+            mode = name(isGlobal() ? Optional.of(loaded.mode(null)) : loaded.ownMode(subject()));
+        }
+        view = loaded;
+    }
+
+    private static String name(Optional<? extends Enum<?>> value) {
+        return value.map(Enum::name).orElse("");
+    }
+
+    public void saveLevel() {
+        if (!level.isEmpty()) {
+            editor().updateConfig(subject(), new Config(CompatibilityLevel.valueOf(level), null));
+        } else {
+            service.registry().view(me.caller()).ownConfig(subject()).filter(own -> own.level() != null).ifPresent(this::clearLevel);
+        }
+        done("config.saved");
+    }
+
+    /** The registry deletes only a subject's whole config, so its other value is set again. */
+    private void clearLevel(Config own) {
+        editor().deleteConfig(subject());
+        if (own.normalize() != null) {
+            editor().updateConfig(subject(), new Config(null, own.normalize()));
+        }
+    }
+
+    public void saveMode() {
+        if (!mode.isEmpty()) {
+            editor().setMode(subject(), Mode.valueOf(mode), false);
+        } else if (service.registry().view(me.caller()).ownMode(subject()).isPresent()) {
+            editor().deleteMode(subject());
+        }
+        done("mode.saved");
+    }
+
+    public void takeOver() {
+        if (!stopped) {
+            throw new InputException(SchemaTexts.of("takeover.unconfirmed"));
+        }
+        editor().takeOver();
+        done("takeover.done");
+    }
+
+    private RegistryEditor editor() {
+        return service.registry().editor(me.caller());
+    }
+
+    private void done(String key) {
+        notices.done(SchemaTexts.of(key), isGlobal() ? CurrentUrl.of("schema-config") : CurrentUrl.of("schema-config", "subject", subject()));
+    }
+
+    private String subject() {
+        return isGlobal() ? null : SchemaParameters.subject();
+    }
+
+    public boolean isGlobal() {
+        return SchemaParameters.subject().isEmpty();
+    }
+
+    /** Whether the topic is not yet Milena's to write. */
+    public boolean isForeign() {
+        return service.registry().status() == Registry.Status.FOREIGN;
+    }
+
+    /** True before the page is loaded, so that a submitted form reaches the registry, which checks the right. */
+    public boolean isMayConfigure() {
+        return view == null || !isForeign() && view.may(Right.CONFIGURE, subject());
+    }
+
+    public boolean isMayTakeOver() {
+        return view == null || view.may(Right.TAKE_OVER, null);
+    }
+
+    public List<SelectItem> getLevels() {
+        return choices(CompatibilityLevel.values(), view == null ? "" : view.config(null).level());
+    }
+
+    public List<SelectItem> getModes() {
+        return choices(Mode.values(), view == null ? "" : view.mode(null));
+    }
+
+    private List<SelectItem> choices(Enum<?>[] values, Object global) {
+        List<SelectItem> items = new ArrayList<>();
+        if (!isGlobal()) {
+            items.add(new SelectItem("", SchemaTexts.of("config.inherited", global)));
+        }
+        Arrays.stream(values).map(value -> new SelectItem(value.name())).forEach(items::add);
+        return items;
+    }
+
+    public String getLevel() {
+        return level;
+    }
+
+    public void setLevel(String level) {
+        this.level = level;
+    }
+
+    public String getMode() {
+        return mode;
+    }
+
+    public void setMode(String mode) {
+        this.mode = mode;
+    }
+
+    public boolean isStopped() {
+        return stopped;
+    }
+
+    public void setStopped(boolean stopped) {
+        this.stopped = stopped;
+    }
+}

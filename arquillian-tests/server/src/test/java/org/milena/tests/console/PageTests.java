@@ -29,6 +29,7 @@ public final class PageTests {
         tests.put("non-ASCII and garbled credentials log in", NonAsciiText::credentialsLogIn);
         tests.put("REST: an expiring token creates no lasting credentials", RestApi::anExpiringTokenCreatesNoLastingCredentials);
         tests.put("REST: the server tells no paths to strangers", RestApi::theServerTellsNoPathsToStrangers);
+        tests.put("schemas: a message is produced and found with its schema", SchemaPages::aMessageIsProducedAndFoundWithItsSchema);
         tests.put("security: REST has the same operations", SecurityRestApi::hasTheOperationsOfThePages);
         return tests;
     }
@@ -50,6 +51,7 @@ public final class PageTests {
         tests.put("messages are paged, with JSON fields as columns", MessagePages::messagesArePagedWithColumns);
         tests.put("a resent message keeps its bytes and partition", MessagePages::aResentMessageKeepsItsBytes);
         tests.put("new messages appear by themselves", MessagePages::newMessagesAppearByThemselves);
+        tests.put("schemas: a schema is checked, registered, compared and deleted", SchemaPages::aSchemaIsCheckedRegisteredComparedAndDeleted);
         tests.put("a user comes and goes, and the audit has it", UserPages::aUserComesAndGoes);
         tests.put("a broker's setting is changed, and taken back", BrokerPages::aSettingIsChangedAndTakenBack);
         tests.put("an old client is seen at once", BrokerPages::anOldClientIsSeenAtOnce);

@@ -24,7 +24,8 @@ record ShareDelivery(SharePartitions partitions, ShareSessions sessions) {
                 new RoutedDeadLetterProducer(stage.replicas(), topology.peers(), context.metrics()),
                 context.config(), context.metadata()::image, new CoalescedCall(topology::catchUp), logs.network().timer(), context.clock());
         SharePartitions partitions = context.resources().add(new SharePartitions(environment));
-        return new ShareDelivery(partitions, new ShareSessions(partitions, () -> context.config().get().intValue(ShareKeys.MAX_SHARE_SESSIONS)));
+        return new ShareDelivery(partitions, new ShareSessions(partitions, () -> context.config().get().intValue(ShareKeys.MAX_SHARE_SESSIONS),
+                stage.topics().featureLevel()));
     }
 
     void register(ApiRegistry registry, BrokerContext context, ReplicaManager replicas, CopyBudget copies) {

@@ -72,7 +72,8 @@ final class Apis {
 
     private void records(ApiRegistry registry) {
         BrokerConfig config = context.config().get();
-        registry.register(ProduceApi.of(new ProduceHandler(partitions.replicas(), context.metrics(), transactions.admission())));
+        registry.register(ProduceApi.of(new ProduceHandler(partitions.replicas(), context.metrics(), transactions.admission(),
+                context.newSchemaValidation())));
         FetchHandler fetch = new FetchHandler(partitions.replicas(), context.metrics(), context.clock(),
                 config.intValue("max.incremental.fetch.session.cache.slots"), config.intValue("fetch.max.bytes"), COPY_BYTES,
                 config.text("replica.selector.class") != null && !config.text("replica.selector.class").isEmpty());

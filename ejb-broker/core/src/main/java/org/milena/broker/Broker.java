@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.milena.broker.access.AccessControl;
 import org.milena.broker.access.AccessStore;
 import org.milena.broker.api.registry.SchemaStorage;
+import org.milena.broker.api.registry.SchemaValidatorSlot;
 import org.milena.broker.cache.SegmentCache;
 import org.milena.broker.config.CurrentBrokerConfig;
 import org.milena.broker.controller.TopicAdministration;
@@ -206,6 +207,11 @@ public final class Broker implements AutoCloseable {
     /** For the built-in schema registry. */
     public SchemaStorage schemaStorage() {
         return new TopicSchemaStorage(topics(), replicas(), partitions.get().topology().peers(), operations(), access(), config(), context.clock());
+    }
+
+    /** Where the schema registry installs its validator. */
+    public SchemaValidatorSlot schemaValidatorSlot() {
+        return context.schemaValidator();
     }
 
     /** The share-partitions that this broker leads and has loaded. */

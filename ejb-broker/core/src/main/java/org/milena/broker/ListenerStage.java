@@ -48,7 +48,8 @@ record ListenerStage(ApiRegistry apis, Operations operations, Server server, Bro
         housekeeping.tasks().everySecond(rates::tick);
         QuotaManager quotas = startQuotas(context, partitions, housekeeping, apis);
         LocalNumbers numbers = new LocalNumbers(partitions.replicas(), groups.coordinator(), rates, topology::members, logs::cacheUse,
-                quotas::throttled);
+                quotas::throttled, shares.partitions()::statistics, partitions.topics().featureLevel());
+        metrics.observeShares(shares.partitions()::statistics, shares.sessions()::count);
         Operations operations = context.resources().add(new Operations(apis, context.metadata()::image, access.control()::limits, context.config(),
                 logs.network()::controlExecutor, responses, logs.network().timer(), context.clock(), numbers, topology.peers(),
                 access.control().authorizer()));

@@ -35,6 +35,8 @@ class LogConfigsTest {
         all.removeIf(key -> key.endsWith(".replication.throttled.replicas")); // not the log's
         all.remove("unclean.leader.election.enable");
         all.removeAll(InactiveTopicKeys.NAMES);
+        all.removeAll(SchemaValidationKeys.NAMES);
+        all.remove(SchemaRegistryKeys.OWNER);
         assertThat(overrides.keySet()).as("this test names every topic key").isEqualTo(all);
         assertThat(LogConfigs.of(DEFAULTS, overrides, true)).isEqualTo(new LogConfig(2_000_000, 1, 2, 3000, 4, 5, 6, 7, 8, 9,
                 false, true, 10, 11, 12, 0.25, 13, 2, "zstd", 1, 2, -7, TimestampType.LOG_APPEND_TIME, 14, 15, true));

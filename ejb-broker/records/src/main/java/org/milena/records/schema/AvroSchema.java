@@ -134,7 +134,11 @@ final class AvroSchema implements ParsedSchema {
     @Override
     public List<String> problemsReading(ParsedSchema writer) {
         List<String> problems = new ArrayList<>();
-        new AvroCompatibility(problems).check(schema, ((AvroSchema) writer).schema, "");
+        try {
+            new AvroCompatibility(problems).check(schema, ((AvroSchema) writer).schema, "");
+        } catch (StackOverflowError e) { // Avro's checker follows a chain of named types recursively
+            return List.of("The schemas are too complex to compare (TOO_COMPLEX).");
+        }
         return problems;
     }
 

@@ -27,7 +27,7 @@ import org.milena.records.schema.JsonConjunction.Kind;
  */
 final class JsonCompatibility {
 
-    private static final int MAX_STEPS = 5_000_000;
+    private static final int MAX_STEPS = 2_000_000;
     private static final int STEPS_PER_COMPARISON = 20;
     private static final int STEPS_PER_VALIDATOR = 200;
     private static final int MAX_DEPTH = 2 * SchemaLimits.MAX_DEPTH;

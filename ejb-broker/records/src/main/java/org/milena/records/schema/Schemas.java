@@ -28,11 +28,15 @@ public final class Schemas {
     private static ParsedSchema parse(SchemaType type, String text, List<Dependency> dependencies, boolean strict) throws InvalidSchemaException {
         SchemaLimits.check(type, text, dependencies);
         try {
-            return switch (type) {
+            ParsedSchema schema = switch (type) {
                 case AVRO -> AvroSchema.parse(text, dependencies, strict);
                 case PROTOBUF -> ProtobufSchema.parse(text, dependencies);
                 case JSON -> JsonSchema.parse(text, dependencies, strict);
             };
+            if (strict) { // the canonical text is what is stored and parsed again, and it can be longer or deeper
+                SchemaLimits.check(type, schema.canonicalText(), dependencies);
+            }
+            return schema;
         } catch (StackOverflowError e) { // a chain of named types or references needs no brackets, and the libraries follow it recursively
             throw new InvalidSchemaException("The schema's types or references are nested too deeply");
         }

@@ -1,0 +1,30 @@
+package org.milena.compat.share;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.milena.broker.testing.KafkaPeer;
+
+/** The contract against Apache Kafka, which validates its assertions. Run it after changing them. */
+@Tag("long")
+class ShareGroupsOnKafkaTest extends ShareGroupContract {
+
+    @AutoClose
+    private static KafkaPeer kafka;
+
+    @BeforeAll
+    static void start(@TempDir Path directory) throws IOException {
+        kafka = new KafkaPeer(directory).configure(CONFIG)
+                .configure(Map.of("share.coordinator.state.topic.num.partitions", "1", "group.share.assignment.interval.ms", "0"));
+        kafka.start();
+    }
+
+    @Override
+    String bootstrap() {
+        return kafka.bootstrap();
+    }
+}

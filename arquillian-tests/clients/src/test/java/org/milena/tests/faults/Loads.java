@@ -3,24 +3,26 @@ package org.milena.tests.faults;
 import java.util.List;
 import org.milena.broker.faults.GroupLoad;
 import org.milena.broker.faults.Load;
+import org.milena.broker.faults.ShareLoad;
 import org.milena.broker.faults.TransactionalLoad;
 import org.milena.broker.faults.XaLoad;
 import org.milena.tests.broker.Nodes;
 import org.postgresql.xa.PGXADataSource;
 
-/** Applications of all kinds at once: idempotent and transactional producers, groups of both protocols, and transactions with a database. */
+/** Applications of all kinds at once: idempotent and transactional producers, consumer and share groups, and transactions with a database. */
 final class Loads implements AutoCloseable {
 
     static final int PARTITIONS = 3;
-    static final List<String> TOPICS = List.of("t", "left", "right", "classic", "consumer", "booked");
+    static final List<String> TOPICS = List.of("t", "left", "right", "classic", "consumer", "queue", "booked");
 
     private final Load records;
     private final TransactionalLoad transactions;
     private final GroupLoad classic;
     private final GroupLoad consumer;
+    private final ShareLoad queue;
     private final XaLoad distributed;
 
-    Loads(Nodes nodes, long seed) {
+    Loads(Nodes nodes, long seed) throws Exception {
         String bootstrap = nodes.bootstrap();
         PGXADataSource database = new PGXADataSource();
         database.setUrl(nodes.databaseUrl());
@@ -29,6 +31,7 @@ final class Loads implements AutoCloseable {
         transactions = new TransactionalLoad(bootstrap, "left", "right", PARTITIONS, 2, "classic", seed);
         classic = new GroupLoad(bootstrap, "classic", PARTITIONS, 2, "classic", seed);
         consumer = new GroupLoad(bootstrap, "consumer", PARTITIONS, 2, "consumer", seed);
+        queue = new ShareLoad(bootstrap, "queue", PARTITIONS, 2, seed);
         distributed = new XaLoad(bootstrap, "booked", PARTITIONS, database, seed);
     }
 
@@ -44,6 +47,7 @@ final class Loads implements AutoCloseable {
         transactions.awaitProgress();
         classic.awaitProgress();
         consumer.awaitProgress();
+        queue.awaitProgress();
     }
 
     void finish() throws Exception {
@@ -51,6 +55,7 @@ final class Loads implements AutoCloseable {
         transactions.finish();
         classic.finish();
         consumer.finish();
+        queue.finishAndVerify();
         distributed.finish();
     }
 
@@ -64,12 +69,13 @@ final class Loads implements AutoCloseable {
 
     String summary() {
         return records.acknowledged() + " records, " + records.commits() + " commits, " + transactions.committed() + " transactions, "
-                + (classic.read() + consumer.read()) + " records read by groups, " + distributed.committed() + " distributed transactions";
+                + (classic.read() + consumer.read()) + " records read by groups, " + queue.accepted() + " accepted by a share group, "
+                + distributed.committed() + " distributed transactions";
     }
 
     @Override
     public void close() throws Exception {
-        try (records; transactions; classic; consumer; distributed) {
+        try (records; transactions; classic; consumer; queue; distributed) {
             // each, whatever another's close does
         }
     }

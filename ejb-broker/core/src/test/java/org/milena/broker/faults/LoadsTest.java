@@ -44,21 +44,25 @@ class LoadsTest {
 
     @Test
     void theyGoOnWhenABrokerStopsAndFindAllInOrder() throws Exception {
-        List<String> topics = List.of("left", "right", "classic", "consumer");
+        List<String> topics = List.of("left", "right", "classic", "consumer", "queue");
         for (String topic : topics) {
             brokers.create(topic);
         }
         long seed = Seeds.one();
         try (TransactionalLoad transactions = new TransactionalLoad(bootstrap(), "left", "right", 3, 2, "consumer", seed);
              GroupLoad classic = new GroupLoad(bootstrap(), "classic", 3, 2, "classic", seed);
-             GroupLoad consumer = new GroupLoad(bootstrap(), "consumer", 3, 2, "consumer", seed)) {
+             GroupLoad consumer = new GroupLoad(bootstrap(), "consumer", 3, 2, "consumer", seed);
+             ShareLoad queue = new ShareLoad(bootstrap(), "queue", 3, 2, seed)) {
             transactions.awaitProgress();
             classic.awaitProgress();
             consumer.awaitProgress();
+            queue.awaitProgress();
             brokers.stop(2);
             transactions.awaitProgress();
             classic.awaitProgress();
             consumer.awaitProgress();
+            queue.awaitProgress();
+            queue.finishAndVerify();
             transactions.finish();
             classic.finish();
             consumer.finish();

@@ -1,0 +1,213 @@
+package org.milena.broker.faults;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
+import org.apache.kafka.clients.consumer.AcknowledgeType;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.serialization.IntegerDeserializer;
+import org.apache.kafka.common.serialization.IntegerSerializer;
+import org.milena.testing.Wait;
+
+/**
+ * A producer that numbers its records, and a share group whose short-lived members accept them or release them once. It checks that no produced
+ * record is skipped, and that a record whose acceptance was confirmed never reaches a member that started afterwards. An older member may still
+ * receive it, from a response that was under way.
+ */
+public final class ShareLoad implements AutoCloseable {
+
+    /** The work of one thread. */
+    private interface Body {
+        void run() throws Exception;
+    }
+
+    private final String bootstrap;
+    private final String topic;
+    private final int partitions;
+    private final Thread producer;
+    private final List<Thread> members = new ArrayList<>();
+    private final AtomicReference<Throwable> error = new AtomicReference<>();
+    /** By record number, like the next two, and guarded by {@code this}. */
+    private final BitSet produced = new BitSet();
+    /** A member has sent an acceptance, whatever the response. */
+    private final BitSet processed = new BitSet();
+    private final BitSet confirmed = new BitSet();
+    private volatile boolean complete;
+    private volatile boolean stopping;
+
+    /** @param topic exists and is empty; the group has the same name */
+    public ShareLoad(String bootstrap, String topic, int partitions, int memberCount, long seed) throws Exception {
+        this.bootstrap = bootstrap;
+        this.topic = topic;
+        this.partitions = partitions;
+        configureGroup();
+        producer = start(topic + "-producer", this::produce);
+        for (int i = 0; i < memberCount; i++) {
+            Random random = new Random(seed + i);
+            members.add(start(topic + "-member-" + i, () -> consume(random)));
+        }
+    }
+
+    private void configureGroup() throws Exception {
+        List<AlterConfigOp> configs = Map.of("share.auto.offset.reset", "earliest", "share.delivery.count.limit", "10",
+                "share.record.lock.duration.ms", "15000").entrySet().stream()
+                .map(config -> new AlterConfigOp(new ConfigEntry(config.getKey(), config.getValue()), AlterConfigOp.OpType.SET)).toList();
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap))) {
+            admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, topic), configs)).all()
+                    .get(Scene.PATIENCE_S, TimeUnit.SECONDS);
+        }
+    }
+
+    private Thread start(String name, Body body) {
+        Thread thread = new Thread(() -> {
+            try {
+                body.run();
+            } catch (Exception | AssertionError e) {
+                error.compareAndSet(null, e);
+            }
+        }, name);
+        thread.start();
+        return thread;
+    }
+
+    private void produce() throws InterruptedException {
+        try (KafkaProducer<Integer, Integer> sender = new KafkaProducer<>(Map.of("bootstrap.servers", bootstrap), new IntegerSerializer(),
+                new IntegerSerializer())) {
+            for (int number = 0; !complete; number++) {
+                try {
+                    sender.send(new ProducerRecord<>(topic, number % partitions, null, number)).get();
+                    mark(produced, number);
+                } catch (ExecutionException e) {
+                    // The record may or may not be in the log.
+                }
+            }
+        }
+    }
+
+    private void consume(Random random) {
+        while (!stopping) {
+            BitSet confirmedBefore = copy(confirmed);
+            try (KafkaShareConsumer<Integer, Integer> consumer = new KafkaShareConsumer<>(Map.of("bootstrap.servers", bootstrap, "group.id", topic,
+                    "share.acknowledgement.mode", "explicit", "fetch.max.wait.ms", 100), new IntegerDeserializer(), new IntegerDeserializer())) {
+                consumer.subscribe(List.of(topic));
+                for (int polls = 30 + random.nextInt(100); polls > 0 && !stopping; polls--) {
+                    poll(consumer, confirmedBefore, random);
+                }
+            } catch (KafkaException e) {
+                // The next member takes over.
+            }
+        }
+    }
+
+    private void poll(KafkaShareConsumer<Integer, Integer> consumer, BitSet confirmedBefore, Random random) {
+        List<ConsumerRecord<Integer, Integer>> accepted = new ArrayList<>();
+        for (ConsumerRecord<Integer, Integer> record : consumer.poll(Duration.ofMillis(100))) {
+            assertThat(confirmedBefore.get(record.value())).as("%s was delivered after it had been accepted", record).isFalse();
+            if (record.deliveryCount().orElseThrow() == 1 && random.nextInt(10) == 0) {
+                consumer.acknowledge(record, AcknowledgeType.RELEASE);
+            } else {
+                consumer.acknowledge(record, AcknowledgeType.ACCEPT);
+                mark(processed, record.value());
+                accepted.add(record);
+            }
+        }
+        for (Map.Entry<TopicIdPartition, Optional<KafkaException>> result : consumer.commitSync().entrySet()) {
+            accepted.stream().filter(record -> result.getValue().isEmpty() && record.partition() == result.getKey().partition())
+                    .forEach(record -> mark(confirmed, record.value()));
+        }
+    }
+
+    private synchronized void mark(BitSet records, int number) {
+        records.set(number);
+    }
+
+    private synchronized BitSet copy(BitSet records) {
+        return (BitSet) records.clone();
+    }
+
+    /** The number of records whose acceptance the broker has confirmed. */
+    public synchronized int accepted() {
+        return confirmed.cardinality();
+    }
+
+    /** Waits until a record that is produced from now on has been accepted. */
+    public void awaitProgress() {
+        int producedNow = copy(produced).length();
+        Wait.until("the share group accepts a new record", () -> {
+            check();
+            return copy(confirmed).length() > producedNow + 1;
+        });
+    }
+
+    private void check() {
+        if (error.get() != null) {
+            throw new AssertionError("The share group's load failed", error.get());
+        }
+    }
+
+    /** Stops the producer, and the members once they have processed every produced record. Fails if a record is skipped or has come back. */
+    public void finishAndVerify() throws InterruptedException {
+        complete = true;
+        join(producer);
+        Wait.until("the share group processes every record", Wait.TIMEOUT, () -> {
+            check();
+            return missing().isEmpty();
+        }, () -> "never processed: " + missing().stream().limit(20).boxed().toList());
+        awaitNoLag();
+        stopping = true;
+        for (Thread member : members) {
+            join(member);
+        }
+        check();
+    }
+
+    private void awaitNoLag() {
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap))) {
+            Wait.forValue("the share group has no lag",
+                    () -> admin.listShareGroupOffsets(Map.of(topic, new ListShareGroupOffsetsSpec())).partitionsToOffsetInfo(topic).get().values(),
+                    all -> all.size() == partitions && all.stream().allMatch(offsets -> offsets.lag().equals(Optional.of(0L))));
+        }
+    }
+
+    private BitSet missing() {
+        BitSet missing = copy(produced);
+        missing.andNot(copy(processed));
+        return missing;
+    }
+
+    private static void join(Thread thread) throws InterruptedException {
+        thread.join(TimeUnit.SECONDS.toMillis(2 * Scene.PATIENCE_S));
+        assertThat(thread.isAlive()).as(thread.getName() + " is still running").isFalse();
+    }
+
+    @Override
+    public void close() throws InterruptedException {
+        complete = true;
+        stopping = true;
+        producer.interrupt();
+        members.forEach(Thread::interrupt);
+        join(producer);
+        for (Thread member : members) {
+            join(member);
+        }
+    }
+}

@@ -11,6 +11,7 @@ import org.apache.kafka.common.TopicIdPartition;
 import org.milena.client.ClientException;
 import org.milena.client.RecordLock;
 import org.milena.connector.ra.QueuedRecord.Verdict;
+import org.milena.connector.schema.RegistryUnavailableException;
 
 /**
  * Delivers records of a share group and acts on the outcome. Thread-safe.
@@ -74,12 +75,18 @@ final class QueueDelivery {
         List<QueuedRecord> again = new ArrayList<>();
         List<QueuedRecord> readable = new ArrayList<>();
         List<DeliveredRecord> values = new ArrayList<>();
-        for (QueuedRecord record : records) {
-            record.lock().releaseAfter(config.consumer().maxPollIntervalMs());
-            DeliveredRecord value = record.lock().isHeld() && !isUndeliverable(record) ? read(record, reader) : null;
-            if (value != null) {
-                readable.add(record);
-                values.add(value);
+        records.forEach(record -> record.lock().releaseAfter(config.consumer().maxPollIntervalMs()));
+        for (int i = 0; i < records.size(); i++) {
+            QueuedRecord record = records.get(i);
+            try {
+                DeliveredRecord value = record.lock().isHeld() && !isUndeliverable(record) ? read(record, reader) : null;
+                if (value != null) {
+                    readable.add(record);
+                    values.add(value);
+                }
+            } catch (RegistryUnavailableException e) {
+                postpone(records.subList(i, records.size()), "Deserialization", e, again);
+                break;
             }
         }
         if (!readable.isEmpty()) {
@@ -110,6 +117,8 @@ final class QueueDelivery {
                 throw record.record().damage();
             }
             return reader.read(record.record(), record.deliveryCount());
+        } catch (RegistryUnavailableException e) { // says nothing about the record
+            throw e;
         } catch (OutOfMemoryError e) { // may pass
             failed(List.of(record), e);
         } catch (Throwable e) { // includes checked exceptions that a deserializer has not declared

@@ -8,6 +8,7 @@ import jakarta.resource.spi.InvalidPropertyException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -18,8 +19,10 @@ import javax.management.ObjectName;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -213,6 +216,21 @@ class QueueTest {
         Config config = admin.describeConfigs(List.of(QueueFixture.group("latest"))).all().get().get(QueueFixture.group("latest"));
         Map.of("share.isolation.level", "read_committed", "share.delivery.count.limit", "10", "errors.deadletterqueue.topic.name", "failed-work")
                 .forEach((key, value) -> assertThat(config.get(key).value()).as(key).isEqualTo(value));
+    }
+
+    /** As docs/develop/queues.md describes it. */
+    @Test
+    void aQueueTakesOverTheOffsetsOfAConsumerGroup() throws Exception {
+        try (InboundFixture server = queue("takeover", "done", "a")) {
+            admin.alterConsumerGroupOffsets("former", Map.of(new TopicPartition("takeover", 0), new OffsetAndMetadata(1))).all().get();
+            Map<TopicPartition, Long> offsets = new HashMap<>();
+            admin.listConsumerGroupOffsets("former").partitionsToOffsetAndMetadata().get()
+                    .forEach((partition, committed) -> offsets.put(partition, committed.offset()));
+            admin.alterShareGroupOffsets("g-takeover", offsets).all().get();
+            server.deploy(bean, true);
+            awaitStartOffset(admin, "takeover", 2);
+        }
+        assertThat(seen).containsExactly("a#1");
     }
 
     @ParameterizedTest

@@ -7,7 +7,6 @@ import jakarta.resource.ResourceException;
 import jakarta.resource.spi.ManagedConnection;
 import jakarta.resource.spi.security.PasswordCredential;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -55,7 +54,7 @@ class SecuredBrokerTest {
 
     @BeforeAll
     static void start() {
-        Map<String, String> config = new HashMap<>(InboundFixture.BROKER);
+        Map<String, String> config = QueueFixture.brokerConfig();
         config.putAll(Map.of("listeners", "PLAINTEXT://127.0.0.1:0,SASL_PLAINTEXT://127.0.0.1:0", "sasl.enabled.mechanisms", "PLAIN",
                 "listener.name.sasl_plaintext.plain.sasl.jaas.config", MODULE + "user_root=\"r-secret\" user_shop=\"s-secret\";",
                 "milena.acl.mode", "enforce", "super.users", "User:root;User:ANONYMOUS", "group.consumer.session.timeout.ms", "4000"));
@@ -136,6 +135,35 @@ class SecuredBrokerTest {
 
     private static void awaitCommit(String topic, int offset) {
         Wait.forValue("the group's offset", () -> InboundFixture.committed(broker, topic, 0), found -> found != null && found.offset() == offset);
+    }
+
+    @Test
+    void aQueueNeedsAlterConfigsOnlyUntilItsGroupIsConfigured() throws Exception {
+        grantAll("queue");
+        InboundFixture.send(broker, "queue", 0, "good", "bad");
+        RecordListener<String, String> listener = record -> {
+            counts.add(record.deliveryCount());
+            if (record.value().equals("bad")) {
+                throw new IllegalStateException("bad record");
+            }
+        };
+        try (InboundFixture fixture = bean("queue")) {
+            fixture.spec.setGroupType("share");
+            assertThatThrownBy(() -> fixture.deploy(listener, true)).hasMessageContainingAll("groupType=share", "DESCRIBE_CONFIGS");
+            grant(acl(AclOperation.DESCRIBE_CONFIGS, ResourceType.GROUP, "g-queue"));
+            assertThatThrownBy(() -> fixture.deploy(listener, true)).hasMessageContainingAll("autoOffsetReset needs", "ALTER_CONFIGS");
+            AclBinding alter = acl(AclOperation.ALTER_CONFIGS, ResourceType.GROUP, "g-queue");
+            grant(alter);
+            fixture.deploy(listener, true);
+            QueueFixture.awaitStartOffset(admin, "queue", 2);
+            fixture.undeploy();
+            revoke(alter);
+            InboundFixture.send(broker, "queue", 0, "later");
+            fixture.deploy(listener, true);
+            QueueFixture.awaitStartOffset(admin, "queue", 3);
+        }
+        assertThat(counts).containsExactly(1, 1, 1);
+        assertThat(InboundFixture.read(broker, "queue.DLT", 1).get(0).value()).isEqualTo("bad");
     }
 
     @Test

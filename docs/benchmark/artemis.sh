@@ -14,6 +14,7 @@
 # DATABASE (h2): h2 or postgresql (Debian's, a new one for this run). THREADS (16). WARM_UP (3): rounds of half the time that are not counted.
 # TX_STORE (file): Narayana's log as WildFly has it, or "journal". WILDFLY_HOME: a stock WildFly, which is copied; else Maven's.
 # HEAP (-Xms1g -Xmx1g). PORT_OFFSET (17000). WORK (a new directory): the server and all data. BUILD=no: the EARs are there. MVN (mvn -o, or mvn).
+# WORKLOADS=queue: the workload of queue-bean.sh instead.
 # JFR=1: a recording for each broker and workload in WORK. KEEP=1: WORK is not deleted.
 # The bars: twice Artemis' rate with single messages, ten times with batches. Exits with 1 when one is missed.
 set -eu
@@ -71,10 +72,11 @@ $DRIVER
 /subsystem=datasources/xa-data-source=benchmark/xa-datasource-properties=URL:add(value="$URL")
 /subsystem=messaging-activemq/server=default/jms-queue=sent:add(entries=["java:/jms/queue/sent"])
 /subsystem=messaging-activemq/server=default/jms-queue=received:add(entries=["java:/jms/queue/received"])
+/subsystem=messaging-activemq/server=default/jms-queue=work:add(entries=["java:/jms/queue/work"])
 /subsystem=messaging-activemq/server=default/address-setting=#:write-attribute(name=max-size-bytes,value=268435456)
 /subsystem=messaging-activemq/server=default/pooled-connection-factory=activemq-ra:write-attribute(name=max-pool-size,value=64)
 /subsystem=ejb3/strict-max-bean-instance-pool=mdb-strict-max-pool:undefine-attribute(name=derive-size)
-/subsystem=ejb3/strict-max-bean-instance-pool=mdb-strict-max-pool:write-attribute(name=max-pool-size,value=16)
+/subsystem=ejb3/strict-max-bean-instance-pool=mdb-strict-max-pool:write-attribute(name=max-pool-size,value=32)
 /subsystem=ejb3/strict-max-bean-instance-pool=slsb-strict-max-pool:undefine-attribute(name=derive-size)
 /subsystem=ejb3/strict-max-bean-instance-pool=slsb-strict-max-pool:write-attribute(name=max-pool-size,value=64)
 $JOURNAL
@@ -122,6 +124,7 @@ messages() { awk -v k="$1 $2" -v s="$3" -v least="$4" '$2 " " $3 == k { r = subs
 receive() { run "$1" "$2" "$3" "messages=$(messages "$2" "$3" "$4" "$5")"; }
 # round NAME SECONDS FIRST SECOND: who begins changes
 round() {
+  if [ "${WORKLOADS:-}" = queue ]; then for broker in $3 $4; do receive "$1" queue $broker "$2" 2000; done; return; fi
   for broker in $3 $4 nothing; do run "$1" send $broker "threads=$THREADS&seconds=$2"; done
   for broker in $3 $4; do receive "$1" receive $broker "$2" 2000; done
   receive "$1" receive-batch milena "$2" 20000
@@ -132,7 +135,7 @@ for i in $(seq "$((WARM_UP + ROUNDS))"); do
   if [ $((i % 2)) = 0 ]; then round "$name" "$secs" milena artemis; else round "$name" "$secs" artemis milena; fi
 done
 echo
-awk -v db="$DATABASE" '$1 != "warm-up" { k = $2 " " $3; n[k]++; r[k, n[k]] = substr($7, 6); c[k, n[k]] = substr($8, 8) }
+awk -v db="$DATABASE" -v workloads="${WORKLOADS:-}" '$1 != "warm-up" { k = $2 " " $3; n[k]++; r[k, n[k]] = substr($7, 6); c[k, n[k]] = substr($8, 8) }
   function median(a, k,   i, j, t, v) { for (i = 1; i <= n[k]; i++) v[i] = a[k, i] + 0
     for (i = 1; i <= n[k]; i++) for (j = i + 1; j <= n[k]; j++) if (v[j] < v[i]) { t = v[i]; v[i] = v[j]; v[j] = t }
     return n[k] % 2 ? v[(n[k] + 1) / 2] : (v[n[k] / 2] + v[n[k] / 2 + 1]) / 2 }
@@ -140,6 +143,7 @@ awk -v db="$DATABASE" '$1 != "warm-up" { k = $2 " " $3; n[k]++; r[k, n[k]] = sub
     printf "| %s | %s | %.0f | %.0f | %.2f | %.0f | %.0f | %.2f | %s: %s |\n", db, w, median(r, ours), median(r, theirs), q, median(c, ours), median(c, theirs),
       median(c, ours) / median(c, theirs), wanted, q < wanted ? "MISSED" : "ok" }
   END { print "| database | workload | Milena/s | Artemis/s | ratio | Milena CPU us | Artemis CPU us | ratio | wanted |"; print "|---|---|---|---|---|---|---|---|---|"
+    if (workloads == "queue") { bar("queue", "queue milena", "queue artemis", 1); exit missed > 0 }
     printf "| %s | send, nothing in place of a broker | %.0f | | | %.0f | | | |\n", db, median(r, "send nothing"), median(c, "send nothing")
     bar("send", "send milena", "send artemis", 2); bar("receive", "receive milena", "receive artemis", 2)
     bar("receive-batch", "receive-batch milena", "receive artemis", 10); exit missed > 0 }' "$RESULTS"

@@ -10,5 +10,9 @@
       <ejb-name>RecordBatches</ejb-name>
       <mdb:resource-adapter-name>#milena-connector.rar</mdb:resource-adapter-name>
     </mdb:resource-adapter-binding>
+    <mdb:resource-adapter-binding>
+      <ejb-name>QueuedRecords</ejb-name>
+      <mdb:resource-adapter-name>#milena-connector.rar</mdb:resource-adapter-name>
+    </mdb:resource-adapter-binding>
   </assembly-descriptor>
 </jboss:ejb-jar>

@@ -30,6 +30,9 @@ public class Artemis implements Broker {
     @Resource(lookup = SingleMessages.QUEUE)
     private Queue single;
 
+    @Resource(lookup = QueuedMessages.QUEUE)
+    private Queue work;
+
     @Override
     public String name() {
         return "artemis";
@@ -54,7 +57,7 @@ public class Artemis implements Broker {
         try (JMSContext context = plain.createContext(JMSContext.SESSION_TRANSACTED)) {
             JMSProducer producer = context.createProducer();
             for (byte[] message : messages) {
-                producer.send(single, bytes(context, message));
+                producer.send(bean == Bean.QUEUE ? work : single, bytes(context, message));
             }
             context.commit();
         }
@@ -62,12 +65,16 @@ public class Artemis implements Broker {
 
     @Override
     public void pause(Bean bean) throws Exception {
-        manage("received", "pause");
+        manage(queue(bean), "pause");
     }
 
     @Override
     public void resume(Bean bean) throws Exception {
-        manage("received", "resume");
+        manage(queue(bean), "resume");
+    }
+
+    private static String queue(Bean bean) {
+        return bean == Bean.QUEUE ? "work" : "received";
     }
 
     /** A queue keeps what nobody takes, in memory too. */

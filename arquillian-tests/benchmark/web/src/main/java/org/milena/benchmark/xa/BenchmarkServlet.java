@@ -49,6 +49,7 @@ public class BenchmarkServlet extends HttpServlet {
                 case "send" -> send(broker, number(request, "threads"), number(request, "seconds"));
                 case "receive" -> receive(workload, broker, Bean.SINGLE, number(request, "messages"));
                 case "receive-batch" -> receive(workload, broker, Bean.BATCH, number(request, "messages"));
+                case "queue" -> receive(workload, broker, Bean.QUEUE, number(request, "messages"));
                 default -> throw new ServletException("No workload " + workload);
             };
             response.setContentType("text/plain");

@@ -50,7 +50,11 @@ public class Milena implements Broker {
     }
 
     private static String topic(Bean bean) {
-        return bean == Bean.SINGLE ? SingleRecords.TOPIC : RecordBatches.TOPIC;
+        return switch (bean) {
+            case SINGLE -> SingleRecords.TOPIC;
+            case BATCH -> RecordBatches.TOPIC;
+            case QUEUE -> QueuedRecords.TOPIC;
+        };
     }
 
     @Override

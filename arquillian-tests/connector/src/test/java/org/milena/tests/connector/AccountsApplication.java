@@ -76,7 +76,8 @@ final class AccountsApplication implements AutoCloseable {
     }
 
     private EnterpriseArchive archive() {
-        Class<?>[] beans = withBookings ? new Class<?>[] {Accounts.class, Halt.class, Bookings.class} : new Class<?>[] {Accounts.class, Halt.class};
+        Class<?>[] beans = withBookings ? new Class<?>[] {Accounts.class, Halt.class, Bookings.class, QueuedBookings.class}
+                : new Class<?>[] {Accounts.class, Halt.class};
         EnterpriseArchive ear = ShrinkWrap.create(EnterpriseArchive.class, EAR)
                 .addAsModule(Servers.RAR.toFile(), "milena-connector.rar")
                 .addAsModule(ShrinkWrap.create(JavaArchive.class, "accounts-ejb.jar").addClasses(beans)

@@ -80,7 +80,7 @@ class ApacheKafkaIT {
     }
 
     private static WebArchive archive(String name, String transaction) {
-        return ShrinkWrap.create(WebArchive.class, name).addClasses(Sender.class, SenderServlet.class, Forwarder.class)
+        return ShrinkWrap.create(WebArchive.class, name).addClasses(Sender.class, SenderServlet.class, Forwarder.class, QueueForwarder.class)
                 .setManifest(new StringAsset("Dependencies: deployment.milena-connector.rar\n"))
                 .addAsWebInfResource(new StringAsset("""
                 <ejb-jar xmlns="https://jakarta.ee/xml/ns/jakartaee" version="4.0">
@@ -90,7 +90,16 @@ class ApacheKafkaIT {
                             <activation-config>
                                 <activation-config-property>
                                     <activation-config-property-name>bootstrapServers</activation-config-property-name>
-                                    <activation-config-property-value>%s</activation-config-property-value>
+                                    <activation-config-property-value>%1$s</activation-config-property-value>
+                                </activation-config-property>
+                            </activation-config>
+                        </message-driven>
+                        <message-driven>
+                            <ejb-name>QueueForwarder</ejb-name>
+                            <activation-config>
+                                <activation-config-property>
+                                    <activation-config-property-name>bootstrapServers</activation-config-property-name>
+                                    <activation-config-property-value>%1$s</activation-config-property-value>
                                 </activation-config-property>
                             </activation-config>
                         </message-driven>
@@ -98,7 +107,7 @@ class ApacheKafkaIT {
                     <assembly-descriptor>
                         <container-transaction>
                             <method><ejb-name>Forwarder</ejb-name><method-name>*</method-name></method>
-                            <trans-attribute>%s</trans-attribute>
+                            <trans-attribute>%2$s</trans-attribute>
                         </container-transaction>
                     </assembly-descriptor>
                 </ejb-jar>
@@ -108,12 +117,31 @@ class ApacheKafkaIT {
     @BeforeAll
     static void start() throws Exception {
         Assumptions.assumeTrue(AppServer.isWildFly(), "on WildFly only: what Kafka can do does not depend on the server");
-        kafka = new KafkaPeer(directory.resolve("kafka"), PORT);
+        kafka = new KafkaPeer(directory.resolve("kafka"), PORT).configure(Map.of("share.coordinator.state.topic.num.partitions", "1",
+                "group.share.record.lock.duration.ms", "15000", "group.share.min.heartbeat.interval.ms", "500",
+                "group.share.heartbeat.interval.ms", "500"));
         kafka.start();
         server = Servers.SHARED.empty();
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", BOOTSTRAP, "default.api.timeout.ms", 90_000))) {
             admin.createTopics(List.of(new NewTopic(TOPIC.topic(), 1, (short) 1), new NewTopic("forwarder-in", 1, (short) 1),
-                    new NewTopic("forwarder-out", 1, (short) 1))).all().get(90, TimeUnit.SECONDS);
+                    new NewTopic("forwarder-out", 1, (short) 1), new NewTopic("queue-in", 1, (short) 1), new NewTopic("queue-out", 1, (short) 1),
+                    new NewTopic("queue-in.DLT", 1, (short) 1))).all().get(90, TimeUnit.SECONDS);
+        }
+        fillQueue();
+    }
+
+    /** Before the bean is deployed, and with an aborted record: a share group with Kafka's default configs would get both wrong. */
+    private static void fillQueue() throws Exception {
+        try (KafkaProducer<String, String> producer = new KafkaProducer<>(Map.of("bootstrap.servers", BOOTSTRAP, "transactional.id", "queue"),
+                new StringSerializer(), new StringSerializer())) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>("queue-in", "aborted")).get();
+            producer.abortTransaction();
+            producer.beginTransaction();
+            List.of("one", "bad", "two").forEach(value -> producer.send(new ProducerRecord<>("queue-in", value)));
+            producer.flush();
+            producer.commitTransaction();
         }
     }
 
@@ -200,6 +228,14 @@ class ApacheKafkaIT {
             }
         }
         assertThat(read(new TopicPartition("forwarder-out", 0), "read_committed", 3)).containsExactly("one", "two", "three");
+    }
+
+    @Test
+    @Order(4)
+    void aBeanWithoutATransactionWorksInQueueMode() {
+        assertThat(read(new TopicPartition("queue-in.DLT", 0), "read_committed", 1)).containsExactly("bad");
+        Wait.until("all acknowledgements", () -> ShareGroups.hasNoLag(BOOTSTRAP, "queue-forwarder", 1));
+        assertThat(read(new TopicPartition("queue-out", 0), "read_committed", 2)).containsExactlyInAnyOrder("one", "two");
     }
 
     /** A plain RollbackException would be a lie. */

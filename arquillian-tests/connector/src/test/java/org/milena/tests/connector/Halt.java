@@ -1,10 +1,16 @@
 package org.milena.tests.connector;
 
+import java.util.concurrent.Semaphore;
+import java.util.logging.Logger;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
 
 /** A resource that halts the server when it is asked to prepare, or to commit. It recovers nothing. */
 final class Halt implements XAResource {
+
+    /** In place of halting, the prepare never returns, and logs {@link #HOLDING}. The test then halts the server by other means. */
+    static final String HOLD = "hold";
+    static final String HOLDING = "A transaction is held in its prepare phase";
 
     private final String when;
 
@@ -29,6 +35,10 @@ final class Halt implements XAResource {
     @Override
     public int prepare(Xid xid) {
         halt("prepare");
+        if (when.equals(HOLD)) {
+            Logger.getLogger(Halt.class.getName()).info(HOLDING);
+            new Semaphore(0).acquireUninterruptibly();
+        }
         return XA_OK;
     }
 

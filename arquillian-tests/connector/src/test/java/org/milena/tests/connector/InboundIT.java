@@ -63,7 +63,7 @@ class InboundIT {
 
     private static EnterpriseArchive inbound() throws Exception {
         return application("inbound", ShrinkWrap.create(JavaArchive.class, "inbound-ejb.jar").addClasses(org.milena.tests.connector.Order.class, OrderBean.class,
-                OrderBatchBean.class, OrderRows.class));
+                OrderBatchBean.class, OrderQueueBean.class, OrderRows.class));
     }
 
     /** The same, but for a number that is none. */
@@ -121,9 +121,10 @@ class InboundIT {
         return answer.body().lines().toList();
     }
 
-    /** Waits until so many are there, and both groups are at the end, so that none comes on top. */
+    /** Waits until so many are there, and all groups are at the end, so that none comes on top. */
     private static List<String> awaitRows(int count) throws Exception {
-        server.await(count + " rows", () -> rows().size() >= count && atTheEnd("order-bean") && atTheEnd("order-batch-bean"));
+        server.await(count + " rows", () -> rows().size() >= count && atTheEnd("order-bean") && atTheEnd("order-batch-bean")
+                && ShareGroups.hasNoLag(server.bootstrap(), OrderQueueBean.GROUP, 2));
         return rows();
     }
 
@@ -218,8 +219,9 @@ class InboundIT {
         }
         send("none", 0, List.of(order("bad", true), "this is no JSON", order("after", false)));
         expected.add("after");
-        List<String> rows = new ArrayList<>(awaitRows(expected.size() * 2));
-        assertThat(rows).containsExactlyInAnyOrderElementsOf(expected.stream().flatMap(id -> List.of("single:" + id, "batch:" + id).stream()).toList());
+        List<String> rows = new ArrayList<>(awaitRows(expected.size() * 3));
+        assertThat(rows).containsExactlyInAnyOrderElementsOf(
+                expected.stream().flatMap(id -> Stream.of("single:" + id, "batch:" + id, "queue:" + id)).toList());
         assertThat(read("orders-out")).extracting(ConsumerRecord::value).containsExactlyInAnyOrderElementsOf(expected);
     }
 
@@ -259,7 +261,7 @@ class InboundIT {
     @Test
     @Order(5)
     void theDeadLettersTellTheirStory() {
-        for (String topic : List.of("orders-in.DLT", "orders-in.batch.DLT")) {
+        for (String topic : List.of("orders-in.DLT", "orders-in.batch.DLT", "orders-in.queue.DLT")) {
             List<ConsumerRecord<String, String>> letters = read(topic);
             assertThat(letters).extracting(ConsumerRecord::value).containsExactlyInAnyOrder(order("bad", true), "this is no JSON");
             for (ConsumerRecord<String, String> letter : letters) {
@@ -285,7 +287,7 @@ class InboundIT {
         server.undeploy("inbound.ear");
         send("zstd", 1, List.of(order("later", false)));
         Servers.deploy(server, inbound());
-        assertThat(awaitRows(2)).contains("single:later", "batch:later").doesNotHaveDuplicates();
+        assertThat(awaitRows(3)).contains("single:later", "batch:later", "queue:later").doesNotHaveDuplicates();
         assertThat(read("orders-out")).extracting(ConsumerRecord::value).contains("later").doesNotHaveDuplicates();
     }
 
@@ -296,7 +298,7 @@ class InboundIT {
         server.undeploy(AppServer.EAR_NAME);
         server.deploy(AppServer.ear());
         send("lz4", 0, List.of(order("latest", false)));
-        assertThat(awaitRows(before + 2)).hasSize(before + 2).contains("single:latest", "batch:latest").doesNotHaveDuplicates();
+        assertThat(awaitRows(before + 3)).hasSize(before + 3).contains("single:latest", "batch:latest", "queue:latest").doesNotHaveDuplicates();
     }
 
     /** Alone: Payara must be told otherwise which of two resource adapters feeds the bean. */

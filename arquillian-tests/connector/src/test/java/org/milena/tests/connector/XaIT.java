@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -23,6 +24,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -45,6 +47,7 @@ import org.milena.tests.server.Recovery;
 class XaIT {
 
     private static final boolean LONG = Seeds.isLongRun();
+    private static final String HELD = "queued-held";
 
     private static AccountsApplication accounts;
     private static AppServer server;
@@ -191,15 +194,29 @@ class XaIT {
     }
 
     private static void deliver(String booking) throws Exception {
+        send(Bookings.TOPIC, booking);
+    }
+
+    private static void enqueue(String id, String first, String when, int at) throws Exception {
+        send(QueuedBookings.TOPIC, String.join(",", id, first, when, String.valueOf(at), server.directory().resolve(id).toString()));
+    }
+
+    private static void awaitQueued(String id) throws Exception {
+        server.await("recovery of " + id,
+                () -> nothingIsOpen() && ShareGroups.hasNoLag(server.bootstrap(), QueuedBookings.TOPIC, 1) && rows().contains(id));
+    }
+
+    private static void send(String topic, String booking) throws Exception {
         try (KafkaProducer<String, String> producer = new KafkaProducer<>(Map.of("bootstrap.servers", server.bootstrap()),
                 new StringSerializer(), new StringSerializer())) {
-            producer.send(new ProducerRecord<>(Bookings.TOPIC, booking)).get();
+            producer.send(new ProducerRecord<>(topic, booking)).get();
         }
     }
 
     /**
      * The same while a message-driven bean is given a record: the group's offset, the first resource, is in it. What was decided is carried out,
-     * what was not comes again; and then the transaction manager has nothing left that it could not finish.
+     * what was not comes again; and then the transaction manager has nothing left that it could not finish. The first halt also catches a
+     * queue's delivery whose branches are all prepared.
      */
     @ParameterizedTest
     @Order(5)
@@ -207,16 +224,38 @@ class XaIT {
     void afterTheServerWasHaltedInADelivery(String when, int at, String first) throws Exception {
         String id = "delivered-" + when + "-" + at + "-" + first;
         accounts.bringBookings();
+        if (!Files.exists(server.directory().resolve(HELD))) {
+            enqueue(HELD, "topic", Halt.HOLD, 2);
+            server.awaitLog(Halt.HOLDING);
+        }
         deliver(id + "," + first + "," + when + "," + at);
         server.awaitExit();
         accounts.start();
         server.await("recovery of " + id, () -> nothingIsOpen() && allIsDelivered() && rows().contains(id));
+        awaitQueued(HELD);
+        assertBoth(HELD, true);
+        assertBoth(id, true);
+        server.await("the transaction manager's end with " + Recovery.decisions(server), () -> Recovery.decisions(server).isEmpty());
+    }
+
+    /** The same for a bean in queue mode, whose acknowledgement is in the first resource. Only with -Plong. */
+    @ParameterizedTest
+    @Order(6)
+    @CsvSource({"prepare, 0, topic", "prepare, 1, database", "prepare, 2, topic", "commit, 0, topic", "commit, 1, database", "commit, 2, topic"})
+    void afterTheServerWasHaltedInAQueueDelivery(String when, int at, String first) throws Exception {
+        Assumptions.assumeTrue(LONG, "only with -Plong: each point costs a server start");
+        String id = "queued-" + when + "-" + at + "-" + first;
+        accounts.bringBookings();
+        enqueue(id, first, when, at);
+        server.awaitExit();
+        accounts.start();
+        awaitQueued(id);
         assertBoth(id, true);
         server.await("the transaction manager's end with " + Recovery.decisions(server), () -> Recovery.decisions(server).isEmpty());
     }
 
     @Test
-    @Order(6)
+    @Order(7)
     void aRecordWithoutATransactionIsSentAtOnce() throws Exception {
         assertThat(accounts.call("id=outside&end=outside").statusCode()).isEqualTo(200);
         assertThat(read(Accounts.TOPIC)).endsWith("outside");

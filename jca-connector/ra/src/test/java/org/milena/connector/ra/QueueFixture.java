@@ -53,9 +53,13 @@ final class QueueFixture {
 
     /** Waits until all records before this offset are finished. */
     static void awaitStartOffset(Admin admin, String topic, long offset) {
-        Wait.forValue("start offset " + offset + " of " + topic, () -> {
+        awaitStartOffset(admin, topic, 0, offset);
+    }
+
+    static void awaitStartOffset(Admin admin, String topic, int partition, long offset) {
+        Wait.forValue("start offset " + offset + " of " + topic + "-" + partition, () -> {
             SharePartitionOffsetInfo info = admin.listShareGroupOffsets(Map.of("g-" + topic, new ListShareGroupOffsetsSpec()))
-                    .partitionsToOffsetInfo("g-" + topic).get().get(new TopicPartition(topic, 0));
+                    .partitionsToOffsetInfo("g-" + topic).get().get(new TopicPartition(topic, partition));
             return info == null ? -1 : info.startOffset();
         }, start -> start == offset);
     }

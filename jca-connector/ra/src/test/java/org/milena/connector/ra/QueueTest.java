@@ -17,12 +17,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.management.ObjectName;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -34,6 +38,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.broker.testing.Logged;
+import org.milena.client.Cluster;
+import org.milena.client.ConsumerConfig;
+import org.milena.client.OffsetReset;
+import org.milena.client.ServerProcess;
+import org.milena.client.ShareConsumer;
+import org.milena.client.ShareGroupConfigs;
 import org.milena.connector.BatchListener;
 import org.milena.connector.DeadLetter;
 import org.milena.connector.InboundRecord;
@@ -216,6 +227,58 @@ class QueueTest {
         Config config = admin.describeConfigs(List.of(QueueFixture.group("latest"))).all().get().get(QueueFixture.group("latest"));
         Map.of("share.isolation.level", "read_committed", "share.delivery.count.limit", "10", "errors.deadletterqueue.topic.name", "failed-work")
                 .forEach((key, value) -> assertThat(config.get(key).value()).as(key).isEqualTo(value));
+    }
+
+    @Test
+    void aTopicMayBeCreatedLaterAndCreatedAgain() throws Exception {
+        try (InboundFixture server = QueueFixture.member(broker, new RecordActivationSpec(), "again", "again")) {
+            server.deploy(bean, true);
+            InboundFixture.topic(broker, "again", 1);
+            InboundFixture.send(broker, "again", 0, "a", "b");
+            awaitStartOffset(admin, "again", 2);
+            admin.deleteTopics(List.of("again")).all().get();
+            InboundFixture.topic(broker, "again", 1);
+            InboundFixture.send(broker, "again", 0, "c");
+            awaitStartOffset(admin, "again", 1);
+        }
+        assertThat(seen).containsExactlyInAnyOrder("a#1", "b#1", "c#1");
+    }
+
+    @Test
+    void theMemberOfACrashedRunIsRemovedAndItsRecordsAreRedelivered() throws Exception {
+        try (InboundFixture server = queue("crashed", "a")) {
+            try (Clients.Lease client = server.adapter.clients().acquire(server.spec.config().client()); Cluster fetching = client.openCluster()) {
+                ConsumerConfig former = new ConsumerConfig("g-crashed", new ServerProcess("server-of-crashed", "former"), null, null,
+                        List.of("crashed"), null, OffsetReset.parse("earliest"), 300_000, 1, 50, 1024, 1024);
+                ShareConsumer consumer = new ShareConsumer(client.cluster(), fetching, former,
+                        new ShareGroupConfigs(client.cluster(), former, 6, "crashed.DLT"));
+                Wait.until("the acquisition", () -> !consumer.poll(1, 100).isEmpty());
+            }
+            server.deploy(bean, true);
+            awaitStartOffset(admin, "crashed", 1);
+            assertThat(admin.describeShareGroups(List.of("g-crashed")).all().get().get("g-crashed").members()).hasSize(1);
+        }
+        assertThat(seen).containsExactly("a#2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRecordWaitsWhileItsDeadLetterIsRefused(boolean transacted) throws Exception {
+        String topic = "waiting-" + transacted;
+        ConfigResource target = new ConfigResource(ConfigResource.Type.TOPIC, topic + ".DLT");
+        admin.createTopics(List.of(new NewTopic(target.name(), 1, (short) 1).configs(Map.of("max.message.bytes", "100")))).all().get();
+        try (InboundFixture server = queue(topic, "bad"); Logged log = new Logged(QueueDelivery.class.getName())) {
+            server.spec.setDeliveryCountLimit("1");
+            server.deploy(bean, transacted);
+            Wait.until("the warning", () -> log.messages().stream().anyMatch(each -> each.startsWith("Writing the dead letter to " + topic)));
+            InboundFixture.send(broker, topic, 0, "a");
+            Wait.until("the next record", () -> seen.contains("a#1"));
+            admin.incrementalAlterConfigs(Map.of(target,
+                    List.of(new AlterConfigOp(new ConfigEntry("max.message.bytes", null), AlterConfigOp.OpType.DELETE)))).all().get();
+            awaitStartOffset(admin, topic, 2);
+        }
+        assertThat(seen).containsExactly("bad#1", "a#1");
+        assertThat(InboundFixture.header(InboundFixture.read(broker, target.name(), 1).get(0), DeadLetter.CAUSE_MESSAGE)).isEqualTo("bad record");
     }
 
     /** As docs/develop/queues.md describes it. */

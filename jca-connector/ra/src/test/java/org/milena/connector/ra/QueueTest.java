@@ -195,8 +195,8 @@ class QueueTest {
     @Test
     void abortedRecordsAndMarkersAreSkipped() throws Exception {
         try (InboundFixture server = queue("committed");
-             KafkaProducer<String, String> producer = new KafkaProducer<>(broker.properties("transactional.id", "committed", "compression.type", "lz4"),
-                     new StringSerializer(), new StringSerializer())) {
+             KafkaProducer<String, String> producer = new KafkaProducer<>(
+                     broker.properties("transactional.id", "committed", "compression.type", "lz4"), new StringSerializer(), new StringSerializer())) {
             producer.initTransactions();
             for (String value : List.of("a", "aborted", "b")) {
                 producer.beginTransaction();

@@ -4,7 +4,7 @@ import java.util.function.Supplier;
 
 /** What the simulation holds a cluster to, with the numbers of "What must hold" in {@code docs/internals/protocol-rules.md}. */
 enum Invariant {
-    DURABILITY(1), MONOTONIC_OFFSETS(2), ISOLATION(3), IDEMPOTENCE(4), ATOMICITY(5), ONE_LEADER(6), ONE_OWNER(7), PROGRESS(12);
+    DURABILITY(1), MONOTONIC_OFFSETS(2), ISOLATION(3), IDEMPOTENCE(4), ATOMICITY(5), ONE_LEADER(6), ONE_OWNER(7), PROGRESS(12), QUEUE(14), XA(15);
 
     private final int number;
 

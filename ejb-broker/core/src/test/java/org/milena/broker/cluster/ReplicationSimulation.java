@@ -43,6 +43,8 @@ final class ReplicationSimulation {
     private final SimWorkload workload;
     private final SimChangelog changelog;
     private final boolean forgets;
+    /** Null in a history without a share group. */
+    private final SimQueue queue;
 
     /** @param forgets whether the metadata store may go back in time */
     ReplicationSimulation(long seed, boolean forgets) {
@@ -50,6 +52,14 @@ final class ReplicationSimulation {
     }
 
     ReplicationSimulation(long seed, boolean forgets, SimCaches.Mode cacheMode) {
+        this(seed, forgets, cacheMode, false);
+    }
+
+    static ReplicationSimulation withShareGroup(long seed) {
+        return new ReplicationSimulation(seed, false, SimCaches.Mode.values()[Math.floorMod(seed, SimCaches.Mode.values().length)], true);
+    }
+
+    private ReplicationSimulation(long seed, boolean forgets, SimCaches.Mode cacheMode, boolean hasShareGroup) {
         random = new Random(seed * 0x9E3779B97F4A7C15L); // the first numbers of neighbouring seeds are alike
         minInSync = 1 + random.nextInt(2);
         cluster = new SimCluster(random, random.nextInt(8) == 0 ? 5 : 3, settings(), new SimCaches(cacheMode, seed));
@@ -64,6 +74,7 @@ final class ReplicationSimulation {
         changelog = new SimChangelog(cluster, () -> anyBrokers(REPLICAS));
         changelog.recreate();
         cluster.world.advance(1_500);
+        queue = hasShareGroup ? new SimQueue(cluster, history) : null;
     }
 
     private Map<String, String> settings() {
@@ -74,6 +85,7 @@ final class ReplicationSimulation {
                 "group.consumer.heartbeat.interval.ms", "1000", "group.consumer.min.heartbeat.interval.ms", "1000"));
         List.of("group.min.session.timeout.ms", "group.consumer.session.timeout.ms", "group.consumer.min.session.timeout.ms")
                 .forEach(key -> settings.put(key, String.valueOf(SimGroupMember.SESSION_MS)));
+        settings.putAll(SimQueue.BROKER_CONFIG);
         return settings;
     }
 
@@ -110,6 +122,10 @@ final class ReplicationSimulation {
         return counts;
     }
 
+    Map<String, Long> queueCounts() {
+        return queue.counts();
+    }
+
     void run() {
         for (int step = 0; step < STEPS; step++) {
             faults.step();
@@ -132,12 +148,18 @@ final class ReplicationSimulation {
     /** Lets clients send, and time pass. */
     void work(long ms) {
         workload.step();
+        if (queue != null) {
+            queue.step();
+        }
         pass(ms);
     }
 
     private void pass(long ms) {
         cluster.world.advance(ms);
         cluster.nodes.stream().filter(SimNode::answers).forEach(SimNode::stepCache);
+        if (queue != null) { // Otherwise only private requests make a broker flush, and the marker of an XA branch is not one.
+            cluster.nodes.stream().filter(SimNode::answers).forEach(node -> node.threads().execute(node::serveFlushes));
+        }
         history.check();
         replaced.observe();
     }
@@ -157,7 +179,13 @@ final class ReplicationSimulation {
         await("all replicas to be in sync", cluster::isInSync);
         await("all replicas of the changelog to catch up", changelog::settles);
         changelog.check();
+        if (queue != null) {
+            queue.endBranches(this::await);
+        }
         workload.finish(this::await);
+        if (queue != null) {
+            queue.drain(this::await);
+        }
         await("all replicas to be equal", () -> cluster.isInSync() && cluster.nodes.stream().flatMap(node -> node.replicas.followed().stream())
                 .filter(history::covers).allMatch(follower -> follower.highWatermark() == follower.log().logEndOffset()
                         && follower.highWatermark() == history.of(follower.topicPartition()).committed().size()));

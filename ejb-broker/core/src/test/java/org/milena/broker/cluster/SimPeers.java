@@ -8,6 +8,7 @@ import java.util.function.Function;
 import org.apache.kafka.common.errors.DisconnectException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.ShareFetchResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.types.Struct;
@@ -28,7 +29,7 @@ record SimPeers(int from, SimThreads here, PeerListener listener, SimCluster clu
 
     @Override
     public CompletableFuture<Struct> send(int broker, PrivateApiKey api, Struct request) {
-        if (api.isOptional()) {
+        if (api.isOptional() && api != PrivateApiKey.UPDATE_SHARE_STATE) {
             return CompletableFuture.failedFuture(new UnsupportedVersionException("The simulated network carries no optional requests"));
         }
         boolean isCarried = cluster.carries.test(new SimCluster.PrivateRequest(from, broker, api, request));
@@ -61,6 +62,12 @@ record SimPeers(int from, SimThreads here, PeerListener listener, SimCluster clu
     /** As they come over the network: the leader's log may have changed when they arrive. */
     static ApiMessage copied(ApiMessage answer) {
         if (answer instanceof FetchResponseData response) {
+            response.responses().forEach(topic -> topic.partitions().forEach(partition -> {
+                if (partition.records() instanceof LogRead read) {
+                    partition.setRecords(copy(read));
+                }
+            }));
+        } else if (answer instanceof ShareFetchResponseData response) {
             response.responses().forEach(topic -> topic.partitions().forEach(partition -> {
                 if (partition.records() instanceof LogRead read) {
                     partition.setRecords(copy(read));

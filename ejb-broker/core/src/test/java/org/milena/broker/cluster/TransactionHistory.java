@@ -67,6 +67,10 @@ final class TransactionHistory {
         ATOMICITY.check(offset == expected, () -> "the group's offset is " + offset + ", that of the last committed transaction " + expected);
     }
 
+    boolean isCommitted(LogEntry entry) {
+        return outcomes.getOrDefault(new Transaction(entry.producerId(), entry.producerEpoch()), false);
+    }
+
     boolean anyOpen() {
         return !open.isEmpty();
     }

@@ -1,0 +1,130 @@
+package org.milena.broker.cluster;
+
+import static org.milena.broker.cluster.ReplicationSimulation.PARTITIONS;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData.DescribeShareGroupOffsetsRequestGroup;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData;
+import org.apache.kafka.common.protocol.Errors;
+
+/** A share group on the simulation's topic: two plain consumers and two that acknowledge in XA branches. Its configs vary with the seed. */
+final class SimQueue {
+
+    static final String GROUP = "queue";
+    static final int LOCK_MS = 1_500;
+    static final Map<String, String> BROKER_CONFIG = Map.of("group.share.record.lock.duration.ms", String.valueOf(LOCK_MS),
+            "group.share.min.record.lock.duration.ms", String.valueOf(LOCK_MS),
+            "group.share.delivery.count.limit", String.valueOf(QueueHistory.DELIVERY_LIMIT));
+
+    final Random random;
+    final SimClient client;
+    final ClusterHistory history;
+    final Uuid topicId;
+    private final SimCluster cluster;
+    private final List<QueueHistory> partitions = PARTITIONS.stream().map(partition -> new QueueHistory()).toList();
+    private final List<SimShareConsumer> consumers;
+    private final boolean readCommitted;
+    private final boolean earliest;
+    private final long[] startOffsets = {-1, -1};
+    private boolean draining;
+
+    SimQueue(SimCluster cluster, ClusterHistory history) {
+        this.cluster = cluster;
+        this.history = history;
+        random = cluster.random;
+        client = new SimClient(cluster, history);
+        topicId = cluster.node(1).image().topic(ReplicationSimulation.TOPIC).id();
+        readCommitted = random.nextBoolean();
+        earliest = random.nextBoolean();
+        SimAdmin admin = new SimAdmin(cluster);
+        admin.set(ConfigResource.Type.GROUP, GROUP, "share.isolation.level", readCommitted ? "read_committed" : "read_uncommitted");
+        admin.set(ConfigResource.Type.GROUP, GROUP, "share.auto.offset.reset", earliest ? "earliest" : "latest");
+        consumers = List.of(new SimShareConsumer(this, "plain-1", false), new SimShareConsumer(this, "plain-2", false),
+                new SimShareConsumer(this, "xa-1", true), new SimShareConsumer(this, "xa-2", true));
+    }
+
+    QueueHistory of(TopicPartition partition) {
+        return partitions.get(partition.partition());
+    }
+
+    /** According to the metadata store. */
+    int leaderEpoch(TopicPartition partition) {
+        return cluster.store.load().topics().stream().filter(topic -> topic.id().equals(topicId)).findAny().orElseThrow().partitions()
+                .get(partition.partition()).leaderEpoch();
+    }
+
+    long nanoTime() {
+        return cluster.world.nanoTime();
+    }
+
+    /** Whether the faults have ended, and the consumers accept all records. */
+    boolean isDraining() {
+        return draining;
+    }
+
+    Map<String, Long> counts() {
+        Map<String, Long> counts = new HashMap<>();
+        partitions.forEach(partition -> partition.counts().forEach((what, times) -> counts.merge(what, times, Long::sum)));
+        return counts;
+    }
+
+    void step() {
+        consumers.stream().filter(consumer -> draining || random.nextBoolean()).forEach(SimShareConsumer::poll);
+    }
+
+    /** A consumer has acquired a record. */
+    void received(TopicPartition partition, LogEntry entry) {
+        history.checkLater(() -> {
+            history.of(partition).fetched(entry);
+            if (readCommitted && entry.kind() == LogEntry.Kind.TRANSACTIONAL) {
+                history.transactions.fetched(entry, false);
+            }
+        });
+    }
+
+    void endBranches(BiConsumer<String, BooleanSupplier> await) {
+        draining = true;
+        await.accept("the XA branches of the share consumers", () -> consumers.stream().filter(SimShareConsumer::pollBranch).toList().isEmpty());
+    }
+
+    /** Lets the group consume all records, and checks that it has skipped none. No transaction may be open. */
+    void drain(BiConsumer<String, BooleanSupplier> await) {
+        for (TopicPartition partition : PARTITIONS) {
+            List<LogEntry> readable = history.of(partition).committed().stream().filter(this::isReadable).toList();
+            for (LogEntry entry : readable) {
+                await.accept("the share group to pass " + entry + " of " + partition, () -> hasPassed(partition, entry.offset()));
+            }
+            long first = earliest ? 0 : of(partition).firstServed();
+            readable.stream().filter(entry -> entry.offset() >= first).forEach(entry -> of(partition).passed(entry.offset()));
+        }
+        endBranches(await);
+    }
+
+    private boolean isReadable(LogEntry entry) {
+        return entry.kind() == LogEntry.Kind.PLAIN
+                || entry.kind() == LogEntry.Kind.TRANSACTIONAL && (!readCommitted || history.transactions.isCommitted(entry));
+    }
+
+    private boolean hasPassed(TopicPartition partition, long offset) {
+        if (startOffsets[partition.partition()] > offset) {
+            return true;
+        }
+        step();
+        DescribeShareGroupOffsetsRequestData request = new DescribeShareGroupOffsetsRequestData()
+                .setGroups(List.of(new DescribeShareGroupOffsetsRequestGroup().setGroupId(GROUP).setTopics(null)));
+        client.send(client.leader(SimClient.OFFSETS), 1, request::duplicate, DescribeShareGroupOffsetsResponseData.class, response ->
+                response.groups().get(0).topics().stream().flatMap(topic -> topic.partitions().stream())
+                        .filter(each -> each.errorCode() == Errors.NONE.code())
+                        .forEach(each -> startOffsets[each.partitionIndex()] = each.startOffset()), () -> { });
+        return false;
+    }
+}

@@ -1,0 +1,172 @@
+package org.milena.broker.cluster;
+
+import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.BACKOFF;
+import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.ERROR;
+import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.FIRST_OFFSET;
+import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.GROUP;
+import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.LAST_OFFSET;
+import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.MEMBER;
+import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.PARTITION;
+import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.PRODUCER_EPOCH;
+import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.PRODUCER_ID;
+import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.RANGES;
+import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.REQUEST;
+import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.TOPIC_ID;
+import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.TRANSACTIONAL_ID;
+
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.message.InitProducerIdRequestData;
+import org.apache.kafka.common.message.InitProducerIdResponseData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.protocol.types.Struct;
+import org.apache.kafka.common.utils.Utils;
+import org.milena.broker.handler.transaction.BranchMessages;
+import org.milena.broker.transaction.BranchContent;
+import org.milena.broker.transaction.BranchId;
+import org.milena.broker.transaction.BranchRequest;
+import org.milena.broker.transaction.XaAnswer;
+import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.schema.XaBranchSchemas;
+import org.milena.protocol.schema.XaBranchSchemas.Action;
+
+/**
+ * The connector and the transaction manager of one share consumer: it accepts records in an XA branch, prepares it, and sometimes leaves it in doubt
+ * for longer than a lock lasts. A decision is repeated until it is confirmed.
+ */
+final class SimQueueBranch {
+
+    private enum Step { IDLE, INIT, ACKNOWLEDGE, PREPARE, IN_DOUBT, COMMIT, ROLLBACK }
+
+    private final SimQueue queue;
+    private final Random random;
+    private final String memberId;
+    private Step step = Step.IDLE;
+    private boolean waiting;
+    private long producerId = -1;
+    private short epoch;
+    private int number;
+    private SimNode leader;
+    private TopicPartition partition;
+    private List<Long> offsets;
+    private long decideAtNanos;
+
+    SimQueueBranch(SimQueue queue, String memberId) {
+        this.queue = queue;
+        this.random = queue.random;
+        this.memberId = memberId;
+    }
+
+    void begin(SimNode from, TopicPartition of, List<Long> acquired) {
+        leader = from;
+        partition = of;
+        offsets = acquired;
+        number++;
+        step = producerId < 0 ? Step.INIT : Step.ACKNOWLEDGE;
+        poll();
+    }
+
+    /** Sends the next request unless one is in flight, and returns false if there is no branch. */
+    boolean poll() {
+        if (!waiting) {
+            switch (step) {
+                case IDLE -> { }
+                case INIT -> init();
+                case ACKNOWLEDGE -> acknowledge();
+                case PREPARE -> send(Action.PREPARE, this::voted);
+                case IN_DOUBT -> decide();
+                case COMMIT -> send(Action.COMMIT, this::ended);
+                case ROLLBACK -> send(Action.ROLLBACK, this::ended);
+            }
+        }
+        return step != Step.IDLE;
+    }
+
+    private void init() {
+        InitProducerIdRequestData request = new InitProducerIdRequestData().setTransactionalId(memberId).setTransactionTimeoutMs(8_000);
+        waiting = true;
+        queue.client.send(queue.client.leader(SimClient.TRANSACTIONS), 5, () -> request, InitProducerIdResponseData.class, response -> {
+            waiting = false;
+            if (response.errorCode() == Errors.NONE.code()) {
+                producerId = response.producerId();
+                epoch = response.producerEpoch();
+                step = Step.ACKNOWLEDGE;
+            }
+        }, () -> waiting = false);
+    }
+
+    private void acknowledge() {
+        Struct request = new Struct(REQUEST).set(TRANSACTIONAL_ID.name, memberId).set(PRODUCER_ID.name, producerId).set(PRODUCER_EPOCH.name, epoch)
+                .set(GROUP.name, SimQueue.GROUP).set(MEMBER.name, memberId).set(TOPIC_ID.name, queue.topicId)
+                .set(PARTITION.name, partition.partition()).set(BACKOFF.name, random.nextInt(300));
+        request.set(RANGES.name, offsets.stream()
+                .map(offset -> request.instance(RANGES.name).set(FIRST_OFFSET.name, offset).set(LAST_OFFSET.name, offset)).toArray());
+        waiting = true;
+        queue.client.send(leader, PrivateApiKey.TXN_SHARE_ACKNOWLEDGE, request,
+                response -> acknowledged(Errors.forCode(response.getShort(ERROR.name))), () -> acknowledged(Errors.NETWORK_EXCEPTION));
+    }
+
+    private void acknowledged(Errors error) {
+        waiting = false;
+        if (error == Errors.NONE) {
+            step = random.nextInt(8) == 0 ? Step.ROLLBACK : Step.PREPARE;
+            poll();
+        } else if (!(error.exception() instanceof RetriableException) || random.nextInt(3) == 0) {
+            step = Step.ROLLBACK;
+        }
+    }
+
+    private void voted(XaAnswer vote) {
+        if (vote == XaAnswer.OK) {
+            queue.history.checkLater(queue.of(partition).prepared(offsets));
+            decideAtNanos = queue.nanoTime() + (random.nextInt(6) == 0 ? 3_000_000L * SimQueue.LOCK_MS : 0);
+            step = Step.IN_DOUBT;
+        } else if (vote != XaAnswer.UNAVAILABLE || random.nextBoolean()) {
+            step = Step.ROLLBACK;
+        }
+    }
+
+    private void decide() {
+        if (queue.isDraining() || queue.nanoTime() >= decideAtNanos) {
+            boolean commit = queue.isDraining() || random.nextInt(4) > 0;
+            queue.of(partition).decided(offsets, commit);
+            if (commit) {
+                queue.history.transactions.asksToCommit(producerId, epoch, -1);
+            }
+            step = commit ? Step.COMMIT : Step.ROLLBACK;
+            poll();
+        }
+    }
+
+    private void ended(XaAnswer answer) {
+        if (answer == XaAnswer.UNAVAILABLE) {
+            return;
+        }
+        if (step == Step.COMMIT) {
+            queue.history.checkLater(() -> Invariant.XA.check(answer == XaAnswer.OK, () -> "the commit of a prepared branch returned " + answer));
+            queue.of(partition).finished(offsets);
+            epoch++;
+        } else {
+            producerId = -1;
+        }
+        step = Step.IDLE;
+    }
+
+    private void send(Action action, Consumer<XaAnswer> responded) {
+        BranchRequest branch = new BranchRequest(memberId, producerId, epoch, new BranchId(1, Utils.utf8(memberId + number), new byte[0]), "server");
+        Set<BranchContent> content = action != Action.PREPARE ? Set.of()
+                : offsets.stream().map(offset -> new BranchContent.Offset(SimQueue.GROUP, partition, offset)).collect(Collectors.toSet());
+        waiting = true;
+        queue.client.send(queue.client.leader(SimClient.TRANSACTIONS), PrivateApiKey.XA_BRANCHES,
+                BranchMessages.request(action, "server", List.of(branch), content), response -> {
+                    waiting = false;
+                    Object[] results = response.getArray(XaBranchSchemas.RESULTS.name);
+                    responded.accept(XaAnswer.forCode((results.length == 0 ? response : (Struct) results[0]).getInt(XaBranchSchemas.CODE.name)));
+                }, () -> waiting = false);
+    }
+}

@@ -5,10 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.protocol.types.Struct;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.cluster.SimCluster.PrivateRequest;
+import org.milena.broker.controller.channel.ControllerMessages;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.protocol.PrivateApiKey;
+import org.milena.protocol.schema.ControllerSchemas;
 
 /** A request that a broker has given up on may still reach the controller, after later ones. Broker 1 is the controller. */
 class LateRequestsTest {
@@ -63,6 +68,21 @@ class LateRequestsTest {
         assertThat(caughtUp.isr()).contains(2);
         deliver(withheld.get(1));
         assertThat(topics.state("orders")).isEqualTo(caughtUp);
+    }
+
+    /** A restored broker changes its partitions in the metadata store, and a leader may read that before the controller does. */
+    @Test
+    void anIsrChangeThatIsAheadOfTheControllersMetadataIsToBeRetried() {
+        topics.create("orders", 2, 3);
+        withhold(2, PrivateApiKey.ALTER_ISR);
+        cluster.node(3).cutFromStore(true);
+        cluster.world.advance(5_000);
+        Struct request = withheld.get(withheld.size() - 1).content();
+        Struct change = (Struct) request.getArray(ControllerSchemas.CHANGES.name)[0];
+        change.set(ControllerSchemas.VERSION.name, topics.state("orders").version() + 1);
+        CompletableFuture<Struct> response = cluster.node(1).serve(2, PrivateApiKey.ALTER_ISR, request);
+        cluster.world.advance(10);
+        assertThat(ControllerMessages.errors(response.getNow(null))).containsExactly(Errors.NOT_CONTROLLER);
     }
 
     /** After the refusal the leader commits without the follower, which must not be elected then. */

@@ -168,6 +168,9 @@ public final class Failover {
             return Errors.UNKNOWN_TOPIC_ID;
         }
         PartitionImage now = topic.partitions().get(wish.partition().partition());
+        if (wish.version() > now.version() && wish.leaderEpoch() >= now.leaderEpoch()) {
+            return Errors.NOT_CONTROLLER; // This image is behind. After any other error, the leader would wait for a newer state for ever.
+        }
         if (now.leaderEpoch() != wish.leaderEpoch()) {
             return Errors.FENCED_LEADER_EPOCH;
         }

@@ -19,7 +19,7 @@ class NewTopicConfigsTest {
 
     private static RegisteredBrokers brokers(int clusterLevel, int levelOfOther) {
         RegisteredBrokers brokers = new RegisteredBrokers(1);
-        brokers.update(new ClusterView(1, 1, 0, clusterLevel, List.of(new Member(1, 1, 0, Member.State.ACTIVE, List.of(), null, 2),
+        brokers.update(new ClusterView(1, 1, 0, clusterLevel, List.of(new Member(1, 1, 0, Member.State.ACTIVE, List.of(), null, 4),
                 new Member(2, 2, 0, Member.State.STOPPED, List.of(), null, levelOfOther))), Map.of());
         return brokers;
     }
@@ -30,6 +30,13 @@ class NewTopicConfigsTest {
             assertThatThrownBy(() -> NewTopicConfigs.check(changes, brokers(1, 1))).isInstanceOf(InvalidConfigurationException.class)
                     .hasMessageContaining("brokers [2] run an earlier release");
         }
+    }
+
+    @Test
+    void schemaValidationIsRefusedWhileABrokerWouldIgnoreIt() {
+        Map<String, String> validation = Map.of("milena.value.schema.validation", "id");
+        assertThatThrownBy(() -> NewTopicConfigs.check(validation, brokers(3, 3))).hasMessageContaining("[2] run an earlier release");
+        assertThatCode(() -> NewTopicConfigs.check(validation, brokers(4, 4))).doesNotThrowAnyException();
     }
 
     @Test

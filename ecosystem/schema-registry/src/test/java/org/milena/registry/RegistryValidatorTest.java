@@ -1,0 +1,89 @@
+package org.milena.registry;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.InvalidRecordException;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.milena.broker.api.operation.Caller;
+import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.records.schema.SchemaType;
+import org.milena.registry.model.Schema;
+import org.milena.testing.Wait;
+
+/** Broker-side validation with the real registry. Schemas are registered through a second instance, as they would be through another broker. */
+class RegistryValidatorTest {
+
+    private EmbeddedBroker broker;
+    private RegistryEditor editor;
+    private KafkaProducer<byte[], byte[]> producer;
+
+    @BeforeEach
+    void start(@TempDir Path directory) throws Exception {
+        broker = EmbeddedBroker.start(directory);
+        broker.broker().schemaValidatorSlot().install(new RegistryValidator(new Registry(broker.broker().schemaStorage())));
+        editor = new Registry(broker.broker().schemaStorage(), Wait.TIMEOUT, 1 << 20).editor(new Caller("anna", Caller.Origin.REST, null));
+        try (Admin admin = Admin.create(broker.properties())) {
+            admin.createTopics(List.of(new NewTopic("orders", 1, (short) 1).configs(Map.of("milena.value.schema.validation", "payload")))).all()
+                    .get();
+        }
+        producer = new KafkaProducer<>(broker.properties(), new ByteArraySerializer(), new ByteArraySerializer());
+    }
+
+    @AfterEach
+    void stop() {
+        producer.close();
+        broker.close();
+    }
+
+    private long send(int id, String payload) throws Exception {
+        byte[] bytes = HexFormat.of().parseHex(payload);
+        byte[] value = ByteBuffer.allocate(5 + bytes.length).put((byte) 0).putInt(id).put(bytes).array();
+        return producer.send(new ProducerRecord<>("orders", value)).get().offset();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            AVRO     | {"type":"record","name":"O","fields":[{"name":"n","type":"double"}]} | 0000000000000000 | 00             | n: the data ends
+            PROTOBUF | message O { required int32 n = 1; }                                  | 000801           | 00             | n: the required
+            JSON     | {"properties":{"n":{"minimum":1}}}                                   | 7b226e223a317d   | 7b226e223a307d | n: must have
+            """)
+    void payloadsAreCheckedAgainstASchemaThatWasJustRegistered(SchemaType type, String text, String good, String bad,
+            String reason) throws Exception {
+        int id = editor.register("orders-value", new Schema(type, text, List.of()), false).id();
+        assertThat(send(id, good)).isZero();
+        assertThatThrownBy(() -> send(id, bad)).hasCauseInstanceOf(InvalidRecordException.class).hasMessageContaining("schema " + id + ": " + reason);
+        assertThat(send(id, good)).isEqualTo(1);
+    }
+
+    @Test
+    void anUnusedRegistryRefusesEveryIdAndCreatesNoTopic() {
+        assertThatThrownBy(() -> send(1, "00")).hasCauseInstanceOf(InvalidRecordException.class).hasMessageContaining("the registry does not have");
+        assertThat(broker.broker().schemaStorage().topic()).isEmpty();
+    }
+
+    @Test
+    void onlyAPermanentDeletionEndsTheUseOfAnId() throws Exception {
+        int id = editor.register("orders-value", new Schema(SchemaType.AVRO, "\"int\"", List.of()), false).id();
+        editor.deleteSubject("orders-value", false);
+        assertThat(send(id, "02")).isZero();
+        editor.deleteSubject("orders-value", true);
+        assertThatThrownBy(() -> send(id + 1, "02")).as("an unknown id, which makes the broker catch up").hasMessageContaining("does not have");
+        assertThatThrownBy(() -> send(id, "02")).hasMessageContaining("does not have");
+    }
+}

@@ -1,0 +1,243 @@
+package org.milena.broker.handler.produce.schema;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.InvalidRecordException;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
+import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.message.ProduceResponseData;
+import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.CompressionType;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.milena.broker.api.registry.SchemaValidator;
+import org.milena.broker.config.Proves;
+import org.milena.broker.config.SchemaValidationKeys;
+import org.milena.broker.network.WireClient;
+import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.testing.Wait;
+
+/** Schema validation on the produce path of a broker, with a registry that the test controls. */
+class SchemaValidationTest {
+
+    private static final int VERSION = 9;
+    private static final byte[] PLAIN = "plain text".getBytes(StandardCharsets.UTF_8);
+
+    private final FakeRegistry registry = new FakeRegistry();
+    private EmbeddedBroker broker;
+    private WireClient wire;
+
+    /** The payload "bad" is invalid. */
+    private static final class FakeRegistry implements SchemaValidator {
+        final Map<Integer, String> replayed = new ConcurrentHashMap<>(Map.of(1, "t-value", 2, "t-key", 3, "other-value"));
+        final Map<Integer, String> unread = new ConcurrentHashMap<>();
+        final AtomicInteger payloads = new AtomicInteger();
+        volatile CompletableFuture<Void> gate = CompletableFuture.completedFuture(null);
+
+        @Override
+        public boolean isRegistered(int id, String subject) {
+            return subject.equals(replayed.get(id));
+        }
+
+        @Override
+        public boolean exists(int id) {
+            return replayed.containsKey(id);
+        }
+
+        @Override
+        public void catchUp() {
+            gate.join();
+            replayed.putAll(unread);
+        }
+
+        @Override
+        public Optional<String> payloadProblem(int id, ByteBuffer payload) {
+            payloads.incrementAndGet();
+            gate.join();
+            return StandardCharsets.UTF_8.decode(payload).toString().equals("bad") ? Optional.of("name: expected a string") : Optional.empty();
+        }
+    }
+
+    @BeforeEach
+    void start(@TempDir Path directory) throws IOException {
+        broker = EmbeddedBroker.start(directory);
+        broker.broker().schemaValidatorSlot().install(registry);
+        wire = new WireClient(broker.port());
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        registry.gate.complete(null);
+        wire.close();
+        broker.close();
+    }
+
+    private void create(String keyMode, String valueMode) throws Exception {
+        try (Admin admin = Admin.create(broker.properties())) {
+            admin.createTopics(List.of(new NewTopic("free", 1, (short) 1), new NewTopic("t", 1, (short) 1)
+                    .configs(Map.of(SchemaValidationKeys.KEY, keyMode, SchemaValidationKeys.VALUE, valueMode)))).all().get();
+        }
+    }
+
+    private static byte[] framed(int id, String payload) {
+        byte[] bytes = payload.getBytes(StandardCharsets.UTF_8);
+        return ByteBuffer.allocate(5 + bytes.length).put((byte) 0).putInt(id).put(bytes).array();
+    }
+
+    private static SimpleRecord record(byte[] key, byte[] value) {
+        return new SimpleRecord(System.currentTimeMillis(), key, value, new Header[] {new RecordHeader("a", PLAIN), new RecordHeader("b", null)});
+    }
+
+    private static MemoryRecords batch(byte[] key, byte[] value) {
+        return MemoryRecords.withRecords(Compression.NONE, record(key, value));
+    }
+
+    private static ProduceRequestData request(String topic, MemoryRecords batch) {
+        ProduceRequestData request = new ProduceRequestData().setAcks((short) -1).setTimeoutMs(120_000);
+        request.topicData().add(new ProduceRequestData.TopicProduceData().setName(topic)
+                .setPartitionData(List.of(new ProduceRequestData.PartitionProduceData().setRecords(batch))));
+        return request;
+    }
+
+    private static PartitionProduceResponse result(ApiMessage response) {
+        return ((ProduceResponseData) response).responses().iterator().next().partitionResponses().get(0);
+    }
+
+    private PartitionProduceResponse produceOnce(String topic, MemoryRecords batch) throws IOException {
+        return result(wire.call(ApiKeys.PRODUCE, VERSION, request(topic, batch)));
+    }
+
+    /** Retries as a producer does, because a slow machine can exceed the wait for the registry. */
+    private PartitionProduceResponse produce(MemoryRecords batch) {
+        return Wait.forValue("a final result", () -> produceOnce("t", batch), result -> error(result) != Errors.NOT_ENOUGH_REPLICAS);
+    }
+
+    private static Errors error(PartitionProduceResponse result) {
+        return Errors.forCode(result.errorCode());
+    }
+
+    @Test
+    @Proves({SchemaValidationKeys.KEY, SchemaValidationKeys.VALUE})
+    void eachConfigChecksItsPartOfTheRecord() throws Exception {
+        create("payload", "id");
+        assertThat(error(produceOnce("free", batch(PLAIN, PLAIN)))).isEqualTo(Errors.NONE);
+        assertThat(produce(batch(framed(2, "good"), PLAIN)).errorMessage()).contains("Record 0", "The value does not start with the magic byte");
+        assertThat(produce(batch(framed(2, "bad"), null)).errorMessage()).contains("The key does not match schema 2: name: expected a string");
+        assertThat(produce(batch(framed(1, "good"), null)).errorMessage()).contains("not registered under subject t-key");
+        assertThat(produce(batch(framed(2, "good"), framed(1, "bad"))).baseOffset()).isZero();
+        assertThat(produce(batch(null, null)).baseOffset()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void everyBadRecordIsNamedAndNothingIsAppended(CompressionType codec) throws Exception {
+        create("none", "payload");
+        Compression compression = Compression.of(codec).build();
+        SimpleRecord good = record(PLAIN, framed(1, "x".repeat(40_000)));
+        PartitionProduceResponse refused = produce(MemoryRecords.withRecords(compression, good, record(null, framed(3, "")), record(PLAIN, null),
+                record(null, framed(99, "")), record(null, new byte[0]), record(null, framed(1, "bad")), good));
+        assertThat(error(refused)).isEqualTo(Errors.INVALID_RECORD);
+        assertThat(refused.recordErrors()).extracting("batchIndex", "batchIndexErrorMessage").containsExactly(
+                tuple(1, "The value has schema id 3, which is not registered under subject t-value"),
+                tuple(3, "The value has schema id 99, which the registry does not have"),
+                tuple(4, "The value does not start with the magic byte 0 and a schema id; produce it with a schema registry serializer"),
+                tuple(5, "The value does not match schema 1: name: expected a string"));
+        assertThat(produce(MemoryRecords.withRecords(compression, good, good)).baseOffset()).isZero();
+    }
+
+    @Test
+    void anIdThatThisBrokerHasNotReplayedIsAcceptedAfterCatchingUp() throws Exception {
+        create("none", "id");
+        registry.unread.put(7, "t-value");
+        assertThat(error(produce(batch(null, framed(7, ""))))).isEqualTo(Errors.NONE);
+    }
+
+    @Test
+    void whileTheRegistryHangsKnownIdsAreAcceptedAndOthersAreRetriable() throws Exception {
+        create("none", "id");
+        registry.gate = new CompletableFuture<>();
+        PartitionProduceResponse unknown = produceOnce("t", batch(null, framed(7, "")));
+        assertThat(error(unknown)).isEqualTo(Errors.NOT_ENOUGH_REPLICAS);
+        assertThat(unknown.errorMessage()).contains("could not read the schema registry");
+        assertThat(produceOnce("t", batch(null, framed(1, ""))).baseOffset()).isZero();
+    }
+
+    @Test
+    void beforeTheRegistryStartsOnlyTopicsWithValidationWait() throws Exception {
+        broker.broker().schemaValidatorSlot().install(null);
+        create("none", "id");
+        assertThat(error(produceOnce("t", batch(null, framed(1, ""))))).isEqualTo(Errors.NOT_ENOUGH_REPLICAS);
+        assertThat(error(produceOnce("free", batch(null, PLAIN)))).isEqualTo(Errors.NONE);
+    }
+
+    @Test
+    void aSlowValidationKeepsTheOrderOfItsConnectionAndDelaysNoOther() throws Exception {
+        create("none", "payload");
+        registry.gate = new CompletableFuture<>();
+        try (WireClient slow = new WireClient(broker.port())) {
+            slow.send(WireClient.frame(ApiKeys.PRODUCE, VERSION, 1, request("t", batch(null, framed(1, "first")))));
+            slow.send(WireClient.frame(ApiKeys.PRODUCE, VERSION, 2, request("t", batch(null, null))));
+            Wait.until("the payload is being checked", () -> registry.payloads.get() > 0);
+            assertThat(error(produceOnce("free", batch(null, PLAIN)))).isEqualTo(Errors.NONE);
+            registry.gate.complete(null);
+            assertThat(result(slow.receive(ApiKeys.PRODUCE, VERSION, 1)).baseOffset()).isZero();
+            assertThat(result(slow.receive(ApiKeys.PRODUCE, VERSION, 2)).baseOffset()).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void aDamagedBatchGetsKafkasErrorAndAHugePayloadIsNotLoaded() throws Exception {
+        create("none", "payload");
+        MemoryRecords damaged = batch(null, PLAIN);
+        damaged.buffer().put(damaged.sizeInBytes() - 5, (byte) '!');
+        assertThat(error(produce(damaged))).isEqualTo(Errors.CORRUPT_MESSAGE);
+        MemoryRecords huge = MemoryRecords.withRecords(Compression.gzip().build(), record(null, framed(1, "x".repeat(BatchCheck.MAX_PAYLOAD_BYTES))));
+        assertThat(produce(huge).errorMessage()).contains("payload validation accepts at most");
+        assertThat(registry.payloads).hasValue(0);
+    }
+
+    @Test
+    void aTransactionalProducerSeesTheReasonAndContinuesAfterAborting() throws Exception {
+        create("none", "payload");
+        Properties properties = broker.properties("transactional.id", "orders");
+        try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(properties, new ByteArraySerializer(), new ByteArraySerializer())) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            assertThatThrownBy(() -> producer.send(new ProducerRecord<>("t", framed(1, "bad"))).get())
+                    .hasCauseInstanceOf(InvalidRecordException.class).hasMessageContaining("name: expected a string");
+            producer.abortTransaction();
+            producer.beginTransaction();
+            assertThat(producer.send(new ProducerRecord<>("t", framed(1, "good"))).get().hasOffset()).isTrue();
+            producer.commitTransaction();
+        }
+    }
+}

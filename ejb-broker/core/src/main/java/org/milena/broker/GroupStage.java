@@ -2,6 +2,7 @@ package org.milena.broker;
 
 import java.util.concurrent.Executor;
 import org.milena.broker.config.CoordinatorConfig;
+import org.milena.broker.config.ShareKeys;
 import org.milena.broker.coordinator.CoordinatorElections;
 import org.milena.broker.group.GroupCoordinator;
 import org.milena.broker.group.OffsetsTopic;
@@ -19,6 +20,7 @@ import org.milena.broker.replication.CoordinatorPartitions;
  */
 record GroupStage(GroupCoordinator coordinator, Executor threads) {
 
+    private static final System.Logger LOG = System.getLogger(GroupStage.class.getName());
     /** Far below Prometheus' default scrape timeout of 10 s. */
     private static final long SCRAPE_TIMEOUT_MS = 1_000;
 
@@ -31,6 +33,7 @@ record GroupStage(GroupCoordinator coordinator, Executor threads) {
                 new CoordinatorPartitions(partitions.replicas(), OffsetsTopic.NAME), transactions::promisedProducers, threads, logs.network().timer(),
                 context.clock(), ConsumerGroups.factory(regexes));
         context.resources().add(groups::shutdown);
+        ShareKeys.upgradeWarning(context.config().get()).ifPresent(warning -> LOG.log(System.Logger.Level.WARNING, warning));
         context.observe(new CoordinatorElections(context.nodeId(), OffsetsTopic.NAME, groups::onElection, groups::onResignation));
         context.observe(groups::onMetadataChanged);
         context.metrics().observe(new GroupSummaries(groups, partitions.replicas(), partitions.topology().leaderOffsets(), context.clock(),

@@ -4,6 +4,7 @@ import static org.milena.broker.config.ConfigKey.Unit.COUNT;
 import static org.milena.broker.config.ConfigKey.Unit.MILLISECONDS;
 
 import java.util.List;
+import java.util.Optional;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Type;
 import org.apache.kafka.common.config.ConfigException;
@@ -74,6 +75,13 @@ public final class ShareKeys {
     /** Whether a group key belongs to share groups. */
     public static boolean isGroupKey(String name) {
         return name.startsWith("share.") || name.equals(DEAD_LETTER_TOPIC);
+    }
+
+    /** A warning for the operator if the configuration sets broker keys of share groups, which earlier releases accepted and ignored. */
+    public static Optional<String> upgradeWarning(BrokerConfig config) {
+        List<String> set = BrokerKeys.KEYS.all().keySet().stream().filter(name -> name.startsWith("group.share.") && config.isSet(name)).toList();
+        return set.isEmpty() ? Optional.empty() : Optional.of("These configs now take effect for share groups; earlier releases ignored them: "
+                + String.join(", ", set) + ". Check their values if they were copied from Apache Kafka");
     }
 
     /** Defines the broker keys. */

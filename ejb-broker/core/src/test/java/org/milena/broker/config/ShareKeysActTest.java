@@ -104,6 +104,13 @@ class ShareKeysActTest {
     }
 
     @Test
+    void keysThatEarlierReleasesIgnoredAreReported() {
+        assertThat(ShareKeys.upgradeWarning(BrokerConfig.of(Map.of("group.share.max.size", "10", "group.share.persister.class.name", "x"))))
+                .hasValueSatisfying(warning -> assertThat(warning).contains("group.share.max.size").doesNotContain("persister"));
+        assertThat(ShareKeys.upgradeWarning(BrokerConfig.of(Map.of()))).isEmpty();
+    }
+
+    @Test
     void aStoredValueOutsideTheBrokersBoundsCountsAsTheBound() {
         assertThat(ShareGroupConfig.of(BrokerConfig.of(Map.of()), Map.of("share.partition.max.record.locks", "9000")).maxRecordLocks())
                 .isEqualTo(4_000);

@@ -106,15 +106,32 @@ public final class ShareLoad implements AutoCloseable {
     private void consume(Random random) {
         while (!stopping) {
             BitSet confirmedBefore = copy(confirmed);
-            try (KafkaShareConsumer<Integer, Integer> consumer = new KafkaShareConsumer<>(Map.of("bootstrap.servers", bootstrap, "group.id", topic,
-                    "share.acknowledgement.mode", "explicit", "fetch.max.wait.ms", 100), new IntegerDeserializer(), new IntegerDeserializer())) {
+            KafkaShareConsumer<Integer, Integer> consumer = newMember();
+            try {
                 consumer.subscribe(List.of(topic));
                 for (int polls = 30 + random.nextInt(100); polls > 0 && !stopping; polls--) {
                     poll(consumer, confirmedBefore, random);
                 }
             } catch (KafkaException e) {
                 // The next member takes over.
+            } finally {
+                leave(consumer);
             }
+        }
+    }
+
+    /** Its timeouts are short, so that an unreachable broker does not hold it up for minutes. */
+    private KafkaShareConsumer<Integer, Integer> newMember() {
+        return new KafkaShareConsumer<>(Map.of("bootstrap.servers", bootstrap, "group.id", topic, "share.acknowledgement.mode", "explicit",
+                "fetch.max.wait.ms", 100, "request.timeout.ms", 10_000, "default.api.timeout.ms", 10_000,
+                "socket.connection.setup.timeout.ms", 3_000), new IntegerDeserializer(), new IntegerDeserializer());
+    }
+
+    private static void leave(KafkaShareConsumer<Integer, Integer> consumer) {
+        try {
+            consumer.close(Duration.ofSeconds(10));
+        } catch (KafkaException e) {
+            // Its session and its locks expire.
         }
     }
 
@@ -129,6 +146,9 @@ public final class ShareLoad implements AutoCloseable {
                 mark(processed, record.value());
                 accepted.add(record);
             }
+        }
+        if (accepted.isEmpty()) {
+            return;
         }
         for (Map.Entry<TopicIdPartition, Optional<KafkaException>> result : consumer.commitSync().entrySet()) {
             accepted.stream().filter(record -> result.getValue().isEmpty() && record.partition() == result.getKey().partition())

@@ -28,6 +28,8 @@ public final class ShareGroupApis {
         CompletableFuture<Map<TopicPartition, Readable>> of(Collection<TopicPartition> partitions);
     }
 
+    private static final int MAX_MESSAGE_LENGTH = 4_000;
+
     private ShareGroupApis() {
     }
 
@@ -57,10 +59,11 @@ public final class ShareGroupApis {
                 .thenApply(done -> new ArrayList<>(results.stream().map(CompletableFuture::join).toList()));
     }
 
-    /** Unlike {@link ApiError#fromThrowable}, keeps a message that is the error's default: the admin client reports a missing one as "null". */
+    /** Always has a message. One that quotes an overlong group or member id is replaced, because it might not fit into the response. */
     static ApiError error(Throwable failure) {
         Throwable cause = Errors.maybeUnwrapException(failure);
         Errors error = Errors.forException(cause);
-        return new ApiError(error, cause instanceof ApiException ? cause.getMessage() : error.message());
+        String message = cause instanceof ApiException ? cause.getMessage() : null;
+        return new ApiError(error, message == null || message.length() > MAX_MESSAGE_LENGTH ? error.message() : message);
     }
 }

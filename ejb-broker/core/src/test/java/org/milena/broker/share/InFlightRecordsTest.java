@@ -204,7 +204,8 @@ class InFlightRecordsTest {
 
         assertThat(take("b", 3)).isEqualTo("2-2x2 3-3x1 5-5x1");
         assertThat(records.nextArchiving(0)).extracting(run -> run.first, run -> run.rejected, run -> run.deliveryCount).containsExactly(0L, true, 1);
-        assertThat(records.nextArchiving(1)).extracting(run -> run.first, run -> run.rejected, run -> run.deliveryCount).containsExactly(1L, false, 2);
+        assertThat(records.nextArchiving(1)).extracting(run -> run.first, run -> run.rejected, run -> run.deliveryCount)
+                .containsExactly(1L, false, 2);
         records.archived(0, 1, 2);
         assertThat(records.startOffset()).isEqualTo(2);
     }

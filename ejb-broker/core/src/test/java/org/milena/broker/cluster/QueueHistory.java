@@ -24,7 +24,8 @@ final class QueueHistory {
     /** What is known of one record. */
     private static final class Fate {
         int highestDeliveryCount;
-        boolean mayBeFinished;
+        boolean mayBeAccepted;
+        boolean mayBeRejected;
         long finishedAt = Long.MAX_VALUE;
         long preparedAt = Long.MAX_VALUE;
     }
@@ -63,8 +64,11 @@ final class QueueHistory {
     }
 
     /** A request that accepts or rejects the records is about to be sent. */
-    void finishing(List<Long> offsets) {
-        offsets.forEach(offset -> of(offset).mayBeFinished = true);
+    void finishing(List<Long> offsets, boolean accepts) {
+        for (long offset : offsets) {
+            of(offset).mayBeAccepted |= accepts;
+            of(offset).mayBeRejected |= !accepts;
+        }
     }
 
     /** That request has succeeded. */
@@ -84,7 +88,7 @@ final class QueueHistory {
     void decided(List<Long> offsets, boolean commit) {
         count(commit ? "XA commits" : "XA rollbacks after prepare");
         if (commit) {
-            finishing(offsets);
+            finishing(offsets, true);
         } else {
             offsets.forEach(offset -> of(offset).preparedAt = Long.MAX_VALUE);
         }
@@ -98,7 +102,18 @@ final class QueueHistory {
     /** The share-partition's start offset has passed a record that the group may read. */
     void passed(long offset) {
         Fate fate = records.getOrDefault(offset, new Fate());
-        QUEUE.check(fate.mayBeFinished || fate.highestDeliveryCount >= DELIVERY_LIMIT,
+        QUEUE.check(fate.mayBeAccepted || fate.mayBeRejected || fate.highestDeliveryCount >= DELIVERY_LIMIT,
                 () -> "offset " + offset + " was skipped after " + fate.highestDeliveryCount + " deliveries");
+    }
+
+    /** The same for a group with a dead-letter topic. */
+    void passed(long offset, boolean hasDeadLetter) {
+        passed(offset);
+        Fate fate = of(offset);
+        QUEUE.check(fate.mayBeAccepted || hasDeadLetter, () -> "the dead letter of offset " + offset + " is lost");
+        if (hasDeadLetter) {
+            QUEUE.check(fate.mayBeRejected || fate.highestDeliveryCount >= DELIVERY_LIMIT, () -> "offset " + offset + " has a dead letter too early");
+            count("dead letters");
+        }
     }
 }

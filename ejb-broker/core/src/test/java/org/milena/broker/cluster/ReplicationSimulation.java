@@ -70,6 +70,9 @@ final class ReplicationSimulation {
         create(TOPIC, PARTITIONS.size(), Map.of("leader.replication.throttled.replicas", "*", "follower.replication.throttled.replicas", "*"));
         create(OffsetsTopic.NAME, 1, Map.of());
         create(TransactionTopic.NAME, 1, Map.of());
+        if (hasShareGroup) {
+            create(SimQueue.DEAD_LETTERS, 1, Map.of());
+        }
         this.forgets = forgets;
         changelog = new SimChangelog(cluster, () -> anyBrokers(REPLICAS));
         changelog.recreate();

@@ -28,7 +28,7 @@ class ShareGroupSimulationTest {
         System.out.println("ShareGroupSimulationTest: " + count + " seeds from " + first + ", " + counts);
         if (count >= QUICK) {
             assertThat(counts).containsOnlyKeys("deliveries", "redeliveries", "last deliveries", "acknowledgements", "XA commits",
-                    "XA rollbacks after prepare");
+                    "XA rollbacks after prepare", "dead letters");
         }
     }
 
@@ -42,6 +42,8 @@ class ShareGroupSimulationTest {
         QueueHistory history = new QueueHistory();
         history.served(0, 1);
         assertThatThrownBy(() -> history.passed(0)).hasMessageContainingAll("Invariant 14", "skipped");
+        history.finishing(List.of(0L), false);
+        assertThatThrownBy(() -> history.passed(0, false)).hasMessageContainingAll("Invariant 14", "is lost");
         history.finished(List.of(0L));
         assertThatThrownBy(history.delivered(0, 2, history.now())::run).hasMessageContainingAll("Invariant 14", "after it was accepted");
         assertThatThrownBy(history.delivered(1, 9, history.now())::run).hasMessageContainingAll("Invariant 14", "delivery count");

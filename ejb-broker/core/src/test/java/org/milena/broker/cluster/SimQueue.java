@@ -3,23 +3,32 @@ package org.milena.broker.cluster;
 import static org.milena.broker.cluster.ReplicationSimulation.PARTITIONS;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.stream.LongStream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData.DescribeShareGroupOffsetsRequestGroup;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.Record;
+import org.apache.kafka.common.utils.Utils;
+import org.milena.broker.config.ShareKeys;
+import org.milena.broker.replication.Partition;
 
 /** A share group on the simulation's topic: two plain consumers and two that acknowledge in XA branches. Its configs vary with the seed. */
 final class SimQueue {
 
     static final String GROUP = "queue";
+    static final String DEAD_LETTERS = "dead-letters";
     static final int LOCK_MS = 1_500;
     static final Map<String, String> BROKER_CONFIG = Map.of("group.share.record.lock.duration.ms", String.valueOf(LOCK_MS),
             "group.share.min.record.lock.duration.ms", String.valueOf(LOCK_MS),
@@ -34,6 +43,7 @@ final class SimQueue {
     private final List<SimShareConsumer> consumers;
     private final boolean readCommitted;
     private final boolean earliest;
+    private final boolean hasDeadLetters;
     private final long[] startOffsets = {-1, -1};
     private boolean draining;
 
@@ -45,7 +55,11 @@ final class SimQueue {
         topicId = cluster.node(1).image().topic(ReplicationSimulation.TOPIC).id();
         readCommitted = random.nextBoolean();
         earliest = random.nextBoolean();
+        hasDeadLetters = random.nextBoolean();
         SimAdmin admin = new SimAdmin(cluster);
+        if (hasDeadLetters) {
+            admin.set(ConfigResource.Type.GROUP, GROUP, ShareKeys.DEAD_LETTER_TOPIC, DEAD_LETTERS);
+        }
         admin.set(ConfigResource.Type.GROUP, GROUP, "share.isolation.level", readCommitted ? "read_committed" : "read_uncommitted");
         admin.set(ConfigResource.Type.GROUP, GROUP, "share.auto.offset.reset", earliest ? "earliest" : "latest");
         consumers = List.of(new SimShareConsumer(this, "plain-1", false), new SimShareConsumer(this, "plain-2", false),
@@ -104,9 +118,34 @@ final class SimQueue {
                 await.accept("the share group to pass " + entry + " of " + partition, () -> hasPassed(partition, entry.offset()));
             }
             long first = earliest ? 0 : of(partition).firstServed();
-            readable.stream().filter(entry -> entry.offset() >= first).forEach(entry -> of(partition).passed(entry.offset()));
+            LongStream passed = readable.stream().mapToLong(LogEntry::offset).filter(offset -> offset >= first);
+            if (hasDeadLetters) {
+                Set<Long> letters = deadLetters(partition);
+                passed.forEach(offset -> of(partition).passed(offset, letters.contains(offset)));
+            } else {
+                passed.forEach(of(partition)::passed);
+            }
         }
         endBranches(await);
+    }
+
+    /** The offsets of a partition that have a committed dead letter. */
+    private Set<Long> deadLetters(TopicPartition of) {
+        Partition leader = new SimTopics(cluster).leader(DEAD_LETTERS);
+        Set<Long> offsets = new HashSet<>();
+        for (long next = 0; next < leader.highWatermark();) {
+            for (Record letter : SimPeers.copy(leader.log().read(next, 1 << 20, leader.highWatermark(), true)).records()) {
+                if (header(letter, "partition") == of.partition()) {
+                    offsets.add(header(letter, "offset"));
+                }
+                next = letter.offset() + 1;
+            }
+        }
+        return offsets;
+    }
+
+    private static long header(Record letter, String name) {
+        return Long.parseLong(Utils.utf8(new RecordHeaders(letter.headers()).lastHeader("milena.dead-letter." + name).value()));
     }
 
     private boolean isReadable(LogEntry entry) {

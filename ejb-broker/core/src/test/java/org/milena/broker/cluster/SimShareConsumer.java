@@ -171,7 +171,7 @@ final class SimShareConsumer {
         ShareAcknowledgeRequestData request = new ShareAcknowledgeRequestData().setGroupId(GROUP).setMemberId(memberId)
                 .setShareSessionEpoch(sessionEpochs.getOrDefault(leader, 0));
         request.topics().add(topic);
-        queue.of(partition).finishing(finishing);
+        queue.of(partition).finishing(finishing, type == AcknowledgeType.ACCEPT);
         waiting = true;
         queue.client.send(leader, 2, request::duplicate, ShareAcknowledgeResponseData.class, response -> {
             responded(response.errorCode());

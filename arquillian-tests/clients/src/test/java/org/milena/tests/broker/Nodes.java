@@ -26,7 +26,9 @@ public final class Nodes implements AutoCloseable {
     private static final Path SCRIPT = Path.of("../cluster/nodes").toAbsolutePath().normalize();
     /** Shorter waits and fewer idle partitions than by default. Each of three brokers still coordinates groups and transactions. */
     private static final String SHORT_RUN = Stream.of("group.initial.rebalance.delay.ms=0", "group.consumer.heartbeat.interval.ms=1000",
-            "group.consumer.min.heartbeat.interval.ms=1000", "offsets.topic.num.partitions=6", "transaction.state.log.num.partitions=6")
+            "group.consumer.min.heartbeat.interval.ms=1000", "group.share.heartbeat.interval.ms=1000", "group.share.min.heartbeat.interval.ms=1000",
+            "group.share.session.timeout.ms=15000", "group.share.min.session.timeout.ms=15000",
+            "offsets.topic.num.partitions=6", "transaction.state.log.num.partitions=6")
             .map(config -> " -Dmilena." + config).collect(Collectors.joining());
 
     private final Path dir;

@@ -8,6 +8,8 @@ import static org.milena.broker.group.share.ShareGroupFixture.image;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
@@ -18,9 +20,14 @@ import org.apache.kafka.common.message.ShareGroupDescribeResponseData.DescribedG
 import org.apache.kafka.common.message.ShareGroupDescribeResponseData.Member;
 import org.apache.kafka.common.message.ShareGroupHeartbeatResponseData;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.group.GroupCoordinator;
 import org.milena.broker.group.OffsetReset;
+import org.milena.broker.group.record.GroupKey;
+import org.milena.broker.group.record.GroupRecord;
+import org.milena.broker.group.record.GroupValue;
 
 /** Joining, staying in and leaving a share group, in simulated time. */
 class ShareMembershipTest {
@@ -147,6 +154,18 @@ class ShareMembershipTest {
         f.groups.commit("", -1, "t", 0, 5);
         assertThat(f.error(f.send("a", 0, "t"))).isEqualTo(Errors.GROUP_ID_NOT_FOUND);
         assertThat(f.groups.committed("t", 0)).isEqualTo(5);
+    }
+
+    @Test
+    void offsetsThatAnEarlierReleaseCommittedUnderTheSameIdAreKept() {
+        f.heartbeat("a", 0, "t");
+        f.groups.resign();
+        GroupRecord commit = new GroupRecord(new GroupKey.OffsetCommit(GROUP, "t", 0),
+                new GroupValue.OffsetCommit(5, -1, "", f.groups.world.millis(), -1, Uuid.ZERO_UUID));
+        f.groups.log.write(0, MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(commit.encodeKey(), commit.encodeValue())));
+        f.groups.restart();
+        assertThat(f.groups.committed("t", 0)).isEqualTo(5);
+        assertThat(f.error(f.service().describe(GROUP))).isEqualTo(Errors.GROUP_ID_NOT_FOUND);
     }
 
     @Test

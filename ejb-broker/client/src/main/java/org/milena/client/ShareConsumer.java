@@ -92,6 +92,11 @@ public final class ShareConsumer {
         return membership.assignment().size();
     }
 
+    /** Whether this member found one of a former run of its server in the group. Known before the first record is acquired. */
+    public boolean followsCrash() {
+        return membership.followsCrash();
+    }
+
     /** Sends the outstanding acknowledgements, releases all other records and leaves the group. Each of the two steps takes at most this long. */
     public void leave(long atMostMs) {
         Deadline deadline = Deadline.after(atMostMs);

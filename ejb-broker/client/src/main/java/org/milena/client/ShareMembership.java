@@ -42,6 +42,7 @@ final class ShareMembership {
     private volatile int epoch = JOIN;
     private volatile Set<PartitionId> assignment = Set.of();
     private boolean readyToJoin;
+    private boolean followsCrash;
     private long dueNanos = System.nanoTime();
     private int failures;
     private String lastFailure;
@@ -86,6 +87,11 @@ final class ShareMembership {
 
     Set<PartitionId> assignment() {
         return assignment;
+    }
+
+    /** Whether a former run of this server had not left the group. */
+    boolean followsCrash() {
+        return followsCrash;
     }
 
     long nanosUntilDue() {
@@ -176,6 +182,7 @@ final class ShareMembership {
             for (ShareGroupDescribeResponseData.Member member : group.members()) {
                 if (isOfFormerRun(member.memberId(), memberId)) {
                     new Predecessors(config.process()).check(cluster, deadline.within(BranchRequests.NAME_MS));
+                    followsCrash = true;
                     heartbeat(member.memberId(), LEAVE, null, deadline);
                     LOG.log(Level.INFO, "Removed member {0} of a former run of this server from share group {1}",
                             member.memberId(), config.groupId());

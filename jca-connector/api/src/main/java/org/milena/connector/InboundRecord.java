@@ -36,7 +36,7 @@ public interface InboundRecord<K, V> {
     /**
      * How often the record has been delivered, this time included: 1 the first time. After a crash of the server it may be one more, never less.
      * In a share group it is the broker's count of acquisitions, which includes prefetched records that were released, and may omit a delivery
-     * during which the broker crashed.
+     * during which a remote broker crashed.
      */
     int deliveryCount();
 }

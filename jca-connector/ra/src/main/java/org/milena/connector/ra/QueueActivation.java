@@ -2,6 +2,7 @@ package org.milena.connector.ra;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
@@ -33,6 +34,7 @@ final class QueueActivation implements GroupActivation {
     private final Deserialization deserialization;
     private final QueueDelivery delivery;
     private final WorkQueue queue;
+    private final CrashSuspects suspects;
     private final CountDownLatch ended = new CountDownLatch(1);
     private volatile boolean stopping;
     private volatile boolean paused;
@@ -51,6 +53,7 @@ final class QueueActivation implements GroupActivation {
         this.deserialization = deserialization;
         this.delivery = delivery;
         this.queue = new WorkQueue(config.maxConcurrency(), Math.max(1, config.batch()));
+        this.suspects = new CrashSuspects(queue.capacity(), QueueDelivery.deadLetterCount(config), System.currentTimeMillis());
     }
 
     @Override
@@ -135,7 +138,7 @@ final class QueueActivation implements GroupActivation {
                 }
                 demand = demand();
             }
-            List<AcquiredRecord> records = consumer.poll(demand, TimeUnit.NANOSECONDS.toMillis(waitNanos) + 1);
+            List<AcquiredRecord> records = withoutSuspects(consumer.poll(demand, TimeUnit.NANOSECONDS.toMillis(waitNanos) + 1));
             synchronized (this) {
                 queue.add(records);
                 dispatch();
@@ -148,6 +151,22 @@ final class QueueActivation implements GroupActivation {
         if (Thread.interrupted()) {
             LOG.log(Level.DEBUG, "The polling thread of share group {0} ignores an interrupt; undeploying ends it", groupId());
         }
+    }
+
+    /** Releases the suspects. A broker in another process has survived the crash, and has counted their deliveries itself. */
+    private List<AcquiredRecord> withoutSuspects(List<AcquiredRecord> records) {
+        if (!consumer.followsCrash() || config.client().bootstrapServers() != null) {
+            return records;
+        }
+        List<AcquiredRecord> others = new ArrayList<>();
+        for (AcquiredRecord each : records) {
+            if (suspects.pick(each.record(), each.deliveryCount())) {
+                each.lock().releaseAfter(0);
+            } else {
+                others.add(each);
+            }
+        }
+        return others;
     }
 
     private boolean isDelivering() {

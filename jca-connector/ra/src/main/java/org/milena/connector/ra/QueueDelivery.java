@@ -189,8 +189,8 @@ final class QueueDelivery {
                 deadLetters.write(record.record(), verdict.attempts(), verdict.cause());
                 record.lock().accept();
             }
-            LOG.log(Level.ERROR, record.record() + " was moved to " + topic + " after " + verdict.attempts() + " deliveries to share group "
-                    + groupId(), verdict.cause());
+            LOG.log(Level.ERROR, "Share group " + groupId() + " cannot process " + record.record() + ", and has written it to " + topic
+                    + " (deliveries: " + verdict.attempts() + ")", verdict.cause());
         } catch (ClientException e) {
             if (!record.lock().isHeld()) {
                 verdicts.put(Position.of(record), verdict);

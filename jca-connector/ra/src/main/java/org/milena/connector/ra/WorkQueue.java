@@ -32,6 +32,11 @@ final class WorkQueue {
         this.deliverySize = deliverySize;
     }
 
+    /** The most records that are in deliveries or prefetched. */
+    long capacity() {
+        return 2L * maxWorkers * deliverySize;
+    }
+
     /** How many records to fetch. Prefetching resumes when half of the prefetched records are used, so that a fetch returns more than one. */
     int demand() {
         long prefetch = deliveryNanos >= 0 && deliveryNanos < SHORT_DELIVERY_NANOS ? (long) maxWorkers * deliverySize : 0;

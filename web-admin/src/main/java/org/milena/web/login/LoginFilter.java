@@ -47,11 +47,14 @@ public class LoginFilter extends HttpFilter {
     @EJB
     private transient Configuration configuration;
 
+    /** Created on first use. */
+    private transient volatile RegistryLogin registryLogin;
+
     @Override
     protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain) throws IOException, ServletException {
         String path = path(request);
         if (RegistryLogin.covers(path)) {
-            new RegistryLogin(users, configuration).filter(request, response, chain);
+            registryLogin().filter(request, response, chain);
             return;
         }
         boolean api = isApi(request) || path.equals(METRICS) && !isOpen(path);
@@ -77,6 +80,13 @@ public class LoginFilter extends HttpFilter {
             Servlets.facesRedirect(request, response, request.getContextPath() + "/?from="
                     + URLEncoder.encode(wanted(request, path), StandardCharsets.UTF_8));
         }
+    }
+
+    private RegistryLogin registryLogin() {
+        if (registryLogin == null) {
+            registryLogin = new RegistryLogin(users, configuration);
+        }
+        return registryLogin;
     }
 
     /** Whether a request is for the REST API or the schema registry rather than a page. */

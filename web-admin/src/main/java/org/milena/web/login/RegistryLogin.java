@@ -16,10 +16,20 @@ import org.milena.broker.api.access.Users;
  * Admits requests to the schema registry. Unlike the console's REST API, it accepts users without a role, a token as the password, and no
  * credentials at all if an operator has opened it. A console session does not count. Refusals have the registry's error format.
  */
-record RegistryLogin(Users users, Configuration configuration) {
+final class RegistryLogin {
 
     private static final String PATH = "/registry";
     private static final String ANONYMOUS_ACCESS = "milena.schema.registry.anonymous.access";
+
+    private final Users users;
+    /** Whether requests without credentials are passed on. The broker decides what they may do. */
+    private final boolean open;
+
+    RegistryLogin(Users users, Configuration configuration) {
+        Configuration.Setting access = configuration.settings().get(ANONYMOUS_ACCESS);
+        this.users = users;
+        this.open = access != null && (access.value().strip().equals("read") || access.value().strip().equals("write"));
+    }
 
     /** @param path normalized, below the context path */
     static boolean covers(String path) {
@@ -41,16 +51,10 @@ record RegistryLogin(Users users, Configuration configuration) {
         }
         if (user.isPresent()) {
             chain.doFilter(new UserRequest(request, user.get()), response);
-        } else if (isOpen() && request.getRemoteUser() == null) { // a user of the application server is not one of ours
+        } else if (open && request.getRemoteUser() == null) { // a user of the application server is not one of ours
             chain.doFilter(request, response);
         } else {
             Refusal.UNKNOWN.sendToRegistryClient(response);
         }
-    }
-
-    /** The broker decides what an anonymous caller may do. */
-    private boolean isOpen() {
-        Configuration.Setting access = configuration.settings().get(ANONYMOUS_ACCESS);
-        return access != null && (access.value().strip().equals("read") || access.value().strip().equals("write"));
     }
 }

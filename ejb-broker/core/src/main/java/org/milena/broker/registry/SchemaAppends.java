@@ -62,13 +62,13 @@ public final class SchemaAppends {
     }
 
     /** Appends at the leader, which may be this broker. The result is false if the log does not end at {@code expectedEnd}. */
-    CompletableFuture<Boolean> append(Peers peers, Uuid topicId, long expectedEnd, ByteBuffer batch) {
+    CompletableFuture<Boolean> append(int nodeId, Peers peers, Uuid topicId, long expectedEnd, ByteBuffer batch) {
         TopicImage topic = replicas.metadata().topic(topicId);
         int leader = topic == null ? -1 : topic.partitions().get(0).leader();
         if (leader < 0) {
             return CompletableFuture.failedFuture(Errors.LEADER_NOT_AVAILABLE.exception("The topic has no leader"));
         }
-        if (leader == replicas.broker()) {
+        if (leader == nodeId) {
             return appendHere(topicId, expectedEnd, batch);
         }
         Struct request = new Struct(SchemaTopicSchemas.REQUEST).set(TOPIC_ID.name, topicId).set(EXPECTED_END.name, expectedEnd)

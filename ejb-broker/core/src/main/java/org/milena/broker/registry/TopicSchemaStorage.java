@@ -148,7 +148,8 @@ public final class TopicSchemaStorage implements SchemaStorage {
         return run("Cannot append to topic " + TOPIC, () -> {
             long now = clock.millis();
             SimpleRecord[] records = entries.stream().map(entry -> new SimpleRecord(now, entry.key(), entry.value())).toArray(SimpleRecord[]::new);
-            return appends.append(peers, Uuid.fromString(topicId), expectedEnd, MemoryRecords.withRecords(Compression.NONE, records).buffer());
+            return appends.append(config.get().nodeId(), peers, Uuid.fromString(topicId), expectedEnd,
+                    MemoryRecords.withRecords(Compression.NONE, records).buffer());
         });
     }
 

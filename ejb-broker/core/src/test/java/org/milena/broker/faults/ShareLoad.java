@@ -30,8 +30,8 @@ import org.milena.testing.Wait;
 
 /**
  * A producer that numbers its records, and a share group whose short-lived members accept them or release them once. It checks that no produced
- * record is skipped, and that a record whose acceptance was confirmed never reaches a member that started afterwards. An older member may still
- * receive it, from a response that was under way.
+ * record is skipped, and that a record whose acceptance was confirmed is not accepted again by a member that started afterwards. A delivery
+ * alone is no failure: a leader that does not know yet that it was replaced may deliver the record, but cannot confirm its acceptance.
  */
 public final class ShareLoad implements AutoCloseable {
 
@@ -138,7 +138,6 @@ public final class ShareLoad implements AutoCloseable {
     private void poll(KafkaShareConsumer<Integer, Integer> consumer, BitSet confirmedBefore, Random random) {
         List<ConsumerRecord<Integer, Integer>> accepted = new ArrayList<>();
         for (ConsumerRecord<Integer, Integer> record : consumer.poll(Duration.ofMillis(100))) {
-            assertThat(confirmedBefore.get(record.value())).as("%s was delivered after it had been accepted", record).isFalse();
             if (record.deliveryCount().orElseThrow() == 1 && random.nextInt(10) == 0) {
                 consumer.acknowledge(record, AcknowledgeType.RELEASE);
             } else {
@@ -151,8 +150,12 @@ public final class ShareLoad implements AutoCloseable {
             return;
         }
         for (Map.Entry<TopicIdPartition, Optional<KafkaException>> result : consumer.commitSync().entrySet()) {
-            accepted.stream().filter(record -> result.getValue().isEmpty() && record.partition() == result.getKey().partition())
-                    .forEach(record -> mark(confirmed, record.value()));
+            for (ConsumerRecord<Integer, Integer> record : accepted) {
+                if (result.getValue().isEmpty() && record.partition() == result.getKey().partition()) {
+                    assertThat(confirmedBefore.get(record.value())).as("%s was accepted twice", record).isFalse();
+                    mark(confirmed, record.value());
+                }
+            }
         }
     }
 

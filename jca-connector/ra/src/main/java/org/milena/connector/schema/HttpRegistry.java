@@ -18,7 +18,7 @@ import java.util.List;
 public final class HttpRegistry implements RegistryTransport {
 
     private static final String MEDIA_TYPE = "application/vnd.schemaregistry.v1+json";
-    private static final int TIMEOUT_MS = 10_000;
+    private static final int TIMEOUT_MS = 30_000;
     private static final int MAX_RESPONSE_BYTES = 16 << 20;
 
     private final List<String> urls;

@@ -1,0 +1,2 @@
+/** An application that sends and receives Avro through the schema registry of its server. */
+package org.milena.tests.schemas;

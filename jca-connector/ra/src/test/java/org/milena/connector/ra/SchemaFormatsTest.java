@@ -1,0 +1,260 @@
+package org.milena.connector.ra;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.DescriptorProtos.DescriptorProto;
+import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
+import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.Descriptors.FileDescriptor;
+import com.google.protobuf.DynamicMessage;
+import com.google.protobuf.Int64Value;
+import com.google.protobuf.StringValue;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.avro.Schema;
+import org.apache.avro.SchemaBuilder;
+import org.apache.avro.generic.GenericRecord;
+import org.apache.avro.generic.GenericRecordBuilder;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.milena.broker.metadata.InMemoryMetadataStore;
+import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.client.ConsumedRecord;
+import org.milena.connector.MilenaConnection;
+import org.milena.connector.MilenaConnectionFactory;
+import org.milena.connector.MilenaException;
+import org.milena.connector.OutboundRecord;
+import org.milena.connector.RecordListener;
+import org.milena.registry.Registry;
+import org.milena.registry.rest.LocalApi;
+import org.milena.registry.rest.RegistryApi;
+import org.milena.testing.Wait;
+
+/** Avro and Protobuf in beans, against Milena's registry behind an HTTP server. */
+@Timeout(120)
+class SchemaFormatsTest {
+
+    private static final Schema FIRST_ORDER = SchemaBuilder.record(AvroOrder.class.getName()).fields().requiredString("item").endRecord();
+    private static final AtomicInteger REQUESTS = new AtomicInteger();
+
+    @TempDir
+    static Path dir;
+    private static EmbeddedBroker broker;
+    private static LocalApi registry;
+    private static HttpServer http;
+    private static volatile boolean unavailable;
+    private static volatile String authorization;
+
+    @BeforeAll
+    static void start() throws IOException {
+        broker = EmbeddedBroker.start(dir, new InMemoryMetadataStore(), InboundFixture.BROKER);
+        registry = new LocalApi(new RegistryApi(new Registry(broker.broker().schemaStorage())));
+        http = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        http.createContext("/", SchemaFormatsTest::serve);
+        http.start();
+    }
+
+    private static void serve(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            authorization = exchange.getRequestHeaders().getFirst("Authorization");
+            String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+            String path = exchange.getRequestURI().toString();
+            Map.Entry<Integer, String> response = unavailable || path.startsWith("/broken") ? Map.entry(503, "Service Unavailable")
+                    : registry.apply(path, body.isEmpty() ? null : body);
+            REQUESTS.incrementAndGet();
+            byte[] bytes = response.getValue().getBytes(StandardCharsets.UTF_8);
+            exchange.sendResponseHeaders(response.getKey(), bytes.length);
+            exchange.getResponseBody().write(bytes);
+        }
+    }
+
+    @AfterAll
+    static void stop() {
+        http.stop(0);
+        broker.close();
+    }
+
+    private static <T extends SchemaProperties> T with(T properties, String format) {
+        properties.setValueFormat(format);
+        properties.setSchemaRegistryUrl("http://127.0.0.1:" + http.getAddress().getPort() + "/");
+        return properties;
+    }
+
+    private static byte[] write(SchemaProperties properties, boolean autoRegister, String topic, Object value) {
+        return new Serialization(properties, null, autoRegister).serialize(List.of(OutboundRecord.to(topic).valueObject(value))).get(0).value();
+    }
+
+    private static byte[] write(String format, String topic, Object value) {
+        return write(with(new SchemaProperties(), format), true, topic, value);
+    }
+
+    private static Object read(RecordActivationSpec spec, byte[] value) {
+        return new Deserialization(SchemaFormatsTest.class.getClassLoader(), spec).begin()
+                .read(new ConsumedRecord("t", 0, 0, 0, 0, null, value, List.of(), null), 1).value();
+    }
+
+    private static Object read(String format, Class<?> type, byte[] value) {
+        RecordActivationSpec spec = with(new RecordActivationSpec(), format);
+        spec.setValueType(type == null ? null : type.getName());
+        return read(spec, value);
+    }
+
+    private static GenericRecord order(String item) {
+        return new GenericRecordBuilder(FIRST_ORDER).set("item", item).build();
+    }
+
+    @Test
+    void generatedAvroClassReadsAnEarlierVersion() {
+        AvroOrder order = (AvroOrder) read("avro", AvroOrder.class, write("Avro", "evolving", order("Käse 치즈")));
+
+        assertThat(order.get("item")).hasToString("Käse 치즈");
+        assertThat(order.get("count")).isEqualTo(1);
+        assertThat(((GenericRecord) read("avro", null, write("avro", "evolving", order))).get("count")).isEqualTo(1);
+        assertThat(registry.apply("/subjects/evolving-value/versions", null).getValue()).isEqualTo("[1,2]");
+    }
+
+    @Test
+    void avroPrimitivesHaveConfluentsWireFormat() {
+        assertThat(write("avro", "strings", "ab")).startsWith(0).endsWith(4, 'a', 'b').hasSize(8);
+        assertThat(write("avro", "bytes", new byte[] {7, 8})).endsWith(7, 8).hasSize(7);
+        assertThat(read("avro", String.class, write("avro", "strings", "ab"))).isEqualTo("ab");
+        assertThat(read("avro", null, write("avro", "bytes", new byte[] {7, 8}))).isEqualTo(new byte[] {7, 8});
+        assertThat(read("avro", null, write("avro", "longs", 5L))).isEqualTo(5L);
+        assertThat(read("avro", null, null)).isNull();
+    }
+
+    @Test
+    void avroReferencesAreResolved() {
+        write("avro", "referenced", order("a"));
+        String created = registry.apply("/subjects/wrapped-value/versions", """
+                {"schema": "[\\"null\\", \\"%s\\"]", "references": [{"name": "%1$s", "subject": "referenced-value", "version": 1}]}"""
+                .formatted(FIRST_ORDER.getFullName())).getValue();
+        int id = Integer.parseInt(created.replaceAll("\\D", ""));
+
+        assertThat(read("avro", null, ByteBuffer.allocate(8).put((byte) 0).putInt(id).put(new byte[] {2, 2, 'a'}).array())).isEqualTo(order("a"));
+    }
+
+    @Test
+    void protobufIsReadOnlyAsTheMessageThatWasWritten() {
+        byte[] written = write("protobuf", "wrappers", StringValue.of("치즈"));
+
+        assertThat(Arrays.copyOfRange(written, 5, 7)).as("one index, in zigzag").containsExactly(2, 2 * StringValue.getDescriptor().getIndex());
+        assertThat(read("protobuf", StringValue.class, written)).isEqualTo(StringValue.of("치즈"));
+        assertThatThrownBy(() -> read("protobuf", Int64Value.class, written))
+                .hasMessage("The Protobuf message is a google.protobuf.StringValue, not a google.protobuf.Int64Value");
+        assertThatThrownBy(() -> read("avro", null, written)).hasMessageEndingWith("has the type PROTOBUF, not AVRO");
+    }
+
+    @Test
+    void protobufImportsAreRegisteredAsReferences() throws Exception {
+        FileDescriptor money = FileDescriptor.buildFrom(FileDescriptorProto.newBuilder().setName("shop/money.proto").setSyntax("proto3")
+                .addMessageType(DescriptorProto.newBuilder().setName("Money")).build(), new FileDescriptor[0]);
+        FileDescriptor invoice = FileDescriptor.buildFrom(FileDescriptorProto.newBuilder().setName("invoice.proto").setSyntax("proto3")
+                .addDependency("shop/money.proto").addMessageType(DescriptorProto.newBuilder().setName("Invoice").addField(
+                        FieldDescriptorProto.newBuilder().setName("total").setNumber(1).setLabel(FieldDescriptorProto.Label.LABEL_OPTIONAL)
+                                .setType(FieldDescriptorProto.Type.TYPE_MESSAGE).setTypeName(".Money"))).build(), new FileDescriptor[] {money});
+
+        assertThat(write("protobuf", "invoices", DynamicMessage.getDefaultInstance(invoice.getMessageTypes().get(0)))).hasSize(6).endsWith(0);
+        assertThat(registry.apply("/subjects/invoices-value/versions/1", null).getValue()).contains("\"subject\":\"shop/money.proto\"");
+    }
+
+    @Test
+    void unreadableDataIsRefusedWithItsCause() {
+        byte[] written = write("avro", "damaged", order("a"));
+
+        assertThatThrownBy(() -> read("avro", null, "{}".getBytes(StandardCharsets.UTF_8))).hasMessageContaining("zero byte and a schema id");
+        assertThatThrownBy(() -> read("avro", null, Arrays.copyOf(written, written.length + 1))).hasMessageContaining("longer than its Avro schema");
+        assertThatThrownBy(() -> read("avro", Long.class, written)).hasMessageEndingWith("not a java.lang.Long");
+        assertThatThrownBy(() -> read("avro", null, new byte[] {0, 0, 1, 0, 0, 0})).isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("status 404 for schema 65536");
+    }
+
+    @Test
+    void registryRefusalsFailTheSend() {
+        write("avro", "strict", "text");
+
+        assertThatThrownBy(() -> write("avro", "strict", 5L)).hasMessageContaining("status 409 for subject strict-value");
+        assertThatThrownBy(() -> write(with(new SchemaProperties(), "avro"), false, "unregistered", "text")).hasMessageContaining("status 404");
+        assertThat(write(with(new SchemaProperties(), "avro"), false, "strict", "text")).isEqualTo(write("avro", "strict", "text"));
+        assertThatThrownBy(() -> write("avro", "strict", new Object())).hasMessageContaining("neither an Avro record nor a primitive");
+        assertThatThrownBy(() -> write(null, "strict", "text")).hasMessage("valueObject needs a connection factory with the property valueFormat");
+    }
+
+    @Test
+    void nextUrlIsTriedWithTheSameLogin() {
+        SchemaProperties properties = with(new SchemaProperties(), "avro");
+        properties.setSchemaRegistryUrl(properties.getSchemaRegistryUrl() + "broken , " + properties.getSchemaRegistryUrl());
+        properties.setSchemaRegistryUserInfo("shop:pä55");
+
+        assertThat(write(properties, true, "failover", "a")).hasSize(7);
+        assertThat(authorization).isEqualTo("Basic c2hvcDpww6Q1NQ==");
+    }
+
+    @Test
+    void wrongPropertiesAreNamed() {
+        assertThatThrownBy(() -> read("xml", null, null)).hasMessage("valueFormat must be avro or protobuf, not \"xml\"");
+        assertThatThrownBy(() -> read("protobuf", null, null)).hasMessageStartingWith("valueFormat=protobuf needs valueType");
+        assertThatThrownBy(() -> read("avro", Thread.class, null)).hasMessageStartingWith("valueType: java.lang.Thread is not a class that Avro");
+        RecordActivationSpec spec = with(new RecordActivationSpec(), "avro");
+        spec.setSchemaRegistryUrl("http://shop:secret@registry");
+        assertThatThrownBy(() -> read(spec, null)).hasMessageStartingWith("schemaRegistryUrl must").hasMessageNotContaining("secret");
+        spec.setSchemaRegistryUrl(null);
+        spec.setBootstrapServers("127.0.0.1:9");
+        assertThatThrownBy(() -> read(spec, null)).hasMessageContaining("need schemaRegistryUrl when bootstrapServers is set");
+    }
+
+    @Test
+    void kafkaDeserializerReceivesItsConfig() {
+        RecordActivationSpec spec = new RecordActivationSpec();
+        spec.setValueDeserializer(StringDeserializer.class.getName());
+        spec.setValueDeserializerConfig(" other = a\\;b ; value.deserializer.encoding = UTF-16BE ;");
+
+        assertThat(read(spec, "치즈".getBytes(StandardCharsets.UTF_16BE))).isEqualTo("치즈");
+        assertThat(DeserializerProperties.parse("p", "a = x=y\\;z\nb=")).isEqualTo(Map.of("a", "x=y;z", "b", ""));
+        assertThatThrownBy(() -> DeserializerProperties.parse("p", "a=1;secret")).hasMessage("p: entry 2 must have the form name=value");
+    }
+
+    @Test
+    void deliveryWaitsForTheRegistryWithoutCountingAnAttempt() throws Exception {
+        List<String> seen = new CopyOnWriteArrayList<>();
+        RecordListener<String, GenericRecord> bean = record -> seen.add(record.value().get("item") + "#" + record.deliveryCount());
+        try (InboundFixture server = new InboundFixture(broker, with(new RecordActivationSpec(), "avro"), "waiting")) {
+            MilenaManagedConnectionFactory factory = with(new MilenaManagedConnectionFactory(), "avro");
+            factory.setResourceAdapter(server.adapter);
+            factory.setBootstrapServers(broker.bootstrap());
+            MilenaConnectionFactory injected = (MilenaConnectionFactory) factory.createConnectionFactory(new OneConnectionPool());
+            try (MilenaConnection connection = injected.getConnection()) {
+                connection.send(OutboundRecord.to("waiting").valueObject(order("a")));
+                unavailable = true;
+                connection.send(OutboundRecord.to("waiting").valueObject(order("b")));
+                assertThatThrownBy(() -> connection.send(OutboundRecord.to("other").valueObject(order("c")))).isInstanceOf(MilenaException.class)
+                        .hasMessageContaining("status 503");
+            }
+            int before = REQUESTS.get();
+            server.spec.setDeliveryCountLimit("1");
+            server.deploy(bean, false);
+            Wait.until("three attempts to fetch the schema", () -> REQUESTS.get() >= before + 3);
+            unavailable = false;
+            Wait.until("both deliveries", () -> seen.size() == 2);
+        } finally {
+            unavailable = false;
+        }
+        assertThat(seen).containsExactly("a#1", "b#1");
+    }
+}

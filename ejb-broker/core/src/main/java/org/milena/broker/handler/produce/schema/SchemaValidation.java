@@ -17,6 +17,7 @@ public final class SchemaValidation {
     private final Supplier<MetadataImage> metadata;
     private final InstalledValidator validator;
     private final CatchUps catchUps;
+    private final DeferredFirstBatches firstBatches;
     private final Executor workers;
     private final KeyValueWalker walker = new KeyValueWalker();
 
@@ -35,6 +36,7 @@ public final class SchemaValidation {
         this.metadata = metadata;
         this.validator = validator;
         this.catchUps = new CatchUps(catchUpThread, nanoTime);
+        this.firstBatches = new DeferredFirstBatches(nanoTime);
         this.workers = workers;
     }
 
@@ -64,10 +66,11 @@ public final class SchemaValidation {
      * @return null if the batch may be appended
      */
     public ApiException refusal(RequestValidation validation, String topic, PartitionProduceData data) {
-        if (validation != null && validation.covers(data)) {
-            return validation.refusal(data);
+        boolean validated = validation != null && validation.covers(data);
+        if (!validated && ValidationRules.of(metadata.get().topic(topic)) == null || !(data.records() instanceof MemoryRecords records)) {
+            return null;
         }
-        return ValidationRules.of(metadata.get().topic(topic)) == null || !(data.records() instanceof MemoryRecords) ? null
-                : RequestValidation.retriable("the topic changed while the request was being served");
+        return firstBatches.apply(topic, data.index(), records.buffer(),
+                validated ? validation.refusal(data) : RequestValidation.retriable("the topic changed while the request was being served"));
     }
 }

@@ -200,6 +200,20 @@ class SchemaValidationTest {
     }
 
     @Test
+    void noBatchOvertakesTheFirstOneOfANewProducer() throws Exception {
+        create("none", "id");
+        produce(batch(null, null));
+        MemoryRecords first = MemoryRecords.withIdempotentRecords(Compression.NONE, 5, (short) 0, 0, record(null, framed(1, "")));
+        MemoryRecords second = MemoryRecords.withIdempotentRecords(Compression.NONE, 5, (short) 0, 1, record(null, framed(1, "")));
+        broker.broker().schemaValidatorSlot().install(null);
+        assertThat(error(produceOnce("t", first))).isEqualTo(Errors.NOT_ENOUGH_REPLICAS);
+        broker.broker().schemaValidatorSlot().install(registry);
+        assertThat(produceOnce("t", second).errorMessage()).contains("first batch must be retried");
+        assertThat(produceOnce("t", first).baseOffset()).isEqualTo(1);
+        assertThat(produceOnce("t", second).baseOffset()).isEqualTo(2);
+    }
+
+    @Test
     void aSlowValidationKeepsTheOrderOfItsConnectionAndDelaysNoOther() throws Exception {
         create("none", "payload");
         registry.gate = new CompletableFuture<>();

@@ -3,6 +3,7 @@ package org.milena.tests.broker;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.milena.broker.testing.KafkaPeer;
@@ -23,10 +24,17 @@ public final class BrokerUnderTest implements BeforeAllCallback {
         "transaction.state.log.num.partitions", "4");
     private static final ExtensionContext.Namespace SPACE = ExtensionContext.Namespace.create(BrokerUnderTest.class);
     private static volatile String bootstrap;
+    private static volatile Standalone standalone;
 
     /** The address clients connect to. */
     public static String bootstrap() {
         return bootstrap;
+    }
+
+    /** The server that was started here. Skips the test if the run tests another broker. */
+    public static Standalone server() {
+        Assumptions.assumeTrue(standalone != null, "needs the server of this build");
+        return standalone;
     }
 
     /** Whether these tests calibrate themselves against Apache Kafka instead of testing us. */
@@ -39,6 +47,7 @@ public final class BrokerUnderTest implements BeforeAllCallback {
         Running running = context.getRoot().getStore(SPACE).getOrComputeIfAbsent(Running.class, key -> tryToStart(), Running.class);
         if (running.failure() != null) throw new AssertionError("no broker to test", running.failure());
         bootstrap = running.bootstrap();
+        standalone = running.server() instanceof Standalone own ? own : null;
     }
 
     /** A broker that did not come up is not tried again by every class. */

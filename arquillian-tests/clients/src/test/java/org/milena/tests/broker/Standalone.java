@@ -19,6 +19,8 @@ import org.milena.testing.server.WildFly;
  * trace, because a broker that responds correctly but logs an exception has a bug too.
  */
 public final class Standalone implements AutoCloseable {
+    public static final String ADMIN_PASSWORD = "password-for-client-tests";
+
     private static final Pattern STACK_TRACE = Pattern.compile("^\\s+at [\\w.$/@]+\\([^)]*\\)");
     private static final String STARTED_WITH_ERRORS = "WFLYSRV0026";
 
@@ -38,7 +40,7 @@ public final class Standalone implements AutoCloseable {
                 Path.of(System.getProperty("milena.test.target", "target"), "servers", label));
         data = server.directory().resolve("milena-data");
         server.jvmOptions().addAll(List.of("-Dmilena.data.dir=" + data, "-Dlisteners=PLAINTEXT://" + bootstrap(),
-                "-Dadvertised.listeners=PLAINTEXT://" + bootstrap()));
+                "-Dadvertised.listeners=PLAINTEXT://" + bootstrap(), "-Dmilena.admin.password=" + ADMIN_PASSWORD));
         BrokerUnderTest.CONFIG.forEach((key, value) -> server.jvmOptions().add("-D" + key + "=" + value));
         server.deployAtBoot(AppServer.ear());
         before.accept(data);
@@ -82,6 +84,12 @@ public final class Standalone implements AutoCloseable {
 
     public String bootstrap() {
         return server.bootstrap();
+    }
+
+    /** Waits for the web application, which starts after the broker. */
+    public String registryUrl() {
+        server.await("the schema registry", () -> server.get("/milena/registry/").statusCode() == 401);
+        return server.url() + "/milena/registry";
     }
 
     @Override

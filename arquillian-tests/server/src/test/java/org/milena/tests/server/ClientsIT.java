@@ -2,9 +2,14 @@ package org.milena.tests.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -28,6 +33,8 @@ import org.milena.testing.server.AppServer;
 
 /** From outside: a topic is made, written, and read by a group of either protocol that then goes on where it stopped. */
 class ClientsIT {
+
+    private static final String REGISTRY_JSON = "application/vnd.schemaregistry.v1+json";
 
     private static AppServer server;
     private static String bootstrap;
@@ -62,6 +69,29 @@ class ClientsIT {
         assertThat(server.get("/milena/").body()).contains("Ready.", bootstrap);
         assertThat(server.get("/milena/metrics").body()).contains("kafka_server_brokertopicmetrics_messagesin_total{topic=\"" + topic + "\"} 10.0")
                 .contains("kafka_server_replicamanager_underreplicatedpartitions 0.0", "kafka_log_log_size{");
+    }
+
+    @Test
+    void theSchemaRegistryRequiresALoginAndServesWhatItsClientsSend() throws Exception {
+        HttpResponse<String> anonymous = server.get("/milena/registry/subjects");
+        assertThat(anonymous.statusCode()).isEqualTo(401);
+        assertThat(anonymous.body()).startsWith("{\"error_code\":401,");
+
+        HttpResponse<String> unknown = registry("GET", "/subjects/shared%2F%EB%8F%88.proto/versions/1?deleted=False", "");
+        assertThat(unknown.body()).isEqualTo("{\"error_code\":40401,\"message\":\"Subject 'shared/돈.proto' not found.\"}");
+        assertThat(unknown.headers().firstValue("Content-Type").orElseThrow()).startsWith(REGISTRY_JSON);
+        for (String schema : List.of("'schema':'\\'int\\''", "'schemaType':'JSON','schema':'{}'", "'schemaType':'PROTOBUF','schema':'message M {}'")) {
+            assertThat(registry("POST", "/compatibility/subjects/unknown/versions", "{" + schema.replace('\'', '"') + "}").body())
+                    .isEqualTo("{\"is_compatible\":true}");
+        }
+    }
+
+    private static HttpResponse<String> registry(String method, String path, String body) throws Exception {
+        String login = Base64.getEncoder().encodeToString(("admin:" + Servers.ADMIN_PASSWORD).getBytes(StandardCharsets.UTF_8));
+        return HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build().send(
+                HttpRequest.newBuilder(URI.create(server.url() + "/milena/registry" + path)).method(method, HttpRequest.BodyPublishers.ofString(body))
+                        .header("Authorization", "Basic " + login).header("Content-Type", REGISTRY_JSON).build(),
+                HttpResponse.BodyHandlers.ofString(StandardCharsets.UTF_8));
     }
 
     private static void readsAndResumes(String protocol, GroupType type) throws Exception {

@@ -34,6 +34,8 @@ final class Servers {
             server.editConfiguration("<extension ", "<extension module=\"org.wildfly.extension.microprofile.health-smallrye\"/>$0");
             server.editConfiguration("<subsystem ",
                     "<subsystem xmlns=\"urn:wildfly:microprofile-health-smallrye:3.0\" security-enabled=\"false\"/>$0");
+        } else { // as the manual advises for schema subjects with a slash
+            server.editConfiguration("<protocol name=\"http-listener-1\">\\s*<http ", "$0encoded-slash-enabled=\"true\" ");
         }
     }
 }

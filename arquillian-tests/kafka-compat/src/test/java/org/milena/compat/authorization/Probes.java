@@ -33,6 +33,7 @@ import org.apache.kafka.common.message.AlterReplicaLogDirsRequestData.AlterRepli
 import org.apache.kafka.common.message.AlterReplicaLogDirsRequestData.AlterReplicaLogDirCollection;
 import org.apache.kafka.common.message.AlterReplicaLogDirsRequestData.AlterReplicaLogDirTopic;
 import org.apache.kafka.common.message.AlterReplicaLogDirsRequestData.AlterReplicaLogDirTopicCollection;
+import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData;
 import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData.ScramCredentialDeletion;
 import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
@@ -51,6 +52,7 @@ import org.apache.kafka.common.message.DeleteGroupsRequestData;
 import org.apache.kafka.common.message.DeleteRecordsRequestData;
 import org.apache.kafka.common.message.DeleteRecordsRequestData.DeleteRecordsPartition;
 import org.apache.kafka.common.message.DeleteRecordsRequestData.DeleteRecordsTopic;
+import org.apache.kafka.common.message.DeleteShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.DeleteTopicsRequestData;
 import org.apache.kafka.common.message.DeleteTopicsRequestData.DeleteTopicState;
 import org.apache.kafka.common.message.DescribeAclsRequestData;
@@ -64,6 +66,8 @@ import org.apache.kafka.common.message.DescribeLogDirsRequestData.DescribableLog
 import org.apache.kafka.common.message.DescribeLogDirsRequestData.DescribableLogDirTopicCollection;
 import org.apache.kafka.common.message.DescribeProducersRequestData;
 import org.apache.kafka.common.message.DescribeProducersRequestData.TopicRequestCollection;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData.DescribeShareGroupOffsetsRequestGroup;
 import org.apache.kafka.common.message.DescribeTopicPartitionsRequestData;
 import org.apache.kafka.common.message.DescribeTransactionsRequestData;
 import org.apache.kafka.common.message.DescribeUserScramCredentialsRequestData;
@@ -108,6 +112,10 @@ import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
 import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
 import org.apache.kafka.common.message.ProduceRequestData.TopicProduceDataCollection;
+import org.apache.kafka.common.message.ShareAcknowledgeRequestData;
+import org.apache.kafka.common.message.ShareFetchRequestData;
+import org.apache.kafka.common.message.ShareGroupDescribeRequestData;
+import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData.TxnOffsetCommitRequestPartition;
@@ -166,6 +174,7 @@ final class Probes {
         configs();
         groups();
         offsets();
+        shareGroups();
         transactions();
         cluster();
         security();
@@ -318,6 +327,24 @@ final class Probes {
         add(ApiKeys.OFFSET_DELETE, "", version -> new OffsetDeleteRequestData().setGroupId(GROUP + "-emptied")
                 .setTopics(new OffsetDeleteRequestTopicCollection(each(TOPICS,
                         name -> new OffsetDeleteRequestTopic().setName(name).setPartitions(List.of(new OffsetDeleteRequestPartition()))))));
+    }
+
+    /** The live groups are consumer groups, and no share session exists, so an authorized request fails without an effect. */
+    private void shareGroups() {
+        for (String group : List.of(GROUP + "-live", OTHER_GROUP + "-live")) {
+            add(ApiKeys.SHARE_GROUP_HEARTBEAT, group, version -> new ShareGroupHeartbeatRequestData().setGroupId(group).setMemberId("m")
+                    .setMemberEpoch(1).setSubscribedTopicNames(List.of(TOPIC)));
+            add(ApiKeys.SHARE_FETCH, group, version -> new ShareFetchRequestData().setGroupId(group).setMemberId(UNKNOWN_ID.toString())
+                    .setShareSessionEpoch(1));
+            add(ApiKeys.SHARE_ACKNOWLEDGE, group, version -> new ShareAcknowledgeRequestData().setGroupId(group)
+                    .setMemberId(UNKNOWN_ID.toString()).setShareSessionEpoch(1));
+            add(ApiKeys.ALTER_SHARE_GROUP_OFFSETS, group, version -> new AlterShareGroupOffsetsRequestData().setGroupId(group));
+            add(ApiKeys.DELETE_SHARE_GROUP_OFFSETS, group, version -> new DeleteShareGroupOffsetsRequestData().setGroupId(group)
+                    .setTopics(List.of(new DeleteShareGroupOffsetsRequestData.DeleteShareGroupOffsetsRequestTopic().setTopicName(TOPIC))));
+        }
+        add(ApiKeys.SHARE_GROUP_DESCRIBE, "", version -> new ShareGroupDescribeRequestData().setGroupIds(GROUPS));
+        add(ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS, "", version -> new DescribeShareGroupOffsetsRequestData()
+                .setGroups(each(MISSING, name -> new DescribeShareGroupOffsetsRequestGroup().setGroupId(name).setTopics(null))));
     }
 
     private void transactions() {

@@ -9,15 +9,20 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.AlterConfigsRequestData;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
+import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.DeleteGroupsRequestData;
 import org.apache.kafka.common.message.DeleteRecordsRequestData;
+import org.apache.kafka.common.message.DeleteShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.DeleteTopicsRequestData;
 import org.apache.kafka.common.message.DescribeConfigsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.message.DescribeProducersRequestData;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData.DescribeShareGroupOffsetsRequestGroup;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData.DescribeShareGroupOffsetsRequestTopic;
 import org.apache.kafka.common.message.DescribeTopicPartitionsRequestData;
 import org.apache.kafka.common.message.DescribeTransactionsRequestData;
 import org.apache.kafka.common.message.ElectLeadersRequestData;
@@ -32,6 +37,7 @@ import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetDeleteRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.message.ShareGroupDescribeRequestData;
 import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -44,6 +50,7 @@ import org.milena.broker.handler.transaction.BranchMessages;
 import org.milena.broker.handler.transaction.OperatorMessages;
 import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.StructMessage;
+import org.milena.protocol.schema.TxnShareAcknowledgeSchemas;
 import org.milena.protocol.schema.XaAdminSchemas;
 import org.milena.protocol.schema.XaBranchSchemas;
 
@@ -147,6 +154,9 @@ final class MatrixRequests {
         addBoth("group", name -> findCoordinator(CoordinatorType.GROUP, name));
         addBoth("group", name -> new DescribeGroupsRequestData().setGroups(List.of(name)));
         addBoth("group", name -> new ConsumerGroupDescribeRequestData().setGroupIds(List.of(name)));
+        addBoth("group", name -> new ShareGroupDescribeRequestData().setGroupIds(List.of(name)));
+        requests.put("TxnShareAcknowledge", new StructMessage(PrivateApiKey.TXN_SHARE_ACKNOWLEDGE, new Struct(TxnShareAcknowledgeSchemas.REQUEST)
+                .set(TxnShareAcknowledgeSchemas.TRANSACTIONAL_ID.name, OWN).set(TxnShareAcknowledgeSchemas.GROUP.name, OWN)));
         addBoth("group", name -> new DeleteGroupsRequestData().setGroupsNames(List.of(name)));
         addBoth("group", name -> new LeaveGroupRequestData().setGroupId(name));
         offsets("own-group-own-topic", OWN, OWN);
@@ -162,8 +172,19 @@ final class MatrixRequests {
         OffsetDeleteRequestData delete = new OffsetDeleteRequestData().setGroupId(group);
         delete.topics().add(new OffsetDeleteRequestData.OffsetDeleteRequestTopic().setName(topic));
         add(variant, delete);
+        shareOffsets(variant, group, topic);
         add(variant, new StructMessage(PrivateApiKey.RESET_GROUP_OFFSETS, OffsetResetMessages.request(group, OffsetReset.Members.NONE,
                 List.of(new OffsetResetMessages.Entry(new TopicPartition(topic, 0), 0)))));
+    }
+
+    private void shareOffsets(String variant, String group, String topic) {
+        add(variant, new DescribeShareGroupOffsetsRequestData().setGroups(List.of(new DescribeShareGroupOffsetsRequestGroup().setGroupId(group)
+                .setTopics(List.of(new DescribeShareGroupOffsetsRequestTopic().setTopicName(topic))))));
+        AlterShareGroupOffsetsRequestData alter = new AlterShareGroupOffsetsRequestData().setGroupId(group);
+        alter.topics().add(new AlterShareGroupOffsetsRequestData.AlterShareGroupOffsetsRequestTopic().setTopicName(topic));
+        add(variant, alter);
+        add(variant, new DeleteShareGroupOffsetsRequestData().setGroupId(group)
+                .setTopics(List.of(new DeleteShareGroupOffsetsRequestData.DeleteShareGroupOffsetsRequestTopic().setTopicName(topic))));
     }
 
     private void transactions() {

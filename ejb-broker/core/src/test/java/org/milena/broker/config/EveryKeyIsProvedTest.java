@@ -30,7 +30,7 @@ class EveryKeyIsProvedTest {
 
     /**
      * Read by the shell around the broker before there is a broker, and by the console: proved by their own tests (DatabaseKeysTest in ejb-broker/ejb,
-     * SchemaRegistryTest in milena-records).
+     * ExternalRegistryTest in milena-records).
      */
     private static final Set<String> OF_THE_SHELL = Set.of("milena.datasource.url", "milena.datasource.user",
             "milena.datasource.password", "milena.datasource.jndi", "milena.schema.registry.url", "milena.metrics.login");

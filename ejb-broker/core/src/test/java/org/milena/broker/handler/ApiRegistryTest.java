@@ -75,6 +75,7 @@ import org.milena.broker.transaction.XaAnswer;
 import org.milena.protocol.ClientSoftware;
 import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.StructMessage;
+import org.milena.protocol.schema.TxnShareAcknowledgeSchemas;
 import org.milena.protocol.schema.XaAdminSchemas;
 import org.milena.protocol.schema.XaBranchSchemas;
 
@@ -158,7 +159,7 @@ class ApiRegistryTest {
     @Test
     void onlyProduceAndFetchUseTheDataLoops() {
         assertThat(registry.all().stream().filter(api -> api.routing().usesDataLoop()).map(api -> api.spec().kafkaKey()))
-                .containsExactly(ApiKeys.PRODUCE, ApiKeys.FETCH);
+                .containsExactly(ApiKeys.PRODUCE, ApiKeys.FETCH, ApiKeys.SHARE_FETCH);
     }
 
     @Test
@@ -324,6 +325,8 @@ class ApiRegistryTest {
             case XA_BRANCHES -> forgetRequest("open");
             case OPERATE_XA_BRANCHES -> new StructMessage(key, OperatorMessages.request(XaAdminSchemas.Action.LIST));
             case RESET_GROUP_OFFSETS -> new StructMessage(key, OffsetResetMessages.request("open", OffsetReset.Members.NONE, List.of()));
+            case TXN_SHARE_ACKNOWLEDGE -> new StructMessage(key, new Struct(TxnShareAcknowledgeSchemas.REQUEST)
+                    .set(TxnShareAcknowledgeSchemas.TRANSACTIONAL_ID.name, "open").set(TxnShareAcknowledgeSchemas.GROUP.name, "open"));
             default -> null;
         };
     }
@@ -351,6 +354,7 @@ class ApiRegistryTest {
                 case XA_BRANCHES -> message.struct().getInt(XaBranchSchemas.CODE.name) == XaAnswer.UNAVAILABLE.code();
                 case OPERATE_XA_BRANCHES -> message.struct().getInt(XaBranchSchemas.CODE.name) == XAException.XAER_RMERR;
                 case RESET_GROUP_OFFSETS -> isDenial(OffsetResetMessages.error(message.struct()));
+                case TXN_SHARE_ACKNOWLEDGE -> isDenial(Errors.forCode(message.struct().getShort(TxnShareAcknowledgeSchemas.ERROR.name)));
                 default -> false;
             };
         }

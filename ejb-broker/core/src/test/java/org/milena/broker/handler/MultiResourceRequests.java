@@ -25,6 +25,8 @@ import org.apache.kafka.common.message.DescribeConfigsRequestData;
 import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.message.DescribeProducersRequestData;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData.DescribeShareGroupOffsetsRequestGroup;
 import org.apache.kafka.common.message.DescribeTopicPartitionsRequestData;
 import org.apache.kafka.common.message.DescribeTransactionsRequestData;
 import org.apache.kafka.common.message.FetchRequestData;
@@ -52,6 +54,7 @@ import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetFor
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
 import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
+import org.apache.kafka.common.message.ShareGroupDescribeRequestData;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData.TxnOffsetCommitRequestPartition;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData.TxnOffsetCommitRequestTopic;
@@ -186,6 +189,9 @@ final class MultiResourceRequests {
         add(ApiKeys.FIND_COORDINATOR, (version, names) -> version < 4 ? null : new FindCoordinatorRequestData().setCoordinatorKeys(names));
         add(ApiKeys.DESCRIBE_GROUPS, (version, names) -> new DescribeGroupsRequestData().setGroups(names));
         add(ApiKeys.CONSUMER_GROUP_DESCRIBE, (version, names) -> new ConsumerGroupDescribeRequestData().setGroupIds(names));
+        add(ApiKeys.SHARE_GROUP_DESCRIBE, (version, names) -> new ShareGroupDescribeRequestData().setGroupIds(names));
+        add(ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS, (version, names) -> new DescribeShareGroupOffsetsRequestData()
+                .setGroups(names.stream().map(name -> new DescribeShareGroupOffsetsRequestGroup().setGroupId(name).setTopics(null)).toList()));
         add(ApiKeys.DELETE_GROUPS, (version, names) ->
                 new DeleteGroupsRequestData().setGroupsNames(names.stream().map(name -> name + "-absent").toList()));
         add(ApiKeys.OFFSET_FETCH, (version, names) -> version < 8

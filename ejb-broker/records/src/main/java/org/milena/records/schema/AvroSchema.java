@@ -136,6 +136,11 @@ final class AvroSchema implements ParsedSchema {
         List<String> problems = new ArrayList<>();
         try {
             new AvroCompatibility(problems).check(schema, ((AvroSchema) writer).schema, "");
+            if (problems.isEmpty()) {
+                new AvroNamespaces(problems).check(schema, ((AvroSchema) writer).schema, "");
+            }
+        } catch (RuntimeException e) { // for example, a field's name and aliases match several fields of the writer
+            return List.of("Avro cannot compare the schemas: " + SchemaLimits.shorten(e.getMessage()) + " (CANNOT_BE_COMPARED).");
         } catch (StackOverflowError e) { // Avro's checker follows a chain of named types recursively
             return List.of("The schemas are too complex to compare (TOO_COMPLEX).");
         }

@@ -56,7 +56,9 @@ final class JsonValidator {
 
         @Override
         public void addError(Error error) {
-            if (getErrors().size() < MAX_ERRORS) {
+            // networknt 2.0.8 also applies uniqueItems to the members of an object.
+            boolean mistaken = "uniqueItems".equals(error.getKeyword()) && !error.getInstanceNode().isArray();
+            if (!mistaken && getErrors().size() < MAX_ERRORS) {
                 super.addError(error);
             }
         }

@@ -74,6 +74,14 @@ class AvroSchemaTest {
     }
 
     @Test
+    void anEnumInAUnionChangesItsNamespaceOnlyWithAnAlias() throws Exception {
+        String type = "['null',{'type':'enum','name':'%s','aliases':[%s],'symbols':['A']}]";
+        ParsedSchema old = withField(type.formatted("one.E", ""));
+        assertThat(withField(type.formatted("two.E", "")).problemsReading(old)).singleElement().asString().contains("Field 'f'", "one.E");
+        assertThat(withField(type.formatted("two.E", "'one.E'")).problemsReading(old)).isEmpty();
+    }
+
+    @Test
     void levelsCheckTheirDirections() throws Exception {
         ParsedSchema narrow = withField("'int'");
         ParsedSchema wide = withField("'long'");

@@ -86,9 +86,10 @@ class JsonCompatibilityPropertyTest {
             case 3, 4 -> object(random.pick("'type':'integer'", "'type':'number'", ""), random.pick("", "'minimum':1", "'exclusiveMinimum':1",
                     "'minimum':1.5"), random.pick("", "'maximum':2", "'exclusiveMaximum':3"), random.pick("", "", "'multipleOf':2",
                             "'multipleOf':4"));
-            case 5 -> object(random.pick("'type':'array'", ""), random.pick("'items':%s", "'items':[%s]", "'items':[%s],'additionalItems':%s",
+            case 5 -> object(random.pick("'items':%s", "'items':[%s]", "'items':[%s],'additionalItems':%s",
                     "'contains':%s", "'items':{'$ref':'#'}").formatted(first, second),
-                    random.pick("", "'minItems':1", "'maxItems':1", "'uniqueItems':true"));
+                    random.pick("", "'type':'array'", "'minItems':1", "'maxItems':1", "'type':'array','maxItems':1",
+                            "'type':'array','uniqueItems':true"));
             case 6, 7, 8 -> object(random.pick("'type':'object'", ""), random.pick("'properties':{'a':%s}", "'properties':{'a':%s,'b':%s}",
                             "'properties':{'a':%s,'b':{'$ref':'#'}}", "'patternProperties':{'^a':%s}", "").formatted(first, second),
                     random.pick("", "'additionalProperties':false", "'additionalProperties':" + second),

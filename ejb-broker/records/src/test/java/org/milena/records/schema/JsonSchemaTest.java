@@ -72,6 +72,7 @@ class JsonSchemaTest {
             {'pattern':'^[\\\\u00e0-\\\\u00ff]+$'}                            | 'é'       | 'e'
             {'type':'string','pattern':'(?=a)b','format':'email'}             | 'c'       | 1
             {'const':{'$ref':'x'}}                                            | {'$ref':'x'} | {}
+            {'uniqueItems':true}                                              | {'a':1,'b':1} | [1,1]
             true                                                              | null      | nul
             """)
     void eachDraftKeepsItsMeaning(String text, String valid, String invalid) throws Exception {

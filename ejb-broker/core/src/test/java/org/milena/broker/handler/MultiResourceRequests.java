@@ -27,6 +27,7 @@ import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.message.DescribeProducersRequestData;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData.DescribeShareGroupOffsetsRequestGroup;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData.DescribeShareGroupOffsetsRequestTopic;
 import org.apache.kafka.common.message.DescribeTopicPartitionsRequestData;
 import org.apache.kafka.common.message.DescribeTransactionsRequestData;
 import org.apache.kafka.common.message.FetchRequestData;
@@ -191,7 +192,8 @@ final class MultiResourceRequests {
         add(ApiKeys.CONSUMER_GROUP_DESCRIBE, (version, names) -> new ConsumerGroupDescribeRequestData().setGroupIds(names));
         add(ApiKeys.SHARE_GROUP_DESCRIBE, (version, names) -> new ShareGroupDescribeRequestData().setGroupIds(names));
         add(ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS, (version, names) -> new DescribeShareGroupOffsetsRequestData()
-                .setGroups(names.stream().map(name -> new DescribeShareGroupOffsetsRequestGroup().setGroupId(name).setTopics(null)).toList()));
+                .setGroups(List.of(new DescribeShareGroupOffsetsRequestGroup().setGroupId(OWNER).setTopics(names.stream()
+                        .map(name -> new DescribeShareGroupOffsetsRequestTopic().setTopicName(name).setPartitions(List.of(0))).toList()))));
         add(ApiKeys.DELETE_GROUPS, (version, names) ->
                 new DeleteGroupsRequestData().setGroupsNames(names.stream().map(name -> name + "-absent").toList()));
         add(ApiKeys.OFFSET_FETCH, (version, names) -> version < 8

@@ -14,10 +14,4 @@ import org.milena.broker.share.SharePartitionStatistics;
 public record LocalNumbers(ReplicaManager replicas, GroupCoordinator groups, TopicRates rates, Supplier<List<Seen>> members,
                            Supplier<CacheUse> cache, Supplier<List<ThrottledClient>> throttled,
                            Supplier<List<SharePartitionStatistics>> sharePartitions, FeatureLevel features) {
-
-    /** For a broker that serves no share consumers. */
-    public LocalNumbers(ReplicaManager replicas, GroupCoordinator groups, TopicRates rates, Supplier<List<Seen>> members, Supplier<CacheUse> cache,
-                        Supplier<List<ThrottledClient>> throttled) {
-        this(replicas, groups, rates, members, cache, throttled, List::of, List::of);
-    }
 }

@@ -81,8 +81,8 @@ class AccessTest {
                 RequestListener.NONE, () -> true);
         server.start();
         operations = new Operations(registry, broker.broker().metadata()::image, caller -> NameLimits.NONE, () -> BrokerConfig.of(Map.of()),
-                loops::controlExecutor, answers, loops.timer(), BrokerClock.SYSTEM, new LocalNumbers(null, null, null, null, null, null),
-                new NoPeers(), broker.broker().access().authorizer());
+                loops::controlExecutor, answers, loops.timer(), BrokerClock.SYSTEM,
+                new LocalNumbers(null, null, null, null, null, null, null, List::of), new NoPeers(), broker.broker().access().authorizer());
     }
 
     @AfterEach

@@ -160,6 +160,11 @@
           <config-property-value>1048576</config-property-value>
         </config-property>
         <config-property>
+          <description>compression.type: none, gzip, snappy, lz4 or zstd. Default: none</description>
+          <config-property-name>compressionType</config-property-name>
+          <config-property-type>java.lang.String</config-property-type>
+        </config-property>
+        <config-property>
           <description>avro or protobuf: the format of objects given to OutboundRecord.keyObject</description>
           <config-property-name>keyFormat</config-property-name>
           <config-property-type>java.lang.String</config-property-type>

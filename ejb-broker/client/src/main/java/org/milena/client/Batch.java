@@ -101,7 +101,7 @@ final class Batch {
     }
 
     /** Fixes the bytes to send; repeated attempts send the same, so that the broker knows them again. */
-    void encode(ProducerIdentity identity, boolean transactional, Topic where, long now) {
+    void encode(ProducerIdentity identity, boolean transactional, Topic where, CompressionType compression, long now) {
         producer = identity;
         topicId = where.id();
         sentAt = now;
@@ -113,7 +113,7 @@ final class Batch {
         for (OutboundRecord record : records) {
             builder.append(record.timestamp().orElse(now), record.key(), record.value(), headers(record));
         }
-        encoded = builder.build();
+        encoded = BatchCompression.compress(builder.build(), compression);
     }
 
     MemoryRecords encoded() {

@@ -1,5 +1,8 @@
 package org.milena.client;
 
+import java.util.Locale;
+import org.apache.kafka.common.record.internal.CompressionType;
+
 /**
  * What a client can be told, in Kafka's terms.
  *
@@ -8,10 +11,11 @@ package org.milena.client;
  * @param deliveryTimeoutMs {@code delivery.timeout.ms}: how long a send tries altogether
  * @param retryBackoffMs    {@code retry.backoff.ms}: the first pause between two attempts; it doubles up to a second
  * @param metadataMaxAgeMs  {@code metadata.max.age.ms}: after so long the partitions of a topic are asked for again
- * @param maxRequestBytes   {@code max.request.size}: the largest batch of one partition
+ * @param maxRequestBytes   {@code max.request.size}: the largest batch of one partition, before compression
+ * @param compression       {@code compression.type}
  */
 public record ClientConfig(String clientId, int requestTimeoutMs, int deliveryTimeoutMs, int retryBackoffMs, int metadataMaxAgeMs,
-                           int maxRequestBytes) {
+                           int maxRequestBytes, CompressionType compression) {
 
     public static final ClientConfig DEFAULT = new ClientConfig("milena-client", 30_000, 30_000, 100, 300_000, 1024 * 1024);
 
@@ -23,6 +27,23 @@ public record ClientConfig(String clientId, int requestTimeoutMs, int deliveryTi
         positive("retryBackoffMs", retryBackoffMs);
         positive("metadataMaxAgeMs", metadataMaxAgeMs);
         positive("maxRequestSize", maxRequestBytes);
+    }
+
+    /** A client that does not compress. */
+    public ClientConfig(String clientId, int requestTimeoutMs, int deliveryTimeoutMs, int retryBackoffMs, int metadataMaxAgeMs, int maxRequestBytes) {
+        this(clientId, requestTimeoutMs, deliveryTimeoutMs, retryBackoffMs, metadataMaxAgeMs, maxRequestBytes, CompressionType.NONE);
+    }
+
+    /**
+     * @param name null or blank for none
+     * @throws IllegalArgumentException naming the valid values
+     */
+    public static CompressionType compression(String name) {
+        try {
+            return name == null || name.isBlank() ? CompressionType.NONE : CompressionType.forName(name.strip().toLowerCase(Locale.ROOT));
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("compressionType must be none, gzip, snappy, lz4 or zstd, not \"" + name + "\"", e);
+        }
     }
 
     private static void positive(String name, int value) {

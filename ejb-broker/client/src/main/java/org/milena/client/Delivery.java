@@ -125,7 +125,8 @@ final class Delivery {
             throw ClientException.of(batch.topic() + "-" + batch.partition() + " has no leader now", Errors.LEADER_NOT_AVAILABLE);
         }
         if (!batch.encodedFor(topic)) {
-            batch.encode(producer.identity(deadline), producer.transactionalId() != null, topic, System.currentTimeMillis());
+            batch.encode(producer.identity(deadline), producer.transactionalId() != null, topic, cluster.config().compression(),
+                    System.currentTimeMillis());
         }
         return leader;
     }

@@ -33,6 +33,7 @@ public class MilenaManagedConnectionFactory extends SchemaProperties
     private transient PrintWriter log;
     private transient Serialization serialization;
     private Boolean autoRegisterSchemas = true;
+    private String compressionType;
     private String clientId = ClientSettings.DEFAULT_CLIENT_ID;
     private Integer requestTimeoutMs = ClientConfig.DEFAULT.requestTimeoutMs();
     private Integer deliveryTimeoutMs = ClientConfig.DEFAULT.deliveryTimeoutMs();
@@ -56,6 +57,7 @@ public class MilenaManagedConnectionFactory extends SchemaProperties
         try {
             if (!verified) {
                 verifySecurity(adapter);
+                ClientConfig.compression(compressionType);
                 serialization();
                 verified = true;
             }
@@ -99,7 +101,8 @@ public class MilenaManagedConnectionFactory extends SchemaProperties
             throw new IllegalArgumentException("transactionTimeoutMs must be at least 1, not " + transactionTimeoutMs);
         }
         return signedOn(access(adapter), signOn)
-                .with(new ClientConfig(clientId, requestTimeoutMs, deliveryTimeoutMs, retryBackoffMs, metadataMaxAgeMs, maxRequestSize));
+                .with(new ClientConfig(clientId, requestTimeoutMs, deliveryTimeoutMs, retryBackoffMs, metadataMaxAgeMs, maxRequestSize,
+                        ClientConfig.compression(compressionType)));
     }
 
     /** Without SASL, an identity supplied by the container is not an error: a WildFly pool may have a recovery user only to enable recovery. */
@@ -233,6 +236,14 @@ public class MilenaManagedConnectionFactory extends SchemaProperties
         maxRequestSize = bytes;
     }
 
+    public String getCompressionType() {
+        return compressionType;
+    }
+
+    public void setCompressionType(String type) {
+        compressionType = type;
+    }
+
     public Boolean getAutoRegisterSchemas() {
         return autoRegisterSchemas;
     }
@@ -247,6 +258,7 @@ public class MilenaManagedConnectionFactory extends SchemaProperties
         return other instanceof MilenaManagedConnectionFactory that && adapter == that.adapter
                 && hasSameConnectionProperties(that) && Objects.equals(clientId, that.clientId)
                 && hasSameSchemaProperties(that) && Objects.equals(autoRegisterSchemas, that.autoRegisterSchemas)
+                && Objects.equals(compressionType, that.compressionType)
                 && Objects.equals(requestTimeoutMs, that.requestTimeoutMs) && Objects.equals(deliveryTimeoutMs, that.deliveryTimeoutMs)
                 && Objects.equals(retryBackoffMs, that.retryBackoffMs) && Objects.equals(metadataMaxAgeMs, that.metadataMaxAgeMs)
                 && Objects.equals(transactionTimeoutMs, that.transactionTimeoutMs)

@@ -79,6 +79,21 @@ class ResourceAdapterTest {
     }
 
     @Test
+    void compressionTypeShrinksTheLog() throws Exception {
+        factory.setCompressionType("brotli");
+        assertThatThrownBy(this::injected).hasMessageContaining("compressionType must be none, gzip, snappy, lz4 or zstd");
+
+        factory.setCompressionType(" ZSTD ");
+        String value = "Käse ".repeat(20_000);
+        try (MilenaConnection connection = injected().getConnection()) {
+            connection.send(OutboundRecord.to("compressed").partition(0).value(value));
+        }
+
+        assertThat(InboundFixture.read(broker, "compressed", 1).get(0).value()).isEqualTo(value);
+        assertThat(broker.broker().replicas().partition("compressed", 0).log().size()).isLessThan(1_000);
+    }
+
+    @Test
     void aConnectionGoesBackToThePoolAndIsTakenAgain() throws Exception {
         try (MilenaConnection connection = injected().getConnection()) {
             assertThat(connection.send("pooled", "one").offset()).isZero();

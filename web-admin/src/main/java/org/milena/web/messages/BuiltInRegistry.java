@@ -22,18 +22,20 @@ import org.milena.registry.model.SchemaVersion;
  */
 final class BuiltInRegistry implements SchemaRegistry {
 
-    private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(2);
     /** Many binary values only look like the wire format, so an unknown id must not cost a request to the leader every time. */
     private static final long CATCH_UP_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long FAILURE_NANOS = TimeUnit.SECONDS.toNanos(15);
 
     private final Supplier<Registry> registry;
+    private final Duration timeout;
     private final LongSupplier nanoTime;
     private long nextCatchUp;
     private RegistryException failure;
 
-    BuiltInRegistry(Supplier<Registry> registry, LongSupplier nanoTime) {
+    /** @param timeout how long a page waits for the registry to catch up */
+    BuiltInRegistry(Supplier<Registry> registry, Duration timeout, LongSupplier nanoTime) {
         this.registry = registry;
+        this.timeout = timeout;
         this.nanoTime = nanoTime;
         this.nextCatchUp = nanoTime.getAsLong();
     }
@@ -75,7 +77,7 @@ final class BuiltInRegistry implements SchemaRegistry {
     synchronized void catchUp() throws RegistryException {
         if (nanoTime.getAsLong() - nextCatchUp >= 0) {
             try {
-                registry.get().catchUp(CATCH_UP_TIMEOUT);
+                registry.get().catchUp(timeout);
                 failure = null;
             } catch (org.milena.registry.model.RegistryException e) {
                 failure = translated(e);

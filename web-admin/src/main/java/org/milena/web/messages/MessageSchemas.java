@@ -7,6 +7,7 @@ import jakarta.ejb.EJB;
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.time.Duration;
 import java.util.Optional;
 import org.milena.broker.api.Configuration;
 import org.milena.records.content.ContentReader;
@@ -22,6 +23,8 @@ import org.milena.web.registry.RegistryService;
  */
 @ApplicationScoped
 public class MessageSchemas {
+
+    private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(5);
 
     @EJB
     private Configuration configuration;
@@ -42,7 +45,7 @@ public class MessageSchemas {
     @PostConstruct
     void start() {
         external = configuration.externalRegistry().map(settings -> new ExternalRegistry(settings, threads, System::nanoTime)).orElse(null);
-        builtIn = new BuiltInRegistry(service::registry, System::nanoTime);
+        builtIn = new BuiltInRegistry(service::registry, CATCH_UP_TIMEOUT, System::nanoTime);
         reader = new ContentReader(isExternal() ? external : builtIn);
     }
 

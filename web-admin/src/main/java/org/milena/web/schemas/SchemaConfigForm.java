@@ -26,6 +26,9 @@ import org.milena.web.registry.RegistryService;
 @RequestScoped
 public class SchemaConfigForm {
 
+    /** Not the empty string, which Faces would submit as null. */
+    private static final String INHERITED = "INHERITED";
+
     @Inject
     private RegistryService service;
     @Inject
@@ -34,7 +37,7 @@ public class SchemaConfigForm {
     private Notices notices;
 
     private RegistryView view;
-    /** The name of a level or a mode; empty if the subject uses the global one. */
+    /** The name of a level or a mode, or {@link #INHERITED} if the subject uses the global one. */
     private String level;
     private String mode;
     private boolean stopped;
@@ -52,11 +55,11 @@ public class SchemaConfigForm {
     }
 
     private static String name(Optional<? extends Enum<?>> value) {
-        return value.map(Enum::name).orElse("");
+        return value.map(Enum::name).orElse(INHERITED);
     }
 
     public void saveLevel() {
-        if (!level.isEmpty()) {
+        if (!level.equals(INHERITED)) {
             editor().updateConfig(subject(), new Config(CompatibilityLevel.valueOf(level), null));
         } else {
             service.registry().view(me.caller()).ownConfig(subject()).filter(own -> own.level() != null).ifPresent(this::clearLevel);
@@ -73,7 +76,7 @@ public class SchemaConfigForm {
     }
 
     public void saveMode() {
-        if (!mode.isEmpty()) {
+        if (!mode.equals(INHERITED)) {
             editor().setMode(subject(), Mode.valueOf(mode), false);
         } else if (service.registry().view(me.caller()).ownMode(subject()).isPresent()) {
             editor().deleteMode(subject());
@@ -130,7 +133,7 @@ public class SchemaConfigForm {
     private List<SelectItem> choices(Enum<?>[] values, Object global) {
         List<SelectItem> items = new ArrayList<>();
         if (!isGlobal()) {
-            items.add(new SelectItem("", SchemaTexts.of("config.inherited", global)));
+            items.add(new SelectItem(INHERITED, SchemaTexts.of("config.inherited", global)));
         }
         Arrays.stream(values).map(value -> new SelectItem(value.name())).forEach(items::add);
         return items;

@@ -54,7 +54,7 @@ final class SchemaPages {
         open(console, page, "schema", order);
         assertThat(page.locator(".warning")).containsText("The mode is READONLY");
         open(console, page, "schema-config", order);
-        page.selectOption("[id='mode:value']", "");
+        page.selectOption("[id='mode:value']", "INHERITED");
         page.click("[id='mode:save']");
         assertThat(page.locator(".notice")).containsText("The mode is saved");
 

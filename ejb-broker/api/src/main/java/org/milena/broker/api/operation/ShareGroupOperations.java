@@ -75,7 +75,7 @@ public interface ShareGroupOperations {
 
     /**
      * Numbers of records. The first four describe the present. The others are counted by a partition's leader, and restart at zero when the
-     * leader changes or the group's offsets are reset.
+     * leader changes, the group's offsets are reset, or the leader unloads a partition that no member uses.
      *
      * @param acquired           locked by a member
      * @param inTransaction      acknowledged in a transaction that has not ended

@@ -33,9 +33,11 @@ final class AvroSchema implements ParsedSchema {
     static AvroSchema parse(String text, List<Dependency> dependencies, boolean strict) throws InvalidSchemaException {
         try {
             Schema.Parser lenient = lenientParser();
-            Set<String> seen = new HashSet<>();
+            Set<String> names = new HashSet<>();
+            Set<String> texts = new HashSet<>();
             for (Dependency dependency : dependencies) {
-                if (seen.add(dependency.text())) {
+                // Two versions of one type make a new schema ambiguous, and Avro refuses them. In a stored schema, clients use the first.
+                if ((names.add(dependency.name()) || strict) && texts.add(dependency.text())) {
                     lenient.parse(dependency.text());
                 }
             }

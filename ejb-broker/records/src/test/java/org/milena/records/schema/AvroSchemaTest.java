@@ -55,6 +55,15 @@ class AvroSchemaTest {
     }
 
     @Test
+    void twoVersionsOfAReferenceAreAcceptedOnlyInStoredSchemas() throws Exception {
+        Dependency later = new Dependency(ADDRESS.name(), ADDRESS.text().replace("city", "town"));
+        String text = record("{'name':'to','type':'shop.Address'}");
+        assertThatThrownBy(() -> avro(text, ADDRESS, later)).isInstanceOf(InvalidSchemaException.class).hasMessageContaining("shop.Address");
+        ParsedSchema stored = Schemas.parseStored(SchemaType.AVRO, quoted(text), List.of(ADDRESS, later));
+        assertThat(stored.decode(hex("02 61"), 0)).isEqualTo(Map.of("to", Map.of("city", "a")));
+    }
+
+    @Test
     void invalidNamesAndDefaultsAreAcceptedOnlyInStoredSchemas() throws Exception {
         for (String text : List.of(record("{'name':'a-b','type':'int'}"), record("{'name':'f','type':'int','default':'x'}"))) {
             assertThatThrownBy(() -> avro(text)).isInstanceOf(InvalidSchemaException.class);

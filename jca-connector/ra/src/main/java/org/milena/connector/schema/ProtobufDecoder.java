@@ -5,16 +5,14 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
 import org.apache.kafka.common.utils.internals.ByteUtils;
 
 /**
  * Reads Protobuf into a generated class. Protobuf itself would parse any message as any other, so the message indexes after the schema id must name
- * the class's message. Java's serializer does not count the types that {@code map} fields generate and others do, so both numberings are accepted.
+ * the class's message. They are positions in the writer's descriptor, which includes the entry types of maps.
  */
 final class ProtobufDecoder implements SchemaReader.Decoder {
 
@@ -39,34 +37,28 @@ final class ProtobufDecoder implements SchemaReader.Decoder {
         Object file = protobuf.call(protobuf.type("com.google.protobuf.DescriptorProtos$FileDescriptorProto"), "parseFrom",
                 (Object) Base64.getDecoder().decode(writer.text()));
         String packageName = (String) protobuf.call(file, "getPackage");
-        Map<List<Integer>, Set<String>> names = new HashMap<>();
-        for (boolean countMaps : new boolean[] {false, true}) {
-            collect((List<?>) protobuf.call(file, "getMessageTypeList"), packageName.isEmpty() ? "" : packageName + ".", List.of(), countMaps, names);
-        }
+        Map<List<Integer>, String> names = new HashMap<>();
+        collect((List<?>) protobuf.call(file, "getMessageTypeList"), packageName.isEmpty() ? "" : packageName + ".", List.of(), names);
         return payload -> {
             ByteBuffer afterIndexes = payload.duplicate();
-            Set<String> written = names.get(indexes(afterIndexes));
-            boolean indexed = written != null; // KafkaJS writes no indexes
-            Set<String> candidates = indexed ? written : names.getOrDefault(FIRST_MESSAGE, Set.of());
-            if (!candidates.contains(expected)) {
-                throw new IllegalArgumentException("The Protobuf message is a " + String.join(" or ", candidates) + ", not a " + expected);
+            List<Integer> indexes = indexes(afterIndexes);
+            boolean indexed = names.containsKey(indexes); // KafkaJS writes no indexes
+            String written = names.get(indexed ? indexes : FIRST_MESSAGE);
+            if (!expected.equals(written)) {
+                throw new IllegalArgumentException("The Protobuf message is a " + written + ", not a " + expected);
             }
             return protobuf.call(type, "parseFrom", indexed ? afterIndexes : payload);
         };
     }
 
-    private void collect(List<?> messages, String prefix, List<Integer> parent, boolean countMaps, Map<List<Integer>, Set<String>> names) {
+    private void collect(List<?> messages, String prefix, List<Integer> parent, Map<List<Integer>, String> names) {
         int index = 0;
         for (Object message : messages) {
-            if ((Boolean) protobuf.call(protobuf.call(message, "getOptions"), "getMapEntry")) {
-                index += countMaps ? 1 : 0;
-                continue;
-            }
             List<Integer> path = new ArrayList<>(parent);
             path.add(index++);
             String name = prefix + protobuf.call(message, "getName");
-            names.computeIfAbsent(path, unknown -> new HashSet<>()).add(name);
-            collect((List<?>) protobuf.call(message, "getNestedTypeList"), name + ".", path, countMaps, names);
+            names.put(path, name);
+            collect((List<?>) protobuf.call(message, "getNestedTypeList"), name + ".", path, names);
         }
     }
 

@@ -9,9 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.apache.kafka.common.utils.internals.ByteUtils;
 
-/**
- * Writes a Protobuf message after its message indexes. As in Confluent's Java serializer, the types that {@code map} fields generate are not counted.
- */
+/** Writes a Protobuf message after its message indexes. They are positions in the registered descriptor, which includes the entry types of maps. */
 final class ProtobufEncoder implements SchemaWriter.Encoder {
 
     private static final int MAX_VARINT_BYTES = 5;
@@ -54,7 +52,7 @@ final class ProtobufEncoder implements SchemaWriter.Encoder {
     public void writeTo(ByteArrayOutputStream out) {
         Deque<Integer> indexes = new ArrayDeque<>();
         for (Object type = descriptor; type != null; type = protobuf.call(type, "getContainingType")) {
-            indexes.addFirst(indexOf(type));
+            indexes.addFirst((Integer) protobuf.call(type, "getIndex"));
         }
         if (indexes.size() == 1 && indexes.peek() == 0) { // the first message is written as an empty list
             indexes.clear();
@@ -64,14 +62,5 @@ final class ProtobufEncoder implements SchemaWriter.Encoder {
         indexes.forEach(index -> ByteUtils.writeVarint(index, varints));
         out.write(varints.array(), 0, varints.position());
         out.writeBytes((byte[]) protobuf.call(message, "toByteArray"));
-    }
-
-    private int indexOf(Object type) {
-        Object parent = protobuf.call(type, "getContainingType");
-        if (parent == null) {
-            return (Integer) protobuf.call(type, "getIndex");
-        }
-        return ((List<?>) protobuf.call(parent, "getNestedTypes")).stream()
-                .filter(each -> !(Boolean) protobuf.call(protobuf.call(each, "getOptions"), "getMapEntry")).toList().indexOf(type);
     }
 }

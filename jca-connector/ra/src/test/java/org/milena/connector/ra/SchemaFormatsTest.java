@@ -10,6 +10,7 @@ import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Int64Value;
 import com.google.protobuf.StringValue;
+import com.google.protobuf.TextFormat;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -172,6 +174,28 @@ class SchemaFormatsTest {
 
         assertThat(write("protobuf", "invoices", DynamicMessage.getDefaultInstance(invoice.getMessageTypes().get(0)))).hasSize(6).endsWith(0);
         assertThat(registry.apply("/subjects/invoices-value/versions/1", null).getValue()).contains("\"subject\":\"shop/money.proto\"");
+    }
+
+    @Test
+    void registryReadsANestedMessageThatFollowsAMapAsTheOneThatWasWritten() throws Exception {
+        FileDescriptor file = FileDescriptor.buildFrom(TextFormat.parse("""
+                name: "cart.proto" syntax: "proto3"
+                message_type {
+                  name: "Cart"
+                  field { name: "tags" number: 1 label: LABEL_REPEATED type: TYPE_MESSAGE type_name: ".Cart.TagsEntry" }
+                  nested_type {
+                    name: "TagsEntry" options { map_entry: true }
+                    field { name: "key" number: 1 label: LABEL_OPTIONAL type: TYPE_STRING }
+                    field { name: "value" number: 2 label: LABEL_OPTIONAL type: TYPE_STRING }
+                  }
+                  nested_type { name: "Added" }
+                  nested_type { name: "Removed" }
+                }""", FileDescriptorProto.class), new FileDescriptor[0]);
+        byte[] written = write("protobuf", "carts", DynamicMessage.getDefaultInstance(file.getMessageTypes().get(0).findNestedTypeByName("Removed")));
+
+        Registry reader = new Registry(broker.broker().schemaStorage());
+        reader.catchUp(Duration.ofMinutes(1));
+        assertThat(reader.parsed(reader.schema(ByteBuffer.wrap(written).getInt(1)).orElseThrow()).messageName(written, 5)).isEqualTo("Cart.Removed");
     }
 
     @Test

@@ -139,6 +139,8 @@ final class QueueActivation implements GroupActivation {
                 demand = demand();
             }
             List<AcquiredRecord> records = withoutSuspects(consumer.poll(demand, TimeUnit.NANOSECONDS.toMillis(waitNanos) + 1));
+            // If all workers hang, a record that waits for one goes to another member. A delivery restarts this time.
+            records.forEach(record -> record.lock().releaseAfter(config.consumer().maxPollIntervalMs()));
             synchronized (this) {
                 queue.add(records);
                 dispatch();

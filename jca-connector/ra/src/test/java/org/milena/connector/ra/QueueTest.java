@@ -323,6 +323,33 @@ class QueueTest {
         }
     }
 
+    /** The short deliveries make the bean prefetch. */
+    @Test
+    void aPrefetchedRecordGoesToAnotherMemberIfAllWorkersHang() throws Exception {
+        CountDownLatch finish = new CountDownLatch(1);
+        try (InboundFixture server = queue("hanging", InboundFixture.values(0, 20));
+             InboundFixture other = QueueFixture.member(broker, new RecordActivationSpec(), "hanging", "other")) {
+            server.spec.setMaxConcurrency("1");
+            server.spec.setMaxPollIntervalMs("1000");
+            server.deploy((RecordListener<String, String>) record -> {
+                seen.add(record.value());
+                if (record.value().equals("hangs")) {
+                    finish.await();
+                }
+            }, false);
+            awaitStartOffset(admin, "hanging", 20);
+            InboundFixture.send(broker, "hanging", 0, "hangs", "prefetched");
+            Wait.until("the hanging delivery", () -> seen.contains("hangs"));
+            try {
+                other.deploy(bean, false);
+                awaitStartOffset(admin, "hanging", 22);
+            } finally {
+                finish.countDown();
+            }
+        }
+        assertThat(seen).anyMatch(each -> each.startsWith("prefetched#"));
+    }
+
     @Test
     void aPausedBeanLeavesTheRecordsToOtherMembers() throws Exception {
         ObjectName name = new ObjectName("org.milena.connector:type=Activation,group=\"g-idle\",name=\"bean\"");

@@ -173,6 +173,10 @@ public final class FollowedPartition implements ReadableReplica {
         return log.logEndOffset() < highWatermark;
     }
 
+    boolean endsAtHighWatermark() {
+        return log.logEndOffset() == highWatermark;
+    }
+
     /** The number of committed records that this replica lacks, by the leader's latest response. */
     public long lag() {
         return Math.max(0, highWatermark - log.logEndOffset());

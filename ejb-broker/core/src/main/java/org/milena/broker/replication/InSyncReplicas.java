@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongSupplier;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 
 /**
@@ -31,6 +32,18 @@ final class InSyncReplicas {
         /** Everything before is on the follower's disk, as far as that was asked for. */
         private long flushedEnd;
         private boolean flushing;
+        /** While the follower's fetches skip this partition, the time of its latest fetch; otherwise null. */
+        private LongSupplier idleFetchNanos;
+
+        /** Applies the fetches that have skipped this partition. Each found the follower at the log end offset. */
+        private Progress withIdleFetches() {
+            if (idleFetchNanos != null) {
+                long fetched = idleFetchNanos.getAsLong();
+                askedNanos = fetched - askedNanos > 0 ? fetched : askedNanos;
+                caughtUpNanos = fetched - caughtUpNanos > 0 ? fetched : caughtUpNanos;
+            }
+            return this;
+        }
     }
 
     private final int self;
@@ -88,7 +101,9 @@ final class InSyncReplicas {
         if (progress == null || follower.incarnation() < progress.incarnation) {
             return false;
         }
+        progress.withIdleFetches();
         if (follower.incarnation() > progress.incarnation) {
+            progress.idleFetchNanos = null;
             progress.incarnation = follower.incarnation();
             progress.endOffset = -1;
             progress.leaderEnd = Long.MAX_VALUE;
@@ -105,6 +120,25 @@ final class InSyncReplicas {
         progress.leaderEnd = leaderEnd;
         progress.askedNanos = nowNanos;
         return true;
+    }
+
+    /** See {@link Partition#markIdle}. */
+    boolean markIdle(Follower follower, long endOffset, LongSupplier lastFetchNanos) {
+        Progress progress = followers.get(follower.broker());
+        if (progress == null || progress.incarnation != follower.incarnation() || progress.endOffset != endOffset || progress.leaderEnd != endOffset
+                || !state.isr().contains(follower.broker())) {
+            return false;
+        }
+        progress.idleFetchNanos = lastFetchNanos;
+        return true;
+    }
+
+    /** Does nothing if a newer session has marked the follower as idle. */
+    void markActive(Follower follower, LongSupplier lastFetchNanos) {
+        Progress progress = followers.get(follower.broker());
+        if (progress != null && progress.idleFetchNanos == lastFetchNanos) {
+            progress.withIdleFetches().idleFetchNanos = null;
+        }
     }
 
     /**
@@ -134,7 +168,7 @@ final class InSyncReplicas {
     boolean isConfirmedSince(long nanos) {
         Set<Integer> rivals = rivals();
         return rivals.isEmpty() || rivals.stream().map(followers::get)
-                .anyMatch(progress -> progress != null && progress.endOffset >= 0 && progress.askedNanos - nanos >= 0);
+                .anyMatch(progress -> progress != null && progress.endOffset >= 0 && progress.withIdleFetches().askedNanos - nanos >= 0);
     }
 
     /** All other replicas that may count as in sync, or be elected without. */
@@ -163,7 +197,8 @@ final class InSyncReplicas {
         for (int replica : state.replicas()) {
             boolean isIn = state.isr().contains(replica);
             Progress progress = followers.get(replica);
-            boolean shallBeIn = progress == null || (isIn ? progress.endOffset >= leaderEnd || nowNanos - progress.caughtUpNanos <= maxLagNanos
+            boolean shallBeIn = progress == null || (isIn
+                    ? progress.endOffset >= leaderEnd || nowNanos - progress.withIdleFetches().caughtUpNanos <= maxLagNanos
                     : hasCaughtUp(progress, highWatermark) && progress.flushedEnd >= promisedEnd);
             changed |= isIn != shallBeIn;
             if (shallBeIn) {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.TimeoutException;
@@ -167,6 +168,15 @@ final class IsrCommit implements CommitProtocol {
             consumers.wake();
         }
         maybeProposeIsr();
+    }
+
+    /** See {@link Partition#markIdle}. */
+    boolean markIdle(Follower follower, long logEndOffset, LongSupplier lastFetchNanos) {
+        return commits.markIdle(follower, logEndOffset, lastFetchNanos);
+    }
+
+    void markActive(Follower follower, LongSupplier lastFetchNanos) {
+        commits.markActive(follower, lastFetchNanos);
     }
 
     @Override

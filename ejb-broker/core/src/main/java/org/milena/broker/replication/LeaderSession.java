@@ -2,8 +2,8 @@ package org.milena.broker.replication;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -34,7 +34,9 @@ final class LeaderSession {
     private final int first;
     private int id = NO_SESSION;
     private int epoch;
-    private Map<Key, FetchPartition> told = Map.of();
+    private final Map<Key, FetchPartition> told = new HashMap<>();
+    /** A subset of the keys of {@link #told}. */
+    private final Set<Key> forgotten = new LinkedHashSet<>();
 
     LeaderSession() {
         this(FIRST);
@@ -50,22 +52,43 @@ final class LeaderSession {
         return new LeaderSession(LAST);
     }
 
-    /** Adds to a request what of {@code wanted} the leader does not know. */
+    /** Whether the next request must name all partitions, because the leader has no session. */
+    boolean isFull() {
+        return epoch == first;
+    }
+
+    /** Removes a partition with the next request, unless that names it again. */
+    void forget(Key key) {
+        if (told.containsKey(key)) {
+            forgotten.add(key);
+        }
+    }
+
+    /** Whether any partition stays in the session. */
+    boolean hasPartitions() {
+        return told.size() > forgotten.size();
+    }
+
+    /** Adds to a request what of {@code wanted} the leader does not know. The session's other partitions stay as they are. */
     void write(FetchRequestData request, Map<Key, FetchPartition> wanted) {
         request.setSessionId(id).setSessionEpoch(epoch);
         Map<Uuid, FetchTopic> topics = new LinkedHashMap<>();
         wanted.forEach((key, partition) -> {
-            if (epoch == first || !partition.equals(told.get(key))) {
+            forgotten.remove(key);
+            if (!partition.equals(told.put(key, partition))) {
                 topics.computeIfAbsent(key.topicId, topic -> new FetchTopic().setTopicId(topic)).partitions().add(partition);
             }
         });
         request.setTopics(new ArrayList<>(topics.values()));
-        Set<Key> forgotten = new HashSet<>(epoch == first ? Set.of() : told.keySet());
-        forgotten.removeAll(wanted.keySet());
         Map<Uuid, List<Integer>> byTopic = new HashMap<>();
-        forgotten.forEach(key -> byTopic.computeIfAbsent(key.topicId, topic -> new ArrayList<>()).add(key.partition));
+        for (Key key : forgotten) {
+            told.remove(key);
+            byTopic.computeIfAbsent(key.topicId, topic -> new ArrayList<>()).add(key.partition);
+        }
+        if (!byTopic.isEmpty()) {
+            forgotten.clear();
+        }
         byTopic.forEach((topic, partitions) -> request.forgottenTopicsData().add(new ForgottenTopic().setTopicId(topic).setPartitions(partitions)));
-        told = wanted;
     }
 
     /** @return false when the leader does not know the session: the next request tells everything again */
@@ -74,8 +97,12 @@ final class LeaderSession {
             reset();
             return false;
         }
-        id = response.sessionId();
-        epoch = id == NO_SESSION ? first : epoch == Integer.MAX_VALUE ? 1 : epoch + 1;
+        if (response.sessionId() == NO_SESSION) {
+            reset();
+        } else {
+            id = response.sessionId();
+            epoch = epoch == Integer.MAX_VALUE ? 1 : epoch + 1;
+        }
         return true;
     }
 
@@ -83,6 +110,7 @@ final class LeaderSession {
     void reset() {
         id = NO_SESSION;
         epoch = first;
-        told = Map.of();
+        told.clear();
+        forgotten.clear();
     }
 }

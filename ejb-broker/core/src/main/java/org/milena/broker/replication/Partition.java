@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.ApiException;
@@ -200,6 +201,7 @@ public final class Partition implements ReadableReplica {
      * @return their lowest log start offset; fails within about a second after {@code timeoutMs}
      */
     CompletableFuture<Long> awaitDeleted(long logStartOffset, long timeoutMs) {
+        followers.wake();
         return protocol.awaitLowWatermark(logStartOffset, timeoutMs);
     }
 
@@ -241,6 +243,22 @@ public final class Partition implements ReadableReplica {
         protocol.updateFollower(follower, logStartOffset, logEndOffset);
     }
 
+    /**
+     * Lets every fetch of a follower's session count as a fetch of this partition from {@code logEndOffset}, until {@link #markActive}.
+     *
+     * @param lastFetchNanos returns the time of the session's latest request
+     * @return false, without any effect, unless the follower is in the ISR and has reported that offset
+     */
+    public boolean markIdle(Follower follower, long logEndOffset, LongSupplier lastFetchNanos) {
+        return protocol instanceof IsrCommit isr && isr.markIdle(follower, logEndOffset, lastFetchNanos);
+    }
+
+    public void markActive(Follower follower, LongSupplier lastFetchNanos) {
+        if (protocol instanceof IsrCommit isr) {
+            isr.markActive(follower, lastFetchNanos);
+        }
+    }
+
     /** Whether a follower with this log end offset is throttled: see {@link ReplicationQuota}. */
     public boolean holdsBack(long logEndOffset) {
         return logEndOffset < highWatermark() && quota.holdsBack(topicPartition);
@@ -264,6 +282,7 @@ public final class Partition implements ReadableReplica {
     /** Applies a newer state of the same leader epoch. */
     void update(PartitionImage state) {
         protocol.update(state);
+        followers.wake(); // an idle follower that has left the ISR must report its offset again
     }
 
     /** The in-sync followers that can serve a fetch from {@code offset}, the one with the least lag first. */

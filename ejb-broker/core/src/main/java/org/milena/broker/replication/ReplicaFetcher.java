@@ -2,13 +2,15 @@ package org.milena.broker.replication;
 
 import java.lang.System.Logger.Level;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
@@ -29,6 +31,9 @@ import org.milena.broker.time.Timer;
  * <p>One request may wait at the leader for long, where nobody writes. A partition that comes meanwhile doesn't wait for its answer, as writers may
  * wait for this broker: others ask for it, until the long one is over and takes it in.
  *
+ * <p>A partition stays in the session's requests without being looked at, until a response mentions it or {@value #REFRESH_MS} ms have passed. A request
+ * therefore costs time only for the partitions that change.
+ *
  * <p>Thread-safe. Nothing blocks: appends run on the threads of their directories.
  */
 final class ReplicaFetcher {
@@ -48,19 +53,25 @@ final class ReplicaFetcher {
     /** A leader that is gone or not ready is asked again after this time, until the metadata names another. */
     private static final int BACKOFF_MS = 100;
 
+    /** How often all partitions are looked at, to report a log start offset that retention has moved and to note that the leader responds. */
+    private static final int REFRESH_MS = 2_000;
     private static final System.Logger LOG = System.getLogger(ReplicaFetcher.class.getName());
 
     private static final class Followed {
         private final FollowedPartition partition;
+        private final LeaderSession.Key key;
         /** What the request under way asks for, if there is one. */
         private Position asked;
         private Line line;
         private long notBeforeNanos;
         /** The request under way has failed for this partition. */
         private boolean hasFailed;
+        /** The response to the request under way mentions this partition. */
+        private boolean hasNews;
 
         private Followed(FollowedPartition partition, long nowNanos) {
             this.partition = partition;
+            this.key = new LeaderSession.Key(partition.topicId(), partition.topicPartition().partition());
             this.notBeforeNanos = nowNanos;
         }
     }
@@ -68,6 +79,8 @@ final class ReplicaFetcher {
     /** Requests of which one is under way at a time. */
     private static final class Line {
         private final LeaderSession session;
+        /** The partitions that the present request has taken in, or that its response mentions. */
+        private Set<Followed> touched = new LinkedHashSet<>();
         private boolean underWay;
         /** Doesn't wait for long, because the other line has partitions to hand over. */
         private boolean isBrief;
@@ -90,6 +103,10 @@ final class ReplicaFetcher {
     /** For those that {@link #all} doesn't ask for yet: never in a session, as the next request is for others. */
     private final Line newcomers = new Line(LeaderSession.none());
     private final Map<TopicPartition, Followed> partitions = new LinkedHashMap<>();
+    private final Map<LeaderSession.Key, Followed> byKey = new HashMap<>();
+    /** The partitions that are in no line. */
+    private final Set<Followed> free = new LinkedHashSet<>();
+    private long refreshedNanos;
     /** {@link #next} comes by itself for those that rest. */
     private boolean willWake;
     private boolean closed;
@@ -101,11 +118,18 @@ final class ReplicaFetcher {
         this.peers = peers;
         this.timer = timer;
         this.clock = clock;
+        this.refreshedNanos = clock.nanoTime();
     }
 
     void add(FollowedPartition partition) {
         synchronized (this) {
-            partitions.put(partition.topicPartition(), new Followed(partition, clock.nanoTime()));
+            Followed followed = new Followed(partition, clock.nanoTime());
+            Followed replaced = partitions.put(partition.topicPartition(), followed);
+            if (replaced != null) {
+                drop(replaced);
+            }
+            byKey.put(followed.key, followed);
+            free.add(followed);
         }
         next();
     }
@@ -114,11 +138,20 @@ final class ReplicaFetcher {
         Followed known = partitions.get(partition.topicPartition());
         if (known != null && known.partition == partition) {
             partitions.remove(partition.topicPartition());
+            drop(known);
         }
+    }
+
+    private void drop(Followed followed) {
+        byKey.remove(followed.key);
+        free.remove(followed);
+        followed.line = null;
+        all.session.forget(followed.key);
     }
 
     synchronized void close() {
         closed = true;
+        partitions.values().forEach(this::drop);
         partitions.clear();
     }
 
@@ -129,8 +162,11 @@ final class ReplicaFetcher {
         Line line;
         synchronized (this) {
             line = !all.underWay ? all : newcomers.underWay || all.isBrief ? null : newcomers;
-            Map<LeaderSession.Key, FetchPartition> wanted = line == null || closed ? Map.of() : take(line);
-            if (wanted.isEmpty()) {
+            if (line == null || closed) {
+                return;
+            }
+            Map<LeaderSession.Key, FetchPartition> wanted = take(line);
+            if (wanted.isEmpty() && !line.session.hasPartitions()) {
                 return;
             }
             line.underWay = true;
@@ -149,22 +185,23 @@ final class ReplicaFetcher {
         boolean anyRests = false;
         line.awaitsCommit = false;
         Map<LeaderSession.Key, FetchPartition> wanted = new LinkedHashMap<>();
-        for (Followed followed : partitions.values()) {
-            if (followed.line != null) {
-                continue;
-            }
+        for (Iterator<Followed> each = free.iterator(); each.hasNext();) {
+            Followed followed = each.next();
             if (now - followed.notBeforeNanos < 0) {
                 anyRests = true;
+                line.session.forget(followed.key);
             } else {
+                each.remove();
+                line.touched.add(followed);
                 FollowedPartition partition = followed.partition;
                 Position position = partition.position();
                 followed.asked = position;
                 followed.line = line;
                 followed.hasFailed = false;
+                followed.hasNews = false;
                 line.awaitsCommit |= partition.awaitsCommit(now);
-                int index = partition.topicPartition().partition();
                 boolean waits = partition.lacksCommitted() && limits.quota().holdsBack(partition.topicPartition());
-                wanted.put(new LeaderSession.Key(partition.topicId(), index), new FetchPartition().setPartition(index)
+                wanted.put(followed.key, new FetchPartition().setPartition(followed.key.partition())
                         .setFetchOffset(position.offset()).setLastFetchedEpoch(position.lastEpoch()).setLogStartOffset(position.logStart())
                         .setCurrentLeaderEpoch(partition.leaderEpoch())
                         .setPartitionMaxBytes(waits ? 0 : Math.max(1, limits.partitionBytes()))); // 0 asks for no records
@@ -224,18 +261,16 @@ final class ReplicaFetcher {
     }
 
     private void take(Line line, FetchResponseData response) {
-        Map<Uuid, String> names = new HashMap<>();
-        synchronized (this) {
-            partitions.values().forEach(each -> names.put(each.partition.topicId(), each.partition.topicPartition().topic()));
-        }
         for (FetchResponseData.FetchableTopicResponse topic : response.responses()) {
             for (FetchResponseData.PartitionData data : topic.partitions()) {
                 Followed followed;
                 synchronized (this) {
-                    followed = partitions.get(new TopicPartition(names.getOrDefault(topic.topicId(), ""), data.partitionIndex()));
+                    followed = byKey.get(new LeaderSession.Key(topic.topicId(), data.partitionIndex()));
                     if (followed == null || followed.line != line) {
                         continue;
                     }
+                    followed.hasNews = true;
+                    line.touched.add(followed);
                     line.outstanding++;
                 }
                 start(line, followed, followed.asked, data);
@@ -290,15 +325,30 @@ final class ReplicaFetcher {
             }
             line.underWay = false;
             long now = clock.nanoTime();
-            for (Followed followed : partitions.values()) {
+            boolean freesAll = line.session.isFull();
+            if (line == all && (freesAll || now - refreshedNanos >= TimeUnit.MILLISECONDS.toNanos(REFRESH_MS))) {
+                freesAll = true;
+                refreshedNanos = now;
+                line.touched.addAll(partitions.values());
+            }
+            for (Followed followed : line.touched) {
                 if (followed.line == line) {
-                    followed.line = null;
-                    if (!followed.hasFailed) {
-                        followed.partition.heard(now);
-                    }
+                    finish(followed, freesAll, now);
                 }
             }
+            line.touched = new LinkedHashSet<>(); // clear would take as long as the set has ever been large
         }
         next();
+    }
+
+    /** Frees the partition if the next request may have to differ for it. */
+    private void finish(Followed followed, boolean mustFree, long nowNanos) {
+        if (!followed.hasFailed) {
+            followed.partition.heard(nowNanos);
+        }
+        if (mustFree || followed.hasFailed || followed.hasNews || !followed.partition.endsAtHighWatermark()) {
+            followed.line = null;
+            free.add(followed);
+        }
     }
 }

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.NotEnoughReplicasAfterAppendException;
@@ -135,6 +136,15 @@ final class ReplicatedCommits {
     synchronized List<Follower> wish(long logEnd) {
         return over != null ? null : replicas.wish(highWatermark, logEnd, TimeUnit.MILLISECONDS.toNanos(context.maxLagMs().getAsLong()),
                 context.clock().nanoTime());
+    }
+
+    /** See {@link Partition#markIdle}. */
+    synchronized boolean markIdle(Follower follower, long logEndOffset, LongSupplier lastFetchNanos) {
+        return replicas.markIdle(follower, logEndOffset, lastFetchNanos);
+    }
+
+    synchronized void markActive(Follower follower, LongSupplier lastFetchNanos) {
+        replicas.markActive(follower, lastFetchNanos);
     }
 
     /** See {@link InSyncReplicas#isConfirmedSince}. */

@@ -2,6 +2,7 @@ package org.milena.broker.handler.fetch;
 
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.milena.broker.handler.RequestContext;
 import org.milena.broker.replication.TopicMetrics;
@@ -21,6 +22,9 @@ final class FetchOperation {
     private final FetchWait wait;
     private final PartitionReads reads;
     private final FetchAnswer answer;
+    /** Null unless this is a follower's fetch in a session. */
+    private final FetchSession followerSession;
+    private final Function<List<FetchPartition>, FetchOperation> successor;
     /** Null as long as nothing had to be copied. */
     private DirectoryReads copies;
     private boolean finished;
@@ -37,9 +41,15 @@ final class FetchOperation {
         int first = session != null || wanted.size() < 2 ? 0 : new SplittableRandom(clock.nanoTime()).nextInt(wanted.size());
         this.reads = new PartitionReads(wanted, first, maxBytes, lookup, reader, wait);
         this.answer = new FetchAnswer(sessions, session, full, context, metrics, lookup.replicas()::metadata);
+        this.followerSession = reader.follows() ? session : null;
+        this.successor = followerSession == null ? null
+                : active -> new FetchOperation(context, request, lookup, metrics, clock, sessions, session, full, active, maxBytes, budget, reader);
     }
 
     void start() {
+        if (followerSession != null) {
+            followerSession.notifyOnChange(wait);
+        }
         read();
     }
 
@@ -66,7 +76,11 @@ final class FetchOperation {
             return;
         }
         reads.release();
-        if (wait.registered()) {
+        if (followerSession != null && followerSession.hasIdleChanged()) {
+            end();
+            request.setMaxWaitMs(wait.remainingMs());
+            successor.apply(followerSession.activateChanged()).start();
+        } else if (wait.registered()) {
             wait.endRead();
         } else {
             wait.register(reads.partitions());
@@ -84,6 +98,9 @@ final class FetchOperation {
 
     private void end() {
         finished = true;
+        if (followerSession != null) {
+            followerSession.notifyOnChange(null);
+        }
         if (copies != null) {
             copies.close();
         }

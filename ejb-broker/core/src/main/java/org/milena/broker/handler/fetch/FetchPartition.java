@@ -13,6 +13,8 @@ final class FetchPartition {
     record Key(Uuid topicId, String topic, int index) {
     }
 
+    private static final int QUIET_RESPONSES = 2;
+
     private final Key key;
     /** Of the topic id, since it was found once; null before. */
     private volatile String name;
@@ -26,6 +28,8 @@ final class FetchPartition {
     /** What the client was told last; -1 when nothing yet. */
     private long sentHighWatermark = -1;
     private long sentLogStart = -1;
+    /** Consecutive responses without news, up to {@value #QUIET_RESPONSES}. */
+    private int quietResponses;
 
     FetchPartition(Key key) {
         this.key = key;
@@ -93,6 +97,11 @@ final class FetchPartition {
                 || result.highWatermark() != sentHighWatermark || result.logStartOffset() != sentLogStart;
         sentHighWatermark = result.failed() || result.diverging() != null ? -1 : result.highWatermark(); // else the client ignores it
         sentLogStart = result.failed() ? -1 : result.logStartOffset();
+        quietResponses = tell ? 0 : Math.min(quietResponses + 1, QUIET_RESPONSES);
         return tell;
+    }
+
+    boolean isQuiet() {
+        return quietResponses == QUIET_RESPONSES;
     }
 }

@@ -6,6 +6,9 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.milena.broker.replication.Follower;
+import org.milena.broker.replication.Partition;
+import org.milena.broker.time.BrokerClock;
 
 /**
  * An incremental fetch session (KIP-227): the partitions a client fetches and what it was told of them, so that requests and
@@ -16,7 +19,11 @@ final class FetchSession {
     private final int id;
     private final Owner owner;
     private final boolean usesTopicIds;
+    /** All but the idle ones, which only a follower's session has. */
     private final Map<FetchPartition.Key, FetchPartition> partitions;
+    private final IdlePartitions idle;
+    private final BrokerClock clock;
+    private boolean closed;
     private int nextEpoch = 1;
     private final long createdMs;
     private long lastUsedMs;
@@ -25,13 +32,15 @@ final class FetchSession {
     record Owner(KafkaPrincipal principal, int broker) {
     }
 
-    FetchSession(int id, Owner owner, boolean usesTopicIds, Map<FetchPartition.Key, FetchPartition> partitions, long nowMs) {
+    FetchSession(int id, Owner owner, boolean usesTopicIds, Map<FetchPartition.Key, FetchPartition> partitions, BrokerClock clock) {
         this.id = id;
         this.owner = owner;
         this.usesTopicIds = usesTopicIds;
         this.partitions = partitions;
-        this.createdMs = nowMs;
-        this.lastUsedMs = nowMs;
+        this.idle = new IdlePartitions(partition -> partitions.put(partition.key(), partition));
+        this.clock = clock;
+        this.createdMs = clock.monotonicMillis();
+        this.lastUsedMs = createdMs;
     }
 
     boolean belongsTo(KafkaPrincipal principal, int broker) {
@@ -51,7 +60,7 @@ final class FetchSession {
     }
 
     synchronized int size() {
-        return partitions.size();
+        return partitions.size() + idle.size();
     }
 
     synchronized long lastUsedMs() {
@@ -68,19 +77,63 @@ final class FetchSession {
         return true;
     }
 
-    /** Applies an incremental request and returns all partitions, in the order in which they shall be served. */
+    /** Applies an incremental request and returns the active partitions in the order of service; at least one, if the session has any. */
     synchronized List<FetchPartition> update(FetchRequestData request) {
         for (FetchRequestData.FetchTopic topic : request.topics()) {
             for (FetchRequestData.FetchPartition p : topic.partitions()) {
-                partitions.computeIfAbsent(new FetchPartition.Key(topic.topicId(), topic.topic(), p.partition()), FetchPartition::new).update(p);
+                FetchPartition.Key key = new FetchPartition.Key(topic.topicId(), topic.topic(), p.partition());
+                idle.activate(key);
+                partitions.computeIfAbsent(key, FetchPartition::new).update(p);
             }
         }
         for (FetchRequestData.ForgottenTopic topic : request.forgottenTopicsData()) {
             for (int index : topic.partitions()) {
-                partitions.remove(new FetchPartition.Key(topic.topicId(), topic.topic(), index));
+                FetchPartition.Key key = new FetchPartition.Key(topic.topicId(), topic.topic(), index);
+                idle.activate(key);
+                partitions.remove(key);
             }
         }
+        idle.fetched(clock.nanoTime());
+        if (partitions.isEmpty() && idle.size() > 0) {
+            idle.activateOldest();
+        }
         return new ArrayList<>(partitions.values());
+    }
+
+    /** Lets further fetches skip a partition for which a follower has had no news twice in a row. One partition always stays active. */
+    synchronized void maybeIdle(FetchPartition wanted, Partition partition, Follower follower, PartitionResult last) {
+        if (!closed && wanted.isQuiet() && partitions.size() > 1 && partitions.get(wanted.key()) == wanted
+                && idle.add(wanted, partition, follower, last)) {
+            partitions.remove(wanted.key());
+        }
+    }
+
+    /** See {@link IdlePartitions#notifyOnChange}. */
+    void notifyOnChange(FetchWait wait) {
+        idle.notifyOnChange(wait);
+    }
+
+    boolean hasIdleChanged() {
+        return idle.anyChanged();
+    }
+
+    /** Returns the active partitions, including the idle ones that have changed. */
+    synchronized List<FetchPartition> activateChanged() {
+        idle.activateChanged();
+        return new ArrayList<>(partitions.values());
+    }
+
+    /** The id of the follower that owns the session, or -1. */
+    int broker() {
+        return owner.broker();
+    }
+
+    /** Unregisters from the idle partitions. */
+    synchronized void close() {
+        closed = true;
+        while (idle.size() > 0) {
+            idle.activateOldest();
+        }
     }
 
     /**

@@ -31,7 +31,10 @@ final class FetchSessionCache {
     }
 
     synchronized void close(int id) {
-        sessions.remove(id);
+        FetchSession session = sessions.remove(id);
+        if (session != null) {
+            session.close();
+        }
     }
 
     synchronized int size() {
@@ -41,6 +44,9 @@ final class FetchSessionCache {
     /** @return empty when the cache is full of sessions in use */
     synchronized Optional<FetchSession> create(FetchSession.Owner owner, FetchRequestData request, boolean usesTopicIds) {
         Map<FetchPartition.Key, FetchPartition> partitions = FetchSession.partitionsOf(request);
+        if (owner.broker() >= 0) { // a follower has one session, and does not close it after a failure
+            sessions.values().stream().filter(old -> old.broker() == owner.broker()).map(FetchSession::id).toList().forEach(this::close);
+        }
         if (slots <= 0 || sessions.size() >= slots && !evict(partitions.size())) {
             return Optional.empty();
         }
@@ -48,7 +54,7 @@ final class FetchSessionCache {
         do {
             id = ThreadLocalRandom.current().nextInt(1, Integer.MAX_VALUE);
         } while (sessions.containsKey(id));
-        FetchSession session = new FetchSession(id, owner, usesTopicIds, partitions, clock.monotonicMillis());
+        FetchSession session = new FetchSession(id, owner, usesTopicIds, partitions, clock);
         sessions.put(id, session);
         return Optional.of(session);
     }
@@ -59,7 +65,7 @@ final class FetchSessionCache {
         Optional<FetchSession> goes = oldest.lastUsedMs() < then ? Optional.of(oldest)
                 : sessions.values().stream().filter(s -> s.createdMs() < then).min(Comparator.comparingInt(FetchSession::size))
                         .filter(smallest -> smallest.size() < partitions);
-        goes.ifPresent(session -> sessions.remove(session.id()));
+        goes.ifPresent(session -> close(session.id()));
         return goes.isPresent();
     }
 }

@@ -84,6 +84,10 @@ final class FetchWait implements ReadableReplica.Waiter {
         return expired;
     }
 
+    int remainingMs() {
+        return (int) Math.max(0, TimeUnit.NANOSECONDS.toMillis(deadlineNanos - clock.nanoTime()));
+    }
+
     void expire() {
         expired = true;
     }

@@ -41,6 +41,11 @@ final class PartitionReader {
         return new PartitionReader(false, follower);
     }
 
+    /** Null for a consumer. */
+    Follower follower() {
+        return follower;
+    }
+
     boolean follows() {
         return follower != null;
     }

@@ -25,6 +25,8 @@ final class StateChanges {
     private final AdminContext context;
     private final Failover failover;
     private final Map<Uuid, TopicImage> topics = new HashMap<>();
+    /** Parsing a topic's configs for each of its partitions would dominate a failover. */
+    private final Map<Uuid, Integer> minInSync = new HashMap<>();
     private final List<PartitionUpdate> updates = new ArrayList<>();
     private final Level level;
     private final ChangeReason reason;
@@ -77,7 +79,8 @@ final class StateChanges {
     }
 
     int minInSync(TopicImage topic) {
-        return LogConfigs.of(context.config().get(), topic.configs(), topic.configsHeld()).minInsyncReplicas();
+        return minInSync.computeIfAbsent(topic.id(),
+                id -> LogConfigs.of(context.config().get(), topic.configs(), topic.configsHeld()).minInsyncReplicas());
     }
 
     private static List<Integer> eligible(List<Integer> replicas, List<Integer> isr, List<Integer> trusted, int minInSync) {

@@ -1,12 +1,16 @@
 package org.milena.broker.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableReplicaAssignment;
@@ -21,7 +25,7 @@ import org.milena.broker.replication.Partition;
 /** Followers of partitions to which nobody writes ask rarely, and no other partition waits for their requests. */
 class IdleFollowersTest {
 
-    private final SimCluster cluster = new SimCluster(new Random(1), 3);
+    private final SimCluster cluster = new SimCluster(new Random(1), 3, Map.of("replica.lag.time.max.ms", "2000"));
 
     private void create(String name, Integer... replicas) {
         CreateTopicsRequestData request = new CreateTopicsRequestData().setTimeoutMs(10_000);
@@ -67,5 +71,62 @@ class IdleFollowersTest {
             cluster.world.advance(100); // An idle request waits for 500.
             assertThat(sent).as("the record in " + topic).isCompleted();
         }
+    }
+
+    /** Creates 20 partitions that broker 1 leads, and lets them become idle. */
+    private void createIdlePartitions() {
+        cluster.world.advance(2_000);
+        for (int i = 0; i < 20; i++) {
+            create("idle-" + i, 1, 2, 3);
+        }
+        cluster.world.advance(8_000);
+    }
+
+    private CompletableFuture<Void> append(String topic) {
+        CompletableFuture<Void> sent = new CompletableFuture<>();
+        cluster.node(1).replicas.led(topic, 0).append(MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(new byte[1])).buffer(),
+                AppendOrigin.CLIENT, -1, error -> sent.complete(error == null ? null : fail(error)));
+        return sent;
+    }
+
+    @Test
+    void aWriteToAnIdlePartitionIsReplicatedAtOnceAndKeepsTheIsr() {
+        createIdlePartitions();
+        long version = cluster.node(1).image().topic("idle-7").partitions().get(0).version();
+        for (int i = 0; i < 10; i++) {
+            cluster.world.advance(3_000 + 437 * i);
+            CompletableFuture<Void> sent = append("idle-7");
+            cluster.node(1).replicas.led("idle-7", 0).reviewFollowers();
+            cluster.world.advance(50);
+            assertThat(sent).isCompleted();
+        }
+        assertThat(cluster.node(1).image().topic("idle-7").partitions().get(0).version()).as("the ISR never changed").isEqualTo(version);
+    }
+
+    @Test
+    void idlePartitionsKeepTheirLeaseOnlyWhileFollowersFetch() {
+        createIdlePartitions();
+        List<Partition> led = IntStream.range(0, 20).mapToObj(i -> cluster.node(1).replicas.led("idle-" + i, 0)).toList();
+        cluster.nodes.forEach(node -> node.cutFromStore(true));
+        for (int i = 0; i < 100; i++) {
+            cluster.world.advance(200);
+            assertThat(led).allMatch(Partition::isLeading);
+        }
+        cluster.isolate(1);
+        cluster.world.advance(Membership.SESSION_MS + 1_000);
+
+        assertThat(led).noneMatch(Partition::isLeading);
+    }
+
+    @Test
+    void followersOfIdlePartitionsLearnOfRetention() {
+        createIdlePartitions();
+        append("idle-3");
+        cluster.world.advance(3_000);
+        TopicPartition partition = new TopicPartition("idle-3", 0);
+        cluster.node(1).log(partition).advanceLogStart(1);
+        cluster.world.advance(7_000);
+
+        assertThat(cluster.nodes).allSatisfy(node -> assertThat(node.log(partition).logStartOffset()).isEqualTo(1));
     }
 }

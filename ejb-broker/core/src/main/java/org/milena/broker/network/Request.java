@@ -105,7 +105,7 @@ final class Request implements RequestContext {
 
     @Override
     public void waited(long nanos) {
-        wishedNanos = nanos;
+        wishedNanos += nanos;
     }
 
     int requestBytes() {

@@ -79,7 +79,7 @@ final class FetchOperation {
         if (followerSession != null && followerSession.hasIdleChanged()) {
             end();
             request.setMaxWaitMs(wait.remainingMs());
-            successor.apply(followerSession.activateChanged()).start();
+            context.executor().execute(() -> successor.apply(followerSession.activateChanged()).start()); // the loop's other tasks go first
         } else if (wait.registered()) {
             wait.endRead();
         } else {

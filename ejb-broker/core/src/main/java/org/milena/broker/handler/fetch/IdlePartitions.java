@@ -71,12 +71,13 @@ final class IdlePartitions {
 
     /** Returns false if the follower is not up to date. The last result must have been sent, or be in the response that is being built. */
     boolean add(FetchPartition wanted, Partition partition, Follower follower, PartitionResult last) {
+        Idle entry = new Idle(wanted, partition, follower);
+        partition.addFollower(entry);
         if (!partition.markIdle(follower, wanted.fetchOffset(), lastFetch)) {
+            partition.removeFollower(entry);
             return false;
         }
-        Idle entry = new Idle(wanted, partition, follower);
         idle.put(wanted.key(), entry);
-        partition.addFollower(entry);
         // A change before the registration has notified no waiter.
         if (!partition.online() || partition.log().logEndOffset() != wanted.fetchOffset()
                 || partition.log().logStartOffset() != last.logStartOffset()) {

@@ -197,9 +197,8 @@ final class InSyncReplicas {
         for (int replica : state.replicas()) {
             boolean isIn = state.isr().contains(replica);
             Progress progress = followers.get(replica);
-            boolean shallBeIn = progress == null || (isIn
-                    ? progress.endOffset >= leaderEnd || nowNanos - progress.withIdleFetches().caughtUpNanos <= maxLagNanos
-                    : hasCaughtUp(progress, highWatermark) && progress.flushedEnd >= promisedEnd);
+            boolean shallBeIn = progress == null || keepsUp(progress, leaderEnd, maxLagNanos, nowNanos)
+                    && (isIn || hasCaughtUp(progress, highWatermark) && progress.flushedEnd >= promisedEnd);
             changed |= isIn != shallBeIn;
             if (shallBeIn) {
                 wish.add(new Follower(replica, progress == null ? 0 : progress.incarnation));
@@ -211,6 +210,11 @@ final class InSyncReplicas {
         asked = new HashSet<>();
         wish.forEach(follower -> asked.add(follower.broker()));
         return wish;
+    }
+
+    /** Also required for joining: a follower that is at a stalled high watermark would otherwise join and leave the ISR without end. */
+    private static boolean keepsUp(Progress progress, long leaderEnd, long maxLagNanos, long nowNanos) {
+        return progress.endOffset >= leaderEnd || nowNanos - progress.withIdleFetches().caughtUpNanos <= maxLagNanos;
     }
 
     private boolean hasCaughtUp(Progress progress, long highWatermark) {

@@ -46,6 +46,17 @@ class InSyncReplicasTest {
     }
 
     @Test
+    void aLaggingFollowerAtAStalledHighWatermarkDoesNotRejoin() {
+        reported(2, 20);
+        replicas.update(state(2, 1), 0);
+
+        assertThat(replicas.wish(20, 100, LAG, 2 * LAG)).as("it would be removed again at once").isNull();
+
+        replicas.reported(new Follower(2, 7), 100, 100, 2 * LAG);
+        assertThat(replicas.wish(20, 100, LAG, 2 * LAG)).extracting(Follower::broker).containsExactly(1, 2);
+    }
+
+    @Test
     void operatorsAreToldHowFarEachFollowerIsBehind() {
         assertThat(replicas.lags(20)).isEqualTo(Map.of(2, -1L, 3, -1L));
         replicas.update(state(2, 1, 2), 0);

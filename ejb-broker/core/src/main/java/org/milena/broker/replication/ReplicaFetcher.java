@@ -31,8 +31,8 @@ import org.milena.broker.time.Timer;
  * <p>One request may wait at the leader for long, where nobody writes. A partition that comes meanwhile doesn't wait for its answer, as writers may
  * wait for this broker: others ask for it, until the long one is over and takes it in.
  *
- * <p>A partition stays in the session's requests without being looked at, until a response mentions it or {@value #REFRESH_MS} ms have passed. A request
- * therefore costs time only for the partitions that change.
+ * <p>A partition stays in the session's requests without being looked at, until a response mentions it or {@value #REFRESH_MS} ms have passed. A
+ * request therefore costs time only for the partitions that change.
  *
  * <p>Thread-safe. Nothing blocks: appends run on the threads of their directories.
  */

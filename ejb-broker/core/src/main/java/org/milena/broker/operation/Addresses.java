@@ -72,6 +72,11 @@ final class Addresses implements Node {
         return image().topic(OffsetsTopic.NAME) != null && features.olderBrokers().isEmpty();
     }
 
+    /** These addresses for a request that affects all topics of a group, but is not sent to its coordinator. */
+    Node affectingGroup(Caller caller, String group) {
+        return new TopicLimitGuard(this, here, limits(caller), List.of(Resource.group(group)), mayHaveShareGroups());
+    }
+
     /** Which names the caller may see. */
     NameLimits limits(Caller caller) {
         return limits.apply(caller);

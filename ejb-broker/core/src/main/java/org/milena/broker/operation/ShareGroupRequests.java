@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.protocol.Errors;
@@ -21,12 +22,14 @@ import org.milena.broker.config.ShareKeys;
 final class ShareGroupRequests implements ShareGroupOperations {
 
     private final Addresses addresses;
+    private final Coordinators coordinators;
     private final GroupRequests groups;
     private final GroupOffsets offsets;
     private final ShareStatistics statistics;
 
     ShareGroupRequests(Addresses addresses, Coordinators coordinators, GroupRequests groups, ShareStatistics statistics) {
         this.addresses = addresses;
+        this.coordinators = coordinators;
         this.groups = groups;
         this.offsets = new GroupOffsets(addresses, coordinators);
         this.statistics = statistics;
@@ -77,12 +80,21 @@ final class ShareGroupRequests implements ShareGroupOperations {
     @Override
     public CompletionStage<Void> alterSettings(Caller caller, String group, Map<String, String> changes) {
         return Failures.told("The configs of group " + group + " can't be altered",
-                () -> SettingRequests.alter(addresses, caller, ConfigResource.Type.GROUP, group, changes));
+                () -> guarded(caller, group, changes, node -> SettingRequests.alter(node, caller, ConfigResource.Type.GROUP, group, changes)));
     }
 
     @Override
     public CompletionStage<Void> validateSettings(Caller caller, String group, Map<String, String> changes) {
         return Failures.told("The configs of group " + group + " can't be altered",
-                () -> SettingRequests.validate(addresses, caller, ConfigResource.Type.GROUP, group, changes));
+                () -> guarded(caller, group, changes, node -> SettingRequests.validate(node, caller, ConfigResource.Type.GROUP, group, changes)));
+    }
+
+    /** A dead-letter topic receives records of all the group's topics, so a user with topic limits could read forbidden records there. */
+    private CompletableFuture<Void> guarded(Caller caller, String group, Map<String, String> changes,
+                                            Function<Node, CompletableFuture<Void>> request) {
+        if (changes.get(DEAD_LETTER_TOPIC) == null || addresses.limits(caller) == NameLimits.NONE) {
+            return request.apply(addresses);
+        }
+        return coordinators.ask(any -> request.apply(addresses.affectingGroup(caller, group)));
     }
 }

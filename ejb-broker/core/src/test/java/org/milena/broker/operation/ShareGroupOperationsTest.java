@@ -214,8 +214,11 @@ class ShareGroupOperationsTest {
         assertThat(get(groups.progress(LIMITED, group))).extracting(Progress::topic).containsExactly("own.jobs");
         assertFails(groups.delete(LIMITED, group), "TOPIC_AUTHORIZATION_FAILED");
         assertFails(shares.alterSettings(VIEWER, group, Map.of("share.delivery.count.limit", "3")), "CLUSTER_AUTHORIZATION_FAILED");
+        assertFails(shares.alterSettings(LIMITED, group, Map.of(DEAD_LETTER_TOPIC, "own.failed")), "TOPIC_AUTHORIZATION_FAILED");
+        get(groups.forgetOffsets(ANNA, group, "foreign"));
         assertFails(shares.alterSettings(LIMITED, group, Map.of(DEAD_LETTER_TOPIC, "foreign")), "TOPIC_AUTHORIZATION_FAILED");
         get(shares.alterSettings(LIMITED, group, Map.of(DEAD_LETTER_TOPIC, "own.failed")));
+        get(shares.alterSettings(LIMITED, "주문.later", Map.of(DEAD_LETTER_TOPIC, "own.failed")));
         get(shares.alterSettings(ANNA, "hidden", Map.of(DEAD_LETTER_TOPIC, "own.jobs")));
         assertThat(get(shares.deadLetterTopics(LIMITED))).containsExactly("own.failed");
     }

@@ -39,12 +39,11 @@ final class AvroDecoder implements SchemaReader.Decoder {
         Object reader = generated ? avro.create("org.apache.avro.specific.SpecificDatumReader", type)
                 : avro.create("org.apache.avro.generic.GenericDatumReader");
         avro.call(reader, "setSchema", schema);
+        AvroLengths lengths = new AvroLengths(avro, schema);
         return payload -> {
+            lengths.check(payload);
             Object decoder = avro.call(decoders, "binaryDecoder", payload.array(), payload.position(), payload.remaining(), null);
             Object value = avro.call(reader, "read", null, decoder);
-            if (!(Boolean) avro.call(decoder, "isEnd")) {
-                throw new IllegalArgumentException("The data is longer than its Avro schema allows");
-            }
             return checked(value instanceof CharSequence text ? text.toString() : value);
         };
     }

@@ -5,6 +5,7 @@ import org.apache.kafka.common.message.DeleteShareGroupOffsetsRequestData.Delete
 import org.apache.kafka.common.message.DeleteShareGroupOffsetsResponseData;
 import org.apache.kafka.common.message.DeleteShareGroupOffsetsResponseData.DeleteShareGroupOffsetsResponseTopic;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 import org.milena.broker.authorizer.Operation;
 import org.milena.broker.authorizer.Resource;
@@ -44,9 +45,12 @@ final class DeleteShareGroupOffsetsHandler implements RequestHandler<DeleteShare
 
     private static void authorize(DeleteShareGroupOffsetsRequestData request, AccessCheck<DeleteShareGroupOffsetsResponseData> check) {
         check.require(Operation.DELETE, Resource.group(request.groupId()));
-        check.retainTopics(Operation.ALTER_OFFSETS, request.topics(), DeleteShareGroupOffsetsRequestTopic::topicName, (response, topic, denial) ->
+        check.retainTopics(Operation.ALTER_OFFSETS, request.topics(), DeleteShareGroupOffsetsRequestTopic::topicName, (response, topic, denial) -> {
+            if (response.errorCode() == Errors.NONE.code()) { // as in Kafka, an error of the group stands alone
                 response.responses().add(new DeleteShareGroupOffsetsResponseTopic().setTopicName(topic.topicName())
-                        .setErrorCode(denial.error().code()).setErrorMessage(denial.reason())));
+                        .setErrorCode(denial.error().code()).setErrorMessage(denial.reason()));
+            }
+        });
     }
 
     private static void changes(DeleteShareGroupOffsetsRequestData request, Changes changes) {

@@ -49,12 +49,17 @@ public final class AclWarnings {
             return warning("warning.host");
         } else if (!everyName && name.contains(Acl.WILDCARD)) {
             return warning("warning.wildcard");
-        } else if (!everyName && acl.resourceType() == ResourceType.TOPIC && !name.matches("[a-zA-Z0-9._-]{1,249}")) {
+        } else if (!everyName && acl.resourceType() == ResourceType.TOPIC && !namesSubject(acl) && !name.matches("[a-zA-Z0-9._-]{1,249}")) {
             return warning("warning.topic");
         } else if (!NEEDED.getOrDefault(acl.resourceType(), Set.of()).contains(acl.operation())) {
             return warning("warning.operation", acl.operation(), acl.resourceType());
         }
         return Optional.empty();
+    }
+
+    /** Whether the ACL is on subjects of the schema registry, which are named as topics with a prefix. */
+    public static boolean namesSubject(Acl acl) {
+        return acl.resourceType() == ResourceType.TOPIC && acl.resourceName().startsWith("subject:");
     }
 
     private static Optional<String> warning(String key, Object... values) {

@@ -40,7 +40,8 @@ public class AclHints {
 
     private boolean matchesNoTopic(Acl acl) {
         String name = acl.resourceName();
-        if (acl.resourceType() != Acl.ResourceType.TOPIC || name.equals(Acl.WILDCARD) || name.startsWith(INTERNAL_PREFIX)) {
+        if (acl.resourceType() != Acl.ResourceType.TOPIC || name.equals(Acl.WILDCARD) || name.startsWith(INTERNAL_PREFIX)
+                || AclWarnings.namesSubject(acl)) {
             return false;
         }
         try {

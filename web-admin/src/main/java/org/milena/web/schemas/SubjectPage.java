@@ -50,8 +50,14 @@ public class SubjectPage {
         Registry registry = service.registry();
         RegistryView view = registry.view(me.caller());
         String subject = getName();
-        versions = view.versions(subject, true).stream().sorted(Comparator.comparing(SchemaVersion::version).reversed()).toList();
         Integer number = SchemaParameters.version("version");
+        if (number != null && !view.may(Right.READ, subject)) { // the version alone is readable if a readable one refers to it
+            shown = view.version(subject, number, true);
+            versions = List.of(shown);
+            text = SchemaTexts.visible(registry, shown.schema());
+            return;
+        }
+        versions = view.versions(subject, true).stream().sorted(Comparator.comparing(SchemaVersion::version).reversed()).toList();
         shown = number == null ? latest(versions) : view.version(subject, number, true);
         referrers = shown.deleted() ? List.of() : view.referencedBy(subject, shown.version());
         Integer compared = SchemaParameters.version("compare");
@@ -106,6 +112,7 @@ public class SubjectPage {
         return comparison;
     }
 
+    /** Null if the user may read only the version that is shown. */
     public CompatibilityLevel getLevel() {
         return level;
     }

@@ -24,7 +24,8 @@ public record RegisteredSchema(int id, ParsedSchema parsed) {
     public byte[] encode(String json, String messageName) throws InvalidPayloadException {
         String problem = JsonText.problem(json);
         if (problem != null) {
-            throw new InvalidPayloadException(problem);
+            throw new InvalidPayloadException("it is not valid JSON: " + problem
+                    + (json.isBlank() || "{[\"".indexOf(json.strip().charAt(0)) >= 0 ? "" : ". Put a string in double quotes"));
         }
         if (messageName != null && !parsed.messageNames().contains(messageName)) {
             throw new InvalidPayloadException("the schema has no Protobuf message " + messageName

@@ -46,13 +46,24 @@ final class AvroLogicalTypes {
     /** Converts the value of an int or a long. A time that is more precise than its type is refused, not rounded. */
     static long integer(Schema schema, JsonNode value, String path) throws InvalidPayloadException {
         boolean isInt = schema.getType() == Schema.Type.INT;
-        String expected = (isInt ? "an int" : "a long") + (name(schema).isEmpty() ? "" : " (" + name(schema) + ")");
+        String expected = (isInt ? "an int" : "a long") + (name(schema).isEmpty() ? "" : " (" + name(schema) + ")") + textForm(name(schema));
         try {
             long number = value.isNumber() ? value.decimalValue().longValueExact() : parse(name(schema), JsonTrees.text(value, path, expected));
             return isInt ? Math.toIntExact(number) : number;
         } catch (DateTimeException | ArithmeticException e) {
             throw JsonTrees.mismatch(value, path, expected);
         }
+    }
+
+    private static String textForm(String logicalType) {
+        return switch (logicalType) {
+            case "date" -> " or a date such as \"2030-01-31\"";
+            case "time-millis" -> " or a time such as \"12:00:00.000\"";
+            case "time-micros" -> " or a time such as \"12:00:00.000000\"";
+            case "timestamp-millis" -> " or a time such as \"2030-01-31T12:00:00.000Z\"";
+            case "timestamp-micros" -> " or a time such as \"2030-01-31T12:00:00.000000Z\"";
+            default -> "";
+        };
     }
 
     private static long parse(String logicalType, String text) {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.apache.avro.NameValidator;
 import org.apache.avro.Schema;
 
@@ -19,6 +20,9 @@ final class AvroSchema implements ParsedSchema {
 
     /** Named types can nest without brackets. A record in an optional array takes three levels. */
     private static final int MAX_TYPE_DEPTH = 3 * SchemaLimits.MAX_DEPTH;
+    /** Avro's error for an undefined top-level type names this placeholder instead of the type. */
+    private static final String UNRESOLVED = "org.apache.avro.compiler.UnresolvedSchema";
+    private static final Pattern OTHER_FORMAT = Pattern.compile("\"proto[23]\"|\"\\$schema\"|\"type\" ?: ?\"object\"");
 
     private final Schema schema;
     private final List<Schema> referenced;
@@ -48,8 +52,23 @@ final class AvroSchema implements ParsedSchema {
             }
             return new AvroSchema(schema, referenced);
         } catch (RuntimeException e) { // Avro reports some mistakes, such as an undefined top-level name, as a NullPointerException
-            String reason = e.getCause() instanceof JsonProcessingException json ? JsonTrees.describe(json) : e.getMessage();
-            throw new InvalidSchemaException("Invalid Avro schema: " + SchemaLimits.shorten(reason), e);
+            String hint = OTHER_FORMAT.matcher(text).find() ? ". If this is Protobuf or JSON Schema, specify that format; the default is Avro" : "";
+            throw new InvalidSchemaException("Invalid Avro schema: " + SchemaLimits.shorten(reason(e, text)) + hint, e);
+        }
+    }
+
+    private static String reason(RuntimeException failure, String text) {
+        if (failure.getCause() instanceof JsonProcessingException json) {
+            return JsonTrees.describe(json);
+        }
+        if (!String.valueOf(failure.getMessage()).contains(UNRESOLVED)) {
+            return failure.getMessage();
+        }
+        try {
+            JsonNode root = JsonTrees.read(text);
+            return "Undefined schema: " + (root.isObject() ? root.path("type") : root).asText();
+        } catch (InvalidPayloadException e) {
+            return failure.getMessage();
         }
     }
 

@@ -55,6 +55,13 @@ class AvroSchemaTest {
     }
 
     @Test
+    void errorsNameAnUndefinedTypeAndPointOutAnotherFormat() {
+        assertThatThrownBy(() -> avro("'shop.Address'")).hasMessage("Invalid Avro schema: Undefined schema: shop.Address");
+        assertThatThrownBy(() -> avro("{'type':'object'}")).hasMessageContaining("Undefined schema: object. If this is Protobuf or JSON Schema");
+        assertThatThrownBy(() -> avro("syntax = 'proto3';")).hasMessageEndingWith("the default is Avro");
+    }
+
+    @Test
     void twoVersionsOfAReferenceAreAcceptedOnlyInStoredSchemas() throws Exception {
         Dependency later = new Dependency(ADDRESS.name(), ADDRESS.text().replace("city", "town"));
         String text = record("{'name':'to','type':'shop.Address'}");
@@ -128,6 +135,7 @@ class AvroSchemaTest {
             'int'                                                             | {}               | f: the field is missing
             'int'                                                             | {'f':1,'g':2}    | g: Order has no such field
             'float'                                                           | {'f':1e50}       | f: expected a float
+            {'type':'long','logicalType':'timestamp-millis'}                  | {'f':'12:00'}    | such as "2030-01-31T12:00:00.000Z"
             'long'                                                            | {'f':1e999999}   | out of range
             {'type':'bytes','logicalType':'decimal','precision':4,'scale':1}  | {'f':1.25}       | precision 4 and scale 1
             {'type':'array','items':{'type':'enum','name':'E','symbols':['A']}} | {'f':['A','B']} | f[1]: expected one of [A]

@@ -65,11 +65,16 @@ public final class ConfigValidation {
         }
         int value = Integer.parseInt(text.trim());
         if (value < broker.intValue(minimum)) {
-            throw new InvalidConfigurationException(key + " must be greater than or equal to " + minimum);
+            throw new InvalidConfigurationException(key + " must be greater than or equal to " + minimum + valueOf(minimum, broker));
         }
         if (value > broker.intValue(maximum)) {
-            throw new InvalidConfigurationException(key + " must be less than or equal to " + maximum);
+            throw new InvalidConfigurationException(key + " must be less than or equal to " + maximum + valueOf(maximum, broker));
         }
+    }
+
+    /** The messages for consumer groups stay exactly Kafka's. */
+    private static String valueOf(String limit, BrokerConfig broker) {
+        return limit.startsWith("group.share.") ? ", which is " + broker.intValue(limit) : "";
     }
 
     /**

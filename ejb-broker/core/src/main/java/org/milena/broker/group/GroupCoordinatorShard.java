@@ -83,9 +83,9 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
         this.fetches = new OffsetFetches(context, offsets);
         this.classic = new ClassicGroups(context, uniqueIds);
         this.consumer = consumers.create(context, classic);
-        this.shareGroups = new ShareGroups(context);
         this.shareStates = new ShareStates(context.clock(), context.timer(), id -> isShareGroup(context.groups().get(id)), sealed::checkGrowth);
         this.shareOffsets = new ShareOffsets(context, shareStates);
+        this.shareGroups = new ShareGroups(context, shareOffsets);
     }
 
     // ---- durable state

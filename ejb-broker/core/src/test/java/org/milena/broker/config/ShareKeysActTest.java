@@ -12,9 +12,11 @@ import java.util.Map;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
+import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.config.ConfigResource.Type;
@@ -98,7 +100,7 @@ class ShareKeysActTest {
             assertThatThrownBy(() -> ConfigValidation.group(Map.of("share." + key, String.valueOf(bound + step)), wide))
                     .isInstanceOf(InvalidConfigurationException.class);
             assertThatThrownBy(() -> ConfigValidation.group(Map.of("share." + key, String.valueOf(bound)), BrokerConfig.of(Map.of())))
-                    .hasMessageEndingWith((step < 0 ? "group.share.min." : "group.share.max.") + key);
+                    .hasMessageMatching(".* group.share." + (step < 0 ? "min." : "max.") + key + ", which is \\d+");
         });
         assertThatThrownBy(() -> BrokerConfig.of(Map.of("group.share." + key, String.valueOf(max)))).hasMessageContaining("group.share.max." + key);
     }
@@ -157,6 +159,18 @@ class ShareKeysActTest {
         produce(300);
         assertThat(plain.acquire()).hasSize(100).startsWith(1L);
         assertThat(new Member("own").acquire()).hasSize(150).startsWith(0L);
+    }
+
+    @Test
+    void latestDoesNotApplyToAPartitionThatIsAddedWhileTheGroupRuns() throws Exception {
+        start();
+        join("plain");
+        get(broker.admin().createPartitions(Map.of(topic, NewPartitions.increaseTo(2))).all());
+        Wait.until("the new partition", () -> broker.produce(topic, 1,
+                MemoryRecords.withRecords(Compression.NONE, broker.record(null, "job"))) == Errors.NONE);
+        join("plain");
+        assertThat(get(broker.admin().listShareGroupOffsets(Map.of("plain", new ListShareGroupOffsetsSpec())).partitionsToOffsetInfo("plain")))
+                .containsOnlyKeys(new TopicPartition(topic, 1)).allSatisfy((partition, info) -> assertThat(info.startOffset()).isZero());
     }
 
     @Test

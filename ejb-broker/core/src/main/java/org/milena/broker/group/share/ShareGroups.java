@@ -24,9 +24,9 @@ public final class ShareGroups {
     private final ShardContext context;
     private final ShareHeartbeats heartbeats;
 
-    public ShareGroups(ShardContext context) {
+    public ShareGroups(ShardContext context, ShareOffsets offsets) {
         this.context = context;
-        this.heartbeats = new ShareHeartbeats(context);
+        this.heartbeats = new ShareHeartbeats(context, offsets);
     }
 
     /** @throws GroupIdNotFoundException if no share group has this id */

@@ -18,11 +18,11 @@ import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ShareGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.ShareGroupHeartbeatResponseData.Assignment;
 import org.apache.kafka.common.message.ShareGroupHeartbeatResponseData.TopicPartitions;
+import org.milena.broker.coordinator.CoordinatorRecord;
 import org.milena.broker.coordinator.Result;
 import org.milena.broker.group.GroupConfig;
 import org.milena.broker.group.RequestInfo;
 import org.milena.broker.group.ShardContext;
-import org.milena.broker.group.record.GroupRecord;
 import org.milena.broker.group.record.ShareGroupValue;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
@@ -40,9 +40,11 @@ final class ShareHeartbeats {
     private static final int LEAVE_EPOCH = -1;
 
     private final ShardContext context;
+    private final ShareOffsets offsets;
 
-    ShareHeartbeats(ShardContext context) {
+    ShareHeartbeats(ShardContext context, ShareOffsets offsets) {
         this.context = context;
+        this.offsets = offsets;
     }
 
     Result<ShareGroupHeartbeatResponseData> handle(RequestInfo info, ShareGroupHeartbeatRequestData request) {
@@ -114,8 +116,9 @@ final class ShareHeartbeats {
         int epoch = resubscribed || hash != group.metadataHash() ? group.epoch() + 1 : group.epoch();
 
         // The records may be appended in parts. In this order, a coordinator that loads only some of them computes the assignment again.
-        List<GroupRecord> records = new ArrayList<>();
+        List<CoordinatorRecord> records = new ArrayList<>();
         if (epoch != group.epoch()) {
+            records.addAll(offsets.startAddedPartitions(group, image));
             records.add(group.record(new ShareGroupValue.Metadata(epoch, hash)));
         }
         if (!member.metadata().equals(before.metadata())) {
@@ -155,7 +158,8 @@ final class ShareHeartbeats {
     }
 
     /** Adds the records of a new target assignment, and returns the target of the member that sent the heartbeat. */
-    private static ShareGroupValue.Target assign(ShareGroup group, ShareMember sender, int epoch, MetadataImage image, List<GroupRecord> records) {
+    private static ShareGroupValue.Target assign(ShareGroup group, ShareMember sender, int epoch, MetadataImage image,
+                                                 List<CoordinatorRecord> records) {
         Collection<ShareMember> members = membersWith(group, sender);
         Map<String, ShareGroupValue.Target> targets = SimpleAssignor.assign(members, image);
         for (ShareMember member : members) {

@@ -2,6 +2,7 @@ package org.milena.broker.group.share;
 
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -78,6 +79,30 @@ public final class ShareOffsets {
         records.add(states.reset(new ShareKey(group.groupId(), topic.id(), index), topic.partitions().get(index).leaderEpoch(),
                 partition.startOffset()));
         return result;
+    }
+
+    /**
+     * Returns the records that start at offset 0 the partitions that were added to a topic since the group's last assignment. With
+     * {@code share.auto.offset.reset=latest}, the group would skip what is produced there before its first fetch.
+     */
+    List<ShareStateRecord> startAddedPartitions(ShareGroup group, MetadataImage image) {
+        if (group.assignmentEpoch() != group.epoch()) {
+            return List.of(); // A member has left, so the remaining targets may lack partitions that are not new.
+        }
+        Map<Uuid, Integer> assignedCounts = new LinkedHashMap<>();
+        group.members().forEach(member -> member.target().partitions().forEach(
+                topic -> topic.partitions().forEach(index -> assignedCounts.merge(topic.topicId(), index + 1, Math::max))));
+        List<ShareStateRecord> records = new ArrayList<>();
+        assignedCounts.forEach((topicId, assigned) -> {
+            TopicImage topic = image.topic(topicId);
+            for (int index = assigned; topic != null && index < topic.partitions().size(); index++) {
+                ShareKey key = new ShareKey(group.groupId(), topicId, index);
+                if (!states.isInitialized(key)) {
+                    records.add(states.reset(key, topic.partitions().get(index).leaderEpoch(), 0));
+                }
+            }
+        });
+        return records;
     }
 
     /** Afterwards the group starts in these topics where {@code share.auto.offset.reset} says. */

@@ -185,6 +185,10 @@ public final class ShareStates {
 
     // ---- administration
 
+    public boolean isInitialized(ShareKey key) {
+        return table.get(key).snapshot() != null;
+    }
+
     /** Returns the initialized share-partitions of a group. They may include those of a topic that was deleted while the shard was not loaded. */
     public Map<ShareKey, ShareState> ofGroup(String groupId) {
         Map<ShareKey, ShareState> states = new HashMap<>();

@@ -52,7 +52,16 @@ public class ShareGroupResource {
     public CompletionStage<OffsetsView> create(NewShareGroupInput group) {
         Caller caller = me.caller();
         return replies.of(new OffsetChanges(groups, topics, caller, group.name()).plan(group.offsets()).thenCompose(plan ->
-                OffsetChanges.apply(plan, offsets -> shares.create(caller, group.name(), offsets).thenApply(created -> 0))), Function.identity());
+                OffsetChanges.apply(plan, offsets -> shares.create(caller, group.name(), offsets).thenApply(created -> 0))),
+                ShareGroupResource::created);
+    }
+
+    private static OffsetsView created(OffsetsView result) {
+        if (!result.changed()) {
+            throw new ProblemException(Problem.of(400, "The group was not created, because the target gives no partition an offset. If it is "
+                    + "likeGroup, check that group's name and its committed offsets"));
+        }
+        return result;
     }
 
     @GET

@@ -168,6 +168,7 @@ final class ShareGroupPages {
         String topic = createTopics(console, "a", "b");
         RestClient rest = RestClient.byPassword(console, "admin", console.password());
         String body = "{\"name\":\"" + topic + GROUP + "\",\"offsets\":{\"topics\":[\"" + topic + "\"],\"to\":\"earliest\"}}";
+        rest.call("POST", "/share-groups", body.replace("\"to\":\"earliest\"", "\"likeGroup\":\"mistyped\""), 400);
         rest.call("POST", "/share-groups", body, 200);
         rest.call("POST", "/share-groups", body, 400);
         String path = "/share-groups/" + encoded(topic);

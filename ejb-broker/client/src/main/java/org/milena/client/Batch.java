@@ -113,7 +113,8 @@ final class Batch {
         for (OutboundRecord record : records) {
             builder.append(record.timestamp().orElse(now), record.key(), record.value(), headers(record));
         }
-        encoded = BatchCompression.compress(builder.build(), compression);
+        // Without compression, the codec library need not be on the class path.
+        encoded = compression == CompressionType.NONE ? builder.build() : BatchCompression.compress(builder.build(), compression);
     }
 
     MemoryRecords encoded() {

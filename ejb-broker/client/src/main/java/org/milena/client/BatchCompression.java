@@ -39,11 +39,9 @@ final class BatchCompression {
      * Returns the same batch if compression would not make it smaller, so that a size limit holds for both.
      *
      * @param batch one uncompressed batch in a heap buffer
+     * @param type not NONE
      */
     static MemoryRecords compress(MemoryRecords batch, CompressionType type) {
-        if (type == CompressionType.NONE) {
-            return batch;
-        }
         ByteBuffer plain = batch.buffer();
         int start = plain.arrayOffset() + plain.position();
         ByteArrayOutputStream out = new ByteArrayOutputStream(HEADER_BYTES + plain.remaining() / 2);

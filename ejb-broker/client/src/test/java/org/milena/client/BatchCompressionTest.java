@@ -26,7 +26,7 @@ class BatchCompressionTest {
     }
 
     @ParameterizedTest
-    @EnumSource(CompressionType.class)
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
     void kafkaReadsBatchesOfSeveralBlocks(CompressionType type) {
         List<SimpleRecord> records = IntStream.range(0, 6).mapToObj(i -> new SimpleRecord(i, noise(i), i == 3 ? noise(150_000) : new byte[40_000]))
                 .toList();
@@ -43,7 +43,7 @@ class BatchCompressionTest {
     }
 
     @ParameterizedTest
-    @EnumSource(CompressionType.class)
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
     void incompressibleBatchIsSentAsItIs(CompressionType type) {
         MemoryRecords plain = MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(noise(1_000)));
 

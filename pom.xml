@@ -135,6 +135,7 @@
       <dependency><groupId>org.milena</groupId><artifactId>milena-connector</artifactId><version>${project.version}</version><type>rar</type></dependency>
       <dependency><groupId>org.milena</groupId><artifactId>milena-records</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.milena</groupId><artifactId>milena-schema-registry</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.milena</groupId><artifactId>milena-service-support</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.milena</groupId><artifactId>milena-web-admin</artifactId><version>${project.version}</version><type>war</type></dependency>
       <dependency><groupId>org.milena</groupId><artifactId>milena-ear</artifactId><version>${project.version}</version><type>ear</type></dependency>
     </dependencies>

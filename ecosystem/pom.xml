@@ -8,5 +8,13 @@
   <name>Milena: ecosystem</name>
   <modules>
     <module>schema-registry</module>
+    <module>service-support</module>
+    <module>connect</module>
+    <module>sql-engine</module>
+    <module>sql</module>
   </modules>
+  <properties>
+    <version.flink>2.2.1</version.flink>
+    <version.jackson>2.21.2</version.jackson>
+  </properties>
 </project>

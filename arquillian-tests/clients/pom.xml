@@ -68,6 +68,8 @@
             <milena.test.wildfly>${milena.test.wildfly}</milena.test.wildfly>
             <milena.test.payara>${milena.test.payara}</milena.test.payara>
             <milena.test.ear>${milena.test.ear}</milena.test.ear>
+            <milena.test.connect>${project.basedir}/../../ecosystem/connect/target/milena-connect.war</milena.test.connect>
+            <milena.test.sql>${project.basedir}/../../ecosystem/sql/target/milena-sql.war</milena.test.sql>
             <java.util.logging.config.file>${project.build.testOutputDirectory}/logging.properties</java.util.logging.config.file>
           </systemPropertyVariables>
         </configuration>
@@ -88,6 +90,14 @@
         <!-- only so that the EAR is built before -->
         <dependency>
           <groupId>org.milena</groupId><artifactId>milena-ear</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+        <dependency>
+          <groupId>org.milena</groupId><artifactId>milena-connect</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+        <dependency>
+          <groupId>org.milena</groupId><artifactId>milena-sql</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
           <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
         </dependency>
         <!-- only so that two modules at a time begin with the connector's tests, which take longer: these keep both cores busy by themselves -->

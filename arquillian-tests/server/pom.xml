@@ -21,6 +21,15 @@
       <groupId>org.milena</groupId><artifactId>milena-ear</artifactId><type>ear</type><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
+    <!-- the optional deployments, built before -->
+    <dependency>
+      <groupId>org.milena</groupId><artifactId>milena-connect</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.milena</groupId><artifactId>milena-sql</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-broker-api</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-client</artifactId><scope>test</scope></dependency>
     <dependency>
@@ -72,6 +81,8 @@
           <runOrder>alphabetical</runOrder>
           <systemPropertyVariables>
             <milena.test.ear>${project.basedir}/../../ear/target/milena.ear</milena.test.ear>
+            <milena.test.connect>${project.basedir}/../../ecosystem/connect/target/milena-connect.war</milena.test.connect>
+            <milena.test.sql>${project.basedir}/../../ecosystem/sql/target/milena-sql.war</milena.test.sql>
             <milena.clients.required>${milena.clients.required}</milena.clients.required>
             <java.util.logging.config.file>${project.build.testOutputDirectory}/logging.properties</java.util.logging.config.file>
           </systemPropertyVariables>

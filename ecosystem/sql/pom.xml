@@ -1,0 +1,52 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent><groupId>org.milena</groupId><artifactId>milena-ecosystem</artifactId><version>0.1.0-SNAPSHOT</version></parent>
+  <artifactId>milena-sql</artifactId>
+  <packaging>war</packaging>
+  <name>Milena: SQL</name>
+  <properties><milena.first-tier-only>true</milena.first-tier-only></properties>
+  <dependencies>
+    <dependency><groupId>jakarta.platform</groupId><artifactId>jakarta.jakartaee-api</artifactId></dependency>
+    <dependency><groupId>org.eclipse.microprofile.config</groupId><artifactId>microprofile-config-api</artifactId></dependency>
+    <dependency><groupId>org.milena</groupId><artifactId>milena-service-support</artifactId></dependency>
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${version.jackson}</version></dependency>
+    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><scope>runtime</scope></dependency>
+    <!-- Only so that it is built before: no class of Flink is loaded in the server. -->
+    <dependency>
+      <groupId>org.milena</groupId><artifactId>milena-sql-engine</artifactId><version>${project.version}</version><type>pom</type><scope>provided</scope>
+      <exclusions>
+        <exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion>
+      </exclusions>
+    </dependency>
+    <dependency><groupId>org.milena</groupId><artifactId>milena-broker-core</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.milena</groupId><artifactId>milena-broker-core</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>org.milena</groupId><artifactId>milena-test-support</artifactId></dependency>
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId></dependency>
+  </dependencies>
+  <build>
+    <finalName>milena-sql</finalName>
+    <plugins>
+      <plugin>
+        <artifactId>maven-war-plugin</artifactId>
+        <configuration>
+          <failOnMissingWebXml>false</failOnMissingWebXml>
+          <recompressZippedFiles>false</recompressZippedFiles>
+          <!-- Netty's BOM gives BoringSSL's libraries the runtime scope, even when only the tests' broker needs them. -->
+          <packagingExcludes>WEB-INF/lib/netty-*.jar</packagingExcludes>
+          <webResources>
+            <resource><directory>../sql-engine/target/lib</directory><targetPath>WEB-INF/engine</targetPath></resource>
+            <resource>
+              <directory>../sql-engine/target</directory><targetPath>WEB-INF/engine</targetPath>
+              <includes><include>milena-sql-engine-${project.version}.jar</include></includes>
+            </resource>
+          </webResources>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+</project>

@@ -172,7 +172,7 @@ final class InSyncReplicas {
     }
 
     /** All other replicas that may count as in sync, or be elected without. */
-    private Set<Integer> rivals() {
+    Set<Integer> rivals() {
         Set<Integer> all = new TreeSet<>(state.isr());
         all.addAll(state.eligible());
         if (asked != null) {

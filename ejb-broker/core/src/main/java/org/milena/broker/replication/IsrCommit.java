@@ -64,6 +64,11 @@ final class IsrCommit implements CommitProtocol {
         return context.lease().covers(commits);
     }
 
+    /** Whether this broker's metadata may be stale while another replica can be elected. */
+    boolean mayHaveBeenReplaced() {
+        return !context.lease().isFresh() && commits.hasRivals();
+    }
+
     @Override
     public void ensureMinIsr() {
         commits.ensureEnough();

@@ -309,6 +309,19 @@ public final class Partition implements ReadableReplica {
         }
     }
 
+    /**
+     * Must precede OFFSET_OUT_OF_RANGE for an offset beyond the log end. That error makes a consumer reset its position, although a newer leader may
+     * have the offset. The lease is not enough here: a follower's fetch that a network partition has delayed renews it too.
+     *
+     * @throws NotLeaderOrFollowerException another broker may have been elected
+     */
+    public void ensureLogEndIsCurrent() {
+        if (protocol instanceof IsrCommit isr && isr.mayHaveBeenReplaced()) {
+            throw new NotLeaderOrFollowerException("This broker may no longer be the leader of " + topicPartition + " (epoch " + leaderEpoch
+                    + "): it does not reach the metadata database");
+        }
+    }
+
     NotLeaderOrFollowerException leaseLost() {
         return new NotLeaderOrFollowerException("This broker may no longer be the leader of " + topicPartition + " (epoch " + leaderEpoch
                 + "): it reaches neither its followers nor the metadata database");

@@ -152,6 +152,10 @@ final class ReplicatedCommits {
         return replicas.isConfirmedSince(nanos);
     }
 
+    synchronized boolean hasRivals() {
+        return !replicas.rivals().isEmpty();
+    }
+
     /** See {@link InSyncReplicas#unflushed}. */
     synchronized List<Follower> unflushed() {
         return over != null ? List.of() : replicas.unflushed(highWatermark);

@@ -97,6 +97,7 @@ class LeaderLeaseTest {
         assertThat(waiting).as("nobody waits there for longer").isCompletedExceptionally();
         assertThat(fetch(0)).as("what was committed can be read").isEqualTo(Errors.NONE);
         assertThat(fetch(1)).as("a consumer that waits for more").isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
+        assertThat(fetch(1_000)).as("a consumer whose group has read further at the new leader").isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
         int epoch = state(first).leaderEpoch();
         CoordinatorPartitions coordinated = new CoordinatorPartitions(first.replicas, "orders");
         assertThat(coordinated.confirms(0, epoch)).isFalse();
@@ -124,6 +125,18 @@ class LeaderLeaseTest {
         other().kill();
         cluster.world.advance(60_000);
         assertThat(append(first, 1)).as("the third still follows").isCompleted();
+    }
+
+    @Test
+    void anOffsetBeyondTheLogEndIsOutOfRangeOnlyWhileTheLeadersMetadataIsCurrent() {
+        assertThat(fetch(1_000)).isEqualTo(Errors.OFFSET_OUT_OF_RANGE);
+        cluster.nodes.forEach(node -> node.cutFromStore(true));
+        cluster.world.advance(2 * Membership.SESSION_MS);
+        assertThat(fetch(1)).as("followers keep the lease").isEqualTo(Errors.NONE);
+        assertThat(fetch(1_000)).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
+        cluster.nodes.forEach(node -> node.cutFromStore(false));
+        cluster.world.advance(2_000);
+        assertThat(fetch(1_000)).isEqualTo(Errors.OFFSET_OUT_OF_RANGE);
     }
 
     @Test

@@ -103,6 +103,9 @@ final class PartitionReader {
             if (follower != null) { // which goes on where this log begins
                 return new PartitionResult(Errors.OFFSET_OUT_OF_RANGE, null, highWatermark, lastStable, log.logStartOffset(), null, null);
             }
+            if (led != null && offset > log.logEndOffset()) {
+                led.ensureLogEndIsCurrent();
+            }
             throw new OffsetOutOfRangeException("Received request for offset " + offset + " for partition " + partition.topicPartition()
                     + ", but we only have log segments from offset " + log.logStartOffset() + " up to " + log.logEndOffset() + ".");
         }

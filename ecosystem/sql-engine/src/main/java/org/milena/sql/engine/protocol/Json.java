@@ -1,0 +1,41 @@
+package org.milena.sql.engine.protocol;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamWriteFeature;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+
+/** The protocol's JSON mapping. Null members of records are left out, unknown members are ignored, and decimals keep their scale. */
+public final class Json {
+    public static final ObjectMapper MAPPER = JsonMapper.builder()
+            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+            .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
+            .enable(StreamWriteFeature.WRITE_BIGDECIMAL_AS_PLAIN)
+            .defaultPropertyInclusion(JsonInclude.Value.construct(JsonInclude.Include.NON_NULL, JsonInclude.Include.ALWAYS))
+            .build();
+
+    private Json() {
+    }
+
+    /** Reads a member of a request. The error does not quote the value, which may hold credentials. */
+    public static <T> T required(JsonNode request, String member, Class<T> type) {
+        if (!request.hasNonNull(member)) {
+            throw new EngineException(ErrorCode.BAD_REQUEST, "The request has no member '" + member + "'.");
+        }
+        try {
+            return MAPPER.treeToValue(request.get(member), type);
+        } catch (JsonProcessingException | IllegalArgumentException e) {
+            throw e.getCause() instanceof EngineException cause ? cause
+                    : new EngineException(ErrorCode.BAD_REQUEST, "The request's member '" + member + "' is malformed.");
+        }
+    }
+
+    public static String text(JsonNode request, String member) {
+        return required(request, member, String.class);
+    }
+}

@@ -1,0 +1,45 @@
+package org.milena.sql.engine.protocol;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Map;
+
+/**
+ * The access of a statement's author to the broker and the schema registry. It holds credentials, and must never reach a plan or a log.
+ *
+ * @param kafka the properties for every Kafka client, with the author's login
+ * @param registry the schema registry, or null if there is none
+ * @param replicationFactor the replication factor of new topics, or null for the broker's default
+ * @param corrections the users' corrections of inferred columns by topic, in the catalog's format
+ */
+public record Session(Map<String, String> kafka, Registry registry, Short replicationFactor, Map<String, JsonNode> corrections) {
+    /**
+     * The address of the schema registry and the author's login there.
+     *
+     * @param user null if the registry needs no login
+     * @param trust certificates to trust, as PEM, or null for the JVM's
+     */
+    public record Registry(String url, String user, String password, String trust) implements java.io.Serializable {
+        @Override
+        public String toString() {
+            return "Registry[" + url + "]";
+        }
+    }
+
+    public Session {
+        if (kafka == null || !kafka.containsKey("bootstrap.servers")) {
+            throw new EngineException(ErrorCode.BAD_REQUEST, "The session has no bootstrap.servers.");
+        }
+        kafka = Map.copyOf(kafka);
+        corrections = corrections == null ? Map.of() : Map.copyOf(corrections);
+    }
+
+    /** Reads the member {@code session} of a request. */
+    public static Session of(JsonNode request) {
+        return Json.required(request, "session", Session.class);
+    }
+
+    @Override
+    public String toString() {
+        return "Session[" + kafka.get("bootstrap.servers") + "]";
+    }
+}

@@ -1,0 +1,17 @@
+package org.milena.sql.engine.sink;
+
+import java.io.Serializable;
+
+/**
+ * What the sources and the sink of one run of a persistent query need to know about that run.
+ *
+ * @param id the query's id, which is unique over time
+ * @param transactionTimeoutMs the timeout of the sink's transactions
+ * @param settledCheckpoint the id of a checkpoint whose output is known to be committed, or whose loss the user has accepted; -1 if there is none
+ */
+public record JobIdentity(String id, int transactionTimeoutMs, long settledCheckpoint) implements Serializable {
+    /** The start of the query's group ids and transactional ids. */
+    public String prefix() {
+        return "_milena-sql-job-" + id + "-";
+    }
+}

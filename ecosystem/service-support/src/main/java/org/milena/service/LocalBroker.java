@@ -1,0 +1,142 @@
+package org.milena.service;
+
+import java.lang.System.Logger.Level;
+import java.lang.ref.WeakReference;
+import java.net.URI;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import javax.naming.InitialContext;
+import javax.naming.NamingException;
+
+/**
+ * The broker in this JVM. It is looked up for every call and never held, so that it can be redeployed. A redeployed broker knows nothing of the
+ * service, so a thread repeats the registration when it finds another instance.
+ */
+final class LocalBroker implements BrokerLink {
+
+    private static final String JNDI_NAME = "java:global/milena/services";
+    private static final long CHECK_INTERVAL_MS = 1_000;
+    private static final long STOP_TIMEOUT_MS = 10_000;
+    private static final System.Logger LOG = System.getLogger(LocalBroker.class.getName());
+
+    private final ServiceKind kind;
+    private final Supplier<BiFunction<String, Map<String, Object>, Map<String, Object>>> broker;
+    private final Supplier<Optional<URI>> registryUrl;
+    private final CountDownLatch closed = new CountDownLatch(1);
+    private Map<String, Object> registration;
+    private WeakReference<Object> registeredWith = new WeakReference<>(null);
+    private Thread watcher;
+
+    /** @param broker returns null while there is no broker */
+    LocalBroker(ServiceKind kind, Supplier<BiFunction<String, Map<String, Object>, Map<String, Object>>> broker,
+            Supplier<Optional<URI>> registryUrl) {
+        this.kind = kind;
+        this.broker = broker;
+        this.registryUrl = registryUrl;
+    }
+
+    static LocalBroker inJndi(ServiceSettings settings) {
+        String root = settings.findFull("milena.web.context.root").orElse("milena");
+        String path = ("/" + root + "/registry").replaceAll("/+", "/");
+        return new LocalBroker(settings.kind(), LocalBroker::lookUp, () -> Optional.of(WebAddress.local(path)));
+    }
+
+    @SuppressWarnings("unchecked")
+    private static BiFunction<String, Map<String, Object>, Map<String, Object>> lookUp() {
+        try {
+            InitialContext context = new InitialContext();
+            try {
+                return (BiFunction<String, Map<String, Object>, Map<String, Object>>) context.lookup(JNDI_NAME);
+            } finally {
+                context.close();
+            }
+        } catch (NamingException | IllegalStateException e) {
+            // WildFly throws the latter while it removes the binding.
+            return null;
+        }
+    }
+
+    @Override
+    public Map<String, Object> call(String operation, Map<String, Object> arguments) {
+        BiFunction<String, Map<String, Object>, Map<String, Object>> operations = broker.get();
+        if (operations == null) {
+            throw new BrokerUnavailableException("No broker is running in this application server. Deploy milena.ear, or set "
+                    + kind.settingPrefix() + "milena.url or " + kind.settingPrefix() + "bootstrap.servers.");
+        }
+        return operations.apply(kind.id() + "/" + operation, arguments);
+    }
+
+    @Override
+    public Optional<URI> registryUrl() {
+        return registryUrl.get();
+    }
+
+    @Override
+    public synchronized void register(URI url, Supplier<Map<String, Object>> status) {
+        if (closed.getCount() == 0) {
+            return;
+        }
+        registration = Map.of("url", url.toString(), "status", status);
+        registeredWith.clear();
+        renew();
+        if (watcher == null) {
+            watcher = new Thread(this::watch, "milena-" + kind.id() + "-registration");
+            watcher.setDaemon(true);
+            watcher.start();
+        }
+    }
+
+    private void watch() {
+        try {
+            while (!closed.await(CHECK_INTERVAL_MS, TimeUnit.MILLISECONDS)) {
+                renew();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private synchronized void renew() {
+        try {
+            BiFunction<String, Map<String, Object>, Map<String, Object>> operations = registration == null ? null : broker.get();
+            if (operations != null && operations != registeredWith.get()
+                    && !operations.apply(kind.id() + "/register", registration).containsKey("error")) {
+                registeredWith = new WeakReference<>(operations);
+            }
+        } catch (RuntimeException e) {
+            LOG.log(Level.DEBUG, "The registration with the broker failed and will be repeated", e);
+        }
+    }
+
+    @Override
+    public void close() {
+        Thread running;
+        synchronized (this) {
+            closed.countDown();
+            running = watcher;
+            if (registration != null) {
+                registration = null;
+                unregister();
+            }
+        }
+        try {
+            if (running != null) {
+                running.join(STOP_TIMEOUT_MS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void unregister() {
+        try {
+            call("unregister", Map.of());
+        } catch (RuntimeException e) {
+            LOG.log(Level.DEBUG, "The broker has stopped, and the registration has ended with it", e);
+        }
+    }
+}

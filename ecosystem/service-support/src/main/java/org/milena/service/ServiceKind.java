@@ -1,0 +1,24 @@
+package org.milena.service;
+
+import java.util.Locale;
+
+/** The optional deployments that use the broker's service operations. */
+public enum ServiceKind {
+
+    CONNECT, SQL;
+
+    /** {@code connect} or {@code sql}. */
+    public String id() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** The prefix of the service's settings, such as {@code milena.sql.}. */
+    public String settingPrefix() {
+        return "milena." + id() + ".";
+    }
+
+    /** The prefix of the service's internal topics, groups and transactional ids, such as {@code _milena-sql}. */
+    public String internalPrefix() {
+        return "_milena-" + id();
+    }
+}

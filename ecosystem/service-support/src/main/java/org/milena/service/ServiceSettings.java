@@ -1,0 +1,148 @@
+package org.milena.service;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.config.ConfigException;
+
+/**
+ * The settings of one service, from the broker's sources: system properties, environment variables and the application server's MicroProfile
+ * Config, and then {@code milena.properties} in the data directory. All methods take keys without the service's prefix: {@code max.queries} stands
+ * for {@code milena.sql.max.queries}. An empty value counts as not set. An invalid value causes a {@link ConfigException} that names the full key.
+ */
+public final class ServiceSettings {
+
+    private static final String FILE = "milena.properties";
+    private static final String DATA_DIR = "milena.data.dir";
+
+    private final ServiceKind kind;
+    private final SettingSource server;
+    private final Map<String, String> file;
+    private final Path dataDirectory;
+
+    private ServiceSettings(ServiceKind kind, SettingSource server, Map<String, String> file, Path dataDirectory) {
+        this.kind = kind;
+        this.server = server;
+        this.file = file;
+        this.dataDirectory = dataDirectory;
+    }
+
+    /**
+     * Reads the settings of this application server. Call it with the deployment's context class loader.
+     *
+     * @throws ConfigException if the data directory is unknown or its {@code milena.properties} cannot be read
+     */
+    public static ServiceSettings ofThisServer(ServiceKind kind) {
+        SettingSource server = SettingSource.ofThisServer();
+        Path directory = server.find(DATA_DIR).map(Path::of)
+                .or(() -> Optional.ofNullable(System.getProperty("jboss.server.data.dir", System.getProperty("com.sun.aas.instanceRoot")))
+                        .map(parent -> Path.of(parent, "milena")))
+                .orElseThrow(() -> new ConfigException(DATA_DIR, null,
+                        "The data directory of this application server is unknown. Set the key to a directory that the server may write to"));
+        return of(kind, server, directory);
+    }
+
+    /** Settings without an application server. The keys of {@code values} have no prefix. */
+    public static ServiceSettings of(ServiceKind kind, Map<String, String> values, Path dataDirectory) {
+        Map<String, String> prefixed = values.entrySet().stream()
+                .collect(Collectors.toMap(entry -> kind.settingPrefix() + entry.getKey(), Map.Entry::getValue));
+        return new ServiceSettings(kind, new SettingSource.Plain(Map.of(), Map.of()), prefixed, dataDirectory);
+    }
+
+    static ServiceSettings of(ServiceKind kind, SettingSource server, Path dataDirectory) {
+        Path directory = dataDirectory.toAbsolutePath().normalize();
+        Path path = directory.resolve(FILE);
+        try {
+            return new ServiceSettings(kind, server, Files.exists(path) ? SettingsFile.parse(Files.readAllBytes(path)) : Map.of(), directory);
+        } catch (IOException | IllegalArgumentException e) {
+            throw new ConfigException("The configuration file " + path + " cannot be read: " + e.getMessage());
+        }
+    }
+
+    public ServiceKind kind() {
+        return kind;
+    }
+
+    /** Milena's data directory, which may not exist yet. A service keeps its files in a subdirectory. */
+    public Path dataDirectory() {
+        return dataDirectory;
+    }
+
+    /** The key as an operator writes it, for messages. */
+    public String fullKey(String key) {
+        return kind.settingPrefix() + key;
+    }
+
+    public Optional<String> find(String key) {
+        return findFull(fullKey(key));
+    }
+
+    /** Looks up a key that does not belong to the service, such as {@code milena.web.context.root}. */
+    Optional<String> findFull(String name) {
+        return server.find(name).or(() -> Optional.ofNullable(file.get(name))).map(String::strip).filter(value -> !value.isEmpty());
+    }
+
+    public String string(String key, String defaultValue) {
+        return find(key).orElse(defaultValue);
+    }
+
+    public int integer(String key, int defaultValue, int min, int max) {
+        return (int) number(key, defaultValue, min, max);
+    }
+
+    public long number(String key, long defaultValue, long min, long max) {
+        Optional<String> text = find(key);
+        if (text.isEmpty()) {
+            return defaultValue;
+        }
+        String allowed = "It must be a whole number from " + min + " to " + max;
+        long value;
+        try {
+            value = Long.parseLong(text.get());
+        } catch (NumberFormatException e) {
+            throw new ConfigException(fullKey(key), text.get(), allowed);
+        }
+        if (value < min || value > max) {
+            throw new ConfigException(fullKey(key), text.get(), allowed);
+        }
+        return value;
+    }
+
+    public boolean flag(String key, boolean defaultValue) {
+        return find(key).map(text -> switch (text.toLowerCase(Locale.ROOT)) {
+            case "true" -> true;
+            case "false" -> false;
+            default -> throw new ConfigException(fullKey(key), text, "It must be true or false");
+        }).orElse(defaultValue);
+    }
+
+    /** The items of a comma-separated value; empty if the key is not set. */
+    public List<String> list(String key) {
+        return Arrays.stream(string(key, "").split(",")).map(String::strip).filter(item -> !item.isEmpty()).toList();
+    }
+
+    /**
+     * All settings whose key begins with {@code prefix}, such as {@code "worker."}, by the rest of their key. In the name of an environment
+     * variable, each underscore stands for a dot.
+     */
+    public Map<String, String> withPrefix(String prefix) {
+        String start = fullKey(prefix);
+        Map<String, String> found = new TreeMap<>();
+        for (Iterable<String> names : List.of(server.names(), file.keySet())) {
+            for (String name : names) {
+                String key = name.startsWith("MILENA_") ? name.toLowerCase(Locale.ROOT).replace('_', '.') : name;
+                if (key.startsWith(start) && key.length() > start.length()) {
+                    findFull(key).ifPresent(value -> found.put(key.substring(start.length()), value));
+                }
+            }
+        }
+        return found;
+    }
+}

@@ -1,0 +1,48 @@
+package org.milena.sql.process;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import org.milena.sql.common.Directories;
+import org.milena.sql.common.SqlSettings;
+
+/** The command line of the child JVM. It holds no credentials, and the child inherits none from the server's environment. */
+public final class EngineCommand implements Engine.Launcher {
+
+    private static final String MAIN_CLASS = "org.milena.sql.engine.EngineMain";
+    private static final Set<String> INHERITED = Set.of("PATH", "LANG", "LC_ALL", "LC_CTYPE", "TZ", "LD_LIBRARY_PATH", "SYSTEMROOT");
+
+    private final SqlSettings settings;
+    private final ClassPath classPath;
+
+    /** Provides the engine's jars. */
+    @FunctionalInterface
+    public interface ClassPath {
+        String prepare() throws IOException;
+    }
+
+    public EngineCommand(SqlSettings settings, ClassPath classPath) {
+        this.settings = settings;
+        this.classPath = classPath;
+    }
+
+    @Override
+    public ProcessBuilder prepare() throws IOException {
+        Path work = Directories.createPrivate(settings.workDirectory());
+        Path temporary = work.resolve("tmp");
+        Directories.delete(temporary); // a killed child leaves Flink's unpacked libraries behind
+        Directories.createPrivate(temporary);
+        List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx" + settings.heapMb() + "m", "-XX:MaxDirectMemorySize=256m", "-XX:MaxMetaspaceSize=384m", "-XX:+ExitOnOutOfMemoryError",
+                "-Dfile.encoding=UTF-8", "-Djava.io.tmpdir=" + temporary));
+        command.addAll(settings.jvmOptions());
+        command.addAll(List.of("-cp", classPath.prepare(), MAIN_CLASS));
+        ProcessBuilder builder = new ProcessBuilder(command).directory(work.toFile());
+        builder.environment().keySet().removeIf(name -> !INHERITED.contains(name.toUpperCase(Locale.ROOT)));
+        builder.environment().put("MALLOC_ARENA_MAX", "4"); // glibc otherwise keeps what RocksDB frees, per thread
+        return builder;
+    }
+}

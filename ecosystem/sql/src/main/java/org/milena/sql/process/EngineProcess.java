@@ -1,0 +1,236 @@
+package org.milena.sql.process;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import org.milena.sql.common.Json;
+import org.milena.sql.common.SqlException;
+import org.milena.sql.common.SqlException.Code;
+import org.milena.sql.common.Threads;
+
+/**
+ * One run of the child JVM. Any thread may call it; a caller never writes to the pipe itself, so a child that hangs delays nobody beyond the call's
+ * timeout. When the child exits, all waiting calls fail with the reason.
+ */
+public final class EngineProcess implements AutoCloseable {
+
+    private static final Logger LOG = System.getLogger(EngineProcess.class.getName());
+    private static final Logger CHILD_LOG = System.getLogger("org.milena.sql.engine");
+    private static final int QUEUED_REQUESTS = 256;
+    private static final int EXIT_SECONDS = 20;
+    private static final int SIGKILL_EXIT_CODE = 137;
+    private static final int MAX_QUOTE = 300;
+    private static final byte[] END_OF_INPUT = {};
+
+    private final Process process;
+    private final BlockingQueue<byte[]> requests = new ArrayBlockingQueue<>(QUEUED_REQUESTS);
+    private final Map<Long, CompletableFuture<JsonNode>> calls = new ConcurrentHashMap<>();
+    private final AtomicLong ids = new AtomicLong();
+    private final List<Thread> pipes;
+    private volatile long lastResponseNanos = System.nanoTime();
+    private volatile String lastWords;
+    private volatile String exitReason;
+    private volatile boolean closing;
+
+    EngineProcess(ProcessBuilder command, Threads threads) throws IOException {
+        process = command.start();
+        try {
+            pipes = List.of(threads.start("engine-requests", this::writeRequests), threads.start("engine-log", this::copyLog),
+                    threads.start("engine-responses", this::readResponses));
+        } catch (RuntimeException | Error e) {
+            process.destroyForcibly();
+            requests.add(END_OF_INPUT);
+            throw e;
+        }
+    }
+
+    public ProcessHandle handle() {
+        return process.toHandle();
+    }
+
+    public boolean isAlive() {
+        return exitReason == null;
+    }
+
+    /** Why the process has ended, as a sentence; null while it is alive. */
+    public String exitReason() {
+        return exitReason;
+    }
+
+    /**
+     * Sends a request and returns its result.
+     *
+     * @throws SqlException with the engine's error, or {@link Code#UNAVAILABLE} if the process ends or does not respond in time
+     */
+    public JsonNode call(String operation, ObjectNode members, Duration timeout) {
+        long id = ids.incrementAndGet();
+        CompletableFuture<JsonNode> response = new CompletableFuture<>();
+        calls.put(id, response);
+        try {
+            if (exitReason != null) {
+                throw new SqlException(Code.UNAVAILABLE, exitReason);
+            }
+            if (!enqueue(id, operation, members)) {
+                throw new SqlException(Code.UNAVAILABLE, "The SQL engine does not accept requests at the moment. Try again.");
+            }
+            return response.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException e) {
+            throw (SqlException) e.getCause();
+        } catch (TimeoutException e) {
+            throw new SqlException(Code.UNAVAILABLE, "The SQL engine has not responded within " + timeout.toSeconds() + " seconds. Try again.");
+        } catch (InterruptedException e) {
+            throw SqlException.interrupted();
+        } finally {
+            calls.remove(id);
+        }
+    }
+
+    /** Sends a request if there is room in the queue, and ignores its response. */
+    public void send(String operation, ObjectNode members) {
+        enqueue(ids.incrementAndGet(), operation, members);
+    }
+
+    private boolean enqueue(long id, String operation, ObjectNode members) {
+        return requests.offer(Json.bytes(Json.object().put("id", id).put("op", operation).setAll(members)));
+    }
+
+    Duration silence() {
+        return Duration.ofNanos(System.nanoTime() - lastResponseNanos);
+    }
+
+    /** Ends the process at once. The reason completes the sentence "The SQL engine was ended because". */
+    public void kill(String reason) {
+        if (exitReason == null) {
+            exitReason = "The SQL engine was ended because " + reason + ".";
+        }
+        process.toHandle().destroyForcibly();
+    }
+
+    private void writeRequests() {
+        try (OutputStream in = process.getOutputStream()) {
+            for (byte[] request = requests.take(); request != END_OF_INPUT; request = requests.take()) {
+                in.write(request);
+                in.write('\n');
+                in.flush();
+            }
+        } catch (IOException | InterruptedException e) {
+            LOG.log(Level.DEBUG, "The SQL engine's input is closed", e);
+        }
+    }
+
+    private void readResponses() {
+        try (BufferedReader out = process.inputReader(StandardCharsets.UTF_8)) {
+            for (String line = out.readLine(); line != null; line = out.readLine()) {
+                accept(line);
+            }
+        } catch (IOException e) {
+            LOG.log(Level.DEBUG, "The SQL engine's output is closed", e);
+        } finally {
+            exited();
+        }
+    }
+
+    /** The JVM writes its own fatal errors to the standard output. */
+    private void accept(String line) {
+        if (!line.startsWith("{")) {
+            lastWords = line.isBlank() ? lastWords : line;
+            CHILD_LOG.log(Level.WARNING, line);
+            return;
+        }
+        JsonNode response;
+        try {
+            response = Json.MAPPER.readTree(line);
+        } catch (JsonProcessingException e) {
+            LOG.log(Level.WARNING, "A response of the SQL engine is not valid JSON, so its request will time out.");
+            return;
+        }
+        lastResponseNanos = System.nanoTime();
+        CompletableFuture<JsonNode> call = calls.get(response.path("id").asLong());
+        if (call != null && response.has("error")) {
+            call.completeExceptionally(SqlException.ofEngine(response.get("error")));
+        } else if (call != null) {
+            call.complete(response.path("result"));
+        }
+    }
+
+    private void copyLog() {
+        try (BufferedReader log = process.errorReader(StandardCharsets.UTF_8)) {
+            for (String line = log.readLine(); line != null; line = log.readLine()) {
+                if (line.startsWith("Error") || line.startsWith("Unrecognized")) { // the launcher's messages
+                    lastWords = lastWords == null ? line : lastWords;
+                }
+                CHILD_LOG.log(line.startsWith("SEVERE") || line.startsWith("WARNING") ? Level.WARNING : Level.INFO, line);
+            }
+        } catch (IOException e) {
+            LOG.log(Level.DEBUG, "The SQL engine's log is closed", e);
+        }
+    }
+
+    private void exited() {
+        awaitExit();
+        if (exitReason == null) {
+            exitReason = closing ? "The SQL service is stopping." : describeExit();
+        }
+        if (!closing) {
+            LOG.log(Level.WARNING, exitReason + " Its interactive queries have failed, and persistent queries resume from their checkpoints.");
+        }
+        calls.values().forEach(call -> call.completeExceptionally(new SqlException(Code.UNAVAILABLE, exitReason)));
+        endInput();
+    }
+
+    private String describeExit() {
+        String words = lastWords;
+        if (words != null && words.contains("OutOfMemoryError")) {
+            return "The SQL engine ran out of memory. Raise milena.sql.engine.heap.mb, or run fewer queries.";
+        }
+        if (process.isAlive() || process.exitValue() == SIGKILL_EXIT_CODE) {
+            return "The SQL engine's process was killed.";
+        }
+        return "The SQL engine exited with code " + process.exitValue()
+                + (words == null ? "" : " (" + words.substring(0, Math.min(words.length(), MAX_QUOTE)) + ")") + ". The server's log has its output.";
+    }
+
+    private void endInput() {
+        do {
+            requests.clear();
+        } while (!requests.offer(END_OF_INPUT));
+    }
+
+    private void awaitExit() {
+        try {
+            if (!process.waitFor(EXIT_SECONDS, TimeUnit.SECONDS)) {
+                process.toHandle().destroyForcibly();
+                process.waitFor(EXIT_SECONDS, TimeUnit.SECONDS);
+            }
+        } catch (InterruptedException e) {
+            process.toHandle().destroyForcibly();
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Closes the child's input, which ends it, and waits for the exit. A child that does not exit is killed. */
+    @Override
+    public void close() {
+        closing = true;
+        endInput();
+        awaitExit();
+        pipes.forEach(Threads::join);
+    }
+}

@@ -1,0 +1,26 @@
+package org.milena.sql.store;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * What never changes about a persistent query. It holds no credentials.
+ *
+ * @param id              unique over time; names the query's checkpoints, groups and transactional ids
+ * @param grant           names the author, with whose rights the query runs
+ * @param deadLetterTopic null unless {@code onError} is {@code dead-letter}
+ * @param options         the options of the engine's {@code start} request
+ * @param plan            Flink's compiled plan. State can be restored only with the same plan, so the statement is never planned again
+ */
+public record QueryDefinition(String id, String name, String sql, String author, String grant, long created, List<String> sources, String sink,
+                              String onError, String deadLetterTopic, JsonNode options, String plan) {
+
+    public List<String> writtenTopics() {
+        return deadLetterTopic == null ? List.of(sink) : List.of(sink, deadLetterTopic);
+    }
+
+    public List<String> topics() {
+        return Stream.concat(sources.stream(), Stream.of(sink)).toList();
+    }
+}

@@ -1,0 +1,37 @@
+package org.milena.sql.store;
+
+import org.milena.sql.store.QueryStatus.State;
+
+/**
+ * A persistent query as the store has it.
+ *
+ * @param target     what users last requested
+ * @param generation the offset of that request, or -1 for a query that was never paused or resumed
+ * @param dropped    whether the query only waits for its state to be deleted. A query that lost the race for its name counts as dropped
+ * @param status     null until the active server has seen the query
+ */
+public record StoredQuery(QueryDefinition definition, Target target, long generation, boolean dropped, QueryStatus status) {
+
+    /**
+     * A request to pause or resume.
+     *
+     * @param acceptLoss resume although the output of an expired transaction is lost
+     */
+    public record Target(boolean paused, boolean acceptLoss) {
+        static final Target INITIAL = new Target(false, false);
+    }
+
+    public String id() {
+        return definition.id();
+    }
+
+    public String name() {
+        return definition.name();
+    }
+
+    /** Whether the query has stopped, and stays so until the next request. */
+    public boolean isAtRest() {
+        return status != null && status.generation() == generation
+                && (status.state() == State.PAUSED || status.state() == State.FAILED || status.state() == State.FINISHED);
+    }
+}

@@ -24,6 +24,7 @@ final class StateChanges {
 
     private final AdminContext context;
     private final Failover failover;
+    /** The changed topics. Their lists of partitions are mutable, so that a topic is copied once and not for each of its partitions. */
     private final Map<Uuid, TopicImage> topics = new HashMap<>();
     /** Parsing a topic's configs for each of its partitions would dominate a failover. */
     private final Map<Uuid, Integer> minInSync = new HashMap<>();
@@ -107,10 +108,13 @@ final class StateChanges {
         updates.add(new PartitionUpdate(topic.id(), row, now.version()));
         PartitionImage next = MetadataImages.partition(row);
         logged.add(new StateChangeLog.Change(new TopicPartition(topic.name(), now.index()), now, next, level, reason.of(topic.id(), now, next)));
-        List<PartitionImage> all = new ArrayList<>(topic(topic.id()).partitions());
-        all.set(now.index(), next);
-        topics.put(topic.id(), MetadataImages.withPartitions(topic(topic.id()), all));
+        topics.computeIfAbsent(topic.id(), this::mutableCopy).partitions().set(now.index(), next);
         return next;
+    }
+
+    private TopicImage mutableCopy(Uuid id) {
+        TopicImage topic = context.image().topic(id);
+        return new TopicImage(id, topic.name(), topic.internal(), new ArrayList<>(topic.partitions()), topic.configs(), topic.configsHeld());
     }
 
     /** All or none; then everybody is shown it. @throws NotControllerException another controller has decided meanwhile */
@@ -122,6 +126,7 @@ final class StateChanges {
             throw new NotControllerException("The partition states in the metadata database differ from those of this controller");
         }
         logged.forEach(failover.log()::add);
-        context.cache().publish(MetadataImages.with(context.image(), topics.values()));
+        context.cache().publish(MetadataImages.with(context.image(),
+                topics.values().stream().map(topic -> MetadataImages.withPartitions(topic, topic.partitions())).toList()));
     }
 }

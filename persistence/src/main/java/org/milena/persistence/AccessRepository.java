@@ -31,6 +31,12 @@ public record AccessRepository(EntityManager entities) {
             .getSecret();
     }
 
+    /** Null if there is none. */
+    public String findSecret(String name) {
+        SharedSecret stored = entities.find(SharedSecret.class, name);
+        return stored == null ? null : stored.getSecret();
+    }
+
     /** PostgreSQL's driver quotes the values of a failed batch in its exception, which would put credentials into the log. */
     private void withoutBatches() {
         entities.unwrap(Session.class).setJdbcBatchSize(1);

@@ -1,15 +1,18 @@
 package org.milena.broker;
 
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.milena.broker.access.AccessControl;
 import org.milena.broker.access.AccessStore;
 import org.milena.broker.authorizer.AclAuthorizer;
+import org.milena.broker.authorizer.Service;
 import org.milena.broker.config.AuthorizerKeys;
 import org.milena.broker.group.RequestInfo;
 import org.milena.broker.handler.audit.FormerState;
 import org.milena.broker.metadata.AclMetadata;
+import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.replication.ReplicaManager;
 
 /** The sixth stage: users, their permissions, and the audit. */
@@ -22,6 +25,7 @@ record AccessStage(AccessControl control) {
         AccessControl control = context.resources().add(new AccessControl(store, context.config().get(), context.clock(),
                 context.threads().factory("access"), former, consolePath, partitions.topics().securityLevel()));
         enforceAcls(context, control.authorizer());
+        context.observe((before, after) -> protectReservedNames(control.authorizer(), before, after));
         control.start();
         partitions.topology().followUsers(control);
         return new AccessStage(control);
@@ -34,6 +38,17 @@ record AccessStage(AccessControl control) {
         context.metrics().counter("milena_authorization_denials", "Operations that were denied by ACLs", authorizer.denials()::enforcedCount);
         context.metrics().counter("milena_authorization_shadow_denials", "Operations that ACLs in shadow mode would have denied",
                 authorizer.denials()::shadowCount);
+    }
+
+    /** A topic is planned before clients can use it. Until a service has one, clients that may do everything are not checked at all. */
+    private static void protectReservedNames(AclAuthorizer authorizer, MetadataImage before, MetadataImage after) {
+        if (authorizer.protectsReservedNames() || before.topicsById() == after.topicsById() && before.underway() == after.underway()) {
+            return;
+        }
+        if (Stream.concat(after.underway().planned().values().stream(), after.topicsById().values().stream())
+                .anyMatch(topic -> Service.reserving(topic.name()) != null)) {
+            authorizer.protectReservedNames();
+        }
     }
 
     /** Null if this broker does not lead the partition. */

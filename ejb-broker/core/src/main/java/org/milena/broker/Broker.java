@@ -25,6 +25,7 @@ import org.milena.broker.operation.Operations;
 import org.milena.broker.registry.TopicSchemaStorage;
 import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.resource.DiskSpaceGuard;
+import org.milena.broker.service.ServiceOperations;
 import org.milena.broker.share.SharePartitions;
 import org.milena.broker.time.Timer;
 import org.milena.broker.transaction.ProducerIds;
@@ -202,6 +203,11 @@ public final class Broker implements AutoCloseable {
     /** For callers inside the application server, such as the console and the REST API. */
     public Operations operations() {
         return listeners.get().operations();
+    }
+
+    /** For Kafka Connect and streaming SQL. */
+    public ServiceOperations services() {
+        return listeners.get().services();
     }
 
     /** For the built-in schema registry. */

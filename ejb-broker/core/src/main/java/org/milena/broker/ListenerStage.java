@@ -24,13 +24,16 @@ import org.milena.broker.operation.LocalNumbers;
 import org.milena.broker.operation.Operations;
 import org.milena.broker.operation.TopicRates;
 import org.milena.broker.quota.QuotaManager;
+import org.milena.broker.service.ClientProperties;
+import org.milena.broker.service.ServiceOperations;
 
 /**
  * The last stage: the listeners are open, and the broker serves clients.
  *
  * @param self the advertised addresses, with the ports that were bound
  */
-record ListenerStage(ApiRegistry apis, Operations operations, Server server, BrokerImage self, BrokerMonitoring monitoring, ShareDelivery shares) {
+record ListenerStage(ApiRegistry apis, Operations operations, Server server, BrokerImage self, BrokerMonitoring monitoring, ShareDelivery shares,
+                     ServiceOperations services) {
 
     /** With two threads, a large page of records does not delay other operations. */
     private static final int OPERATION_THREADS = 2;
@@ -81,7 +84,9 @@ record ListenerStage(ApiRegistry apis, Operations operations, Server server, Bro
         housekeeping.tasks().everySecond(monitoring::tick);
         metrics.observe(monitoring);
         housekeeping.tasks().everySecond(operations::tick);
-        return new ListenerStage(apis, operations, server, self, monitoring, shares);
+        ServiceOperations services = context.resources().add(new ServiceOperations(access.control(), partitions.topics(),
+                new ClientProperties(context.config(), context.metadata()::image, self, encryption::clientTrust), context.clock()));
+        return new ListenerStage(apis, operations, server, self, monitoring, shares, services);
     }
 
     private static QuotaManager startQuotas(BrokerContext context, PartitionStage partitions, HousekeepingStage housekeeping, ApiRegistry apis) {

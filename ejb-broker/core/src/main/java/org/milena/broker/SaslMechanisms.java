@@ -46,7 +46,7 @@ final class SaslMechanisms {
         }
         return new Authentication(policies, new Authentication.Limits(config.intValue("milena.max.unauthenticated.connections"),
                 config.intValue("milena.max.unauthenticated.connections.per.ip"), config.intValue("milena.authentication.timeout.ms")),
-                context.clock());
+                context.clock(), new Authentication.ForServices(access.mechanisms().forServices(), access.serviceLogins()::areInUse));
     }
 
     private LoginPolicy policy(ListenerConfig listener) {

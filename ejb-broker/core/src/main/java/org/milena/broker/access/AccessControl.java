@@ -146,7 +146,8 @@ public final class AccessControl implements AutoCloseable {
 
     /** The stored user whose role applies to the principal; for an external login only if that user is linked. Answered from memory. */
     public Optional<User> userOf(Principal principal) {
-        Account account = principal.source() == Principal.Source.NONE ? null : users.accounts().get(principal.name());
+        Account account = principal.source() == Principal.Source.NONE || principal.source() == Principal.Source.SERVICE ? null
+                : users.accounts().get(principal.name());
         boolean applies = account != null && (principal.source() == Principal.Source.STORED_USER || account.stored().linked());
         return applies ? Optional.of(account.user()) : Optional.empty();
     }
@@ -158,6 +159,10 @@ public final class AccessControl implements AutoCloseable {
 
     public ServiceTokens serviceTokens() {
         return users.serviceTokens();
+    }
+
+    public ServiceLogins serviceLogins() {
+        return users.serviceLogins();
     }
 
     public PasswordMechanisms mechanisms() {

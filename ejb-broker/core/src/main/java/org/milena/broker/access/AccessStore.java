@@ -53,6 +53,9 @@ public interface AccessStore {
     /** Returns the cluster's secret of this name. If there is none yet, {@code initial} becomes it. */
     String secret(String name, String initial);
 
+    /** The cluster's secret of this name; null if there is none. */
+    String findSecret(String name);
+
     List<StoredToken> tokens();
 
     void add(StoredToken token);

@@ -24,6 +24,8 @@ import org.milena.broker.api.access.Users;
 final class Accounts {
 
     private static final Duration TOKEN_USE_PRECISION = Duration.ofHours(1);
+    private static final String SERVICE_SECRET = "service-login-key";
+    private static final int SERVICE_SECRET_BYTES = 32;
 
     private final AccessStore store;
     private final Consumer<String> passwordChanged;
@@ -33,6 +35,7 @@ final class Accounts {
     private final AtomicLong version = new AtomicLong();
     /** The store's {@link AccessStore#userChanges} before the last reload. */
     private volatile long loadedChanges;
+    private volatile String serviceSecret;
 
     /** @param passwordChanged receives the name of each user whose password another broker has changed */
     Accounts(AccessStore store, Consumer<String> passwordChanged) {
@@ -54,7 +57,26 @@ final class Accounts {
         }
         storedUsers.forEach(this::install);
         storedTokens.forEach((hash, stored) -> tokens.merge(hash, stored, Accounts::usedLater));
+        if (serviceSecret == null) {
+            serviceSecret = store.findSecret(SERVICE_SECRET);
+        }
         loadedChanges = changes;
+    }
+
+    /** The secret from which the {@link ServiceLogins} are derived; null until a service is first used in the cluster. */
+    String serviceSecret() {
+        return serviceSecret;
+    }
+
+    /** Does nothing if the secret exists. */
+    void createServiceSecret() {
+        if (serviceSecret == null) {
+            synchronized (this) {
+                String secret = store.secret(SERVICE_SECRET, ScramKeys.base64(Secrets.randomBytes(SERVICE_SECRET_BYTES)));
+                store.update(SERVICE_SECRET, stored -> stored); // changes no user, but counts as a change, at which the other brokers reload
+                serviceSecret = secret;
+            }
+        }
     }
 
     /** Costs one short query if nothing has changed. It misses changes by release 700cb6f2, which does not count them. */

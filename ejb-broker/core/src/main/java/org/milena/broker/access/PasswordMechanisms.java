@@ -43,7 +43,13 @@ public final class PasswordMechanisms {
     public Mechanism scram(String name, ListenerConfig config) {
         JaasConfig.options(config, "ScramLoginModule"); // only checked: on Kafka, its options are for logins between brokers
         String key = store.secret(SALT_KEY, ScramKeys.base64(Secrets.randomBytes(32)));
-        return new ScramServer(ScramMechanism.forMechanismName(name), users.kafkaLogins(), Base64.getDecoder().decode(key),
+        Mechanism ofUsers = new ScramServer(ScramMechanism.forMechanismName(name), users.kafkaLogins(), Base64.getDecoder().decode(key),
                 passwords.chosenIterations());
+        return name.equals(ServiceLogins.MECHANISM) ? new ServiceScram(users.serviceLogins(), queue, ofUsers) : ofUsers;
+    }
+
+    /** For the listeners on which SCRAM-SHA-512 is not enabled. It accepts only {@link ServiceLogins}. */
+    public Mechanism forServices() {
+        return new ServiceScram(users.serviceLogins(), queue, null);
     }
 }

@@ -94,6 +94,9 @@ final class UserChanges {
         if (isMisleading(user.name()) && accounts.get(user.name()) == null) {
             throw Refusals.invalid(MISLEADING_NAMES);
         }
+        if (ServiceLogins.isLoginName(user.name())) {
+            throw Refusals.invalid("User names that begin with _milena-connect or _milena-sql are reserved for these services");
+        }
         checkRole(user.role());
         return new StoredUser(user, null, now(), Secrets.randomId(), false, null);
     }

@@ -21,6 +21,7 @@ import org.milena.broker.api.access.User;
 import org.milena.broker.api.access.Users;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.OperationException;
+import org.milena.broker.authorizer.Principal;
 import org.milena.broker.cluster.SecurityLevel;
 import org.milena.broker.handler.audit.AuditLog;
 import org.milena.broker.text.Utf8;
@@ -40,6 +41,7 @@ final class UserDirectory implements Users {
     private final PasswordChanges passwordChanges;
     private final PasswordLogins logins;
     private final KafkaLogins kafkaLogins;
+    private final ServiceLogins serviceLogins;
 
     /**
      * @param background      renews passwords after a login; may block on the store
@@ -62,6 +64,11 @@ final class UserDirectory implements Users {
             }
         });
         kafkaLogins = new KafkaLogins(accounts, passwords, logins, throttle, catchUp);
+        serviceLogins = new ServiceLogins(accounts, catchUp);
+    }
+
+    ServiceLogins serviceLogins() {
+        return serviceLogins;
     }
 
     Accounts accounts() {
@@ -109,6 +116,11 @@ final class UserDirectory implements Users {
 
     @Override
     public User loginClient(String name, String secret, String address) throws LoginRefusedException {
+        if (name != null && ServiceLogins.isLoginName(name)) {
+            return serviceLogins.verify(name, secret).flatMap(login -> login.source() == Principal.Source.SERVICE
+                    ? Optional.of(new User(name, Role.NONE, List.of(), List.of(), false)) : find(login.principal().getName()))
+                    .orElseThrow(() -> new LoginRefusedException("The user name or the password is wrong", Duration.ZERO));
+        }
         if (name != null && !Secrets.isWholeToken(secret)) {
             return logins.login(name, secret, address);
         }

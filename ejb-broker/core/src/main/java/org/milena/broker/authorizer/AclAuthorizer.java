@@ -31,7 +31,7 @@ import org.milena.broker.time.BrokerClock;
  * </ul>
  *
  * <p>The mode decides whether a denial by ACLs is ignored, recorded or enforced. Operations that {@linkplain Operation#changesSecurity change
- * security} are enforced in every mode. Thread-safe: each decision reads one immutable {@link AclPolicy}.
+ * security} are enforced in every mode, and so are the {@link ServiceRules}. Thread-safe: each decision reads one immutable {@link AclPolicy}.
  */
 public final class AclAuthorizer implements Authorizer {
 
@@ -41,12 +41,15 @@ public final class AclAuthorizer implements Authorizer {
 
     private final Roles roles;
     private final DenialLog denials;
+    private final ServiceRules services;
     private volatile AclPolicy policy;
+    private volatile boolean reservedTopics;
 
     public AclAuthorizer(Roles roles, AclPolicy policy, BrokerClock clock) {
         this.roles = roles;
         this.policy = policy;
         this.denials = new DenialLog(clock);
+        this.services = new ServiceRules(this, roles);
         logMode(AclMode.OFF);
     }
 
@@ -64,6 +67,20 @@ public final class AclAuthorizer implements Authorizer {
         if (policy.mode() != before) {
             LOG.log(Level.INFO, "The ACL mode is now {0}", policy.mode().name().toLowerCase(Locale.ROOT));
         }
+    }
+
+    /** From now on, every request of a client that is no administrator is checked for the names that are reserved for the {@link Service}s. */
+    public void protectReservedNames() {
+        reservedTopics = true;
+    }
+
+    public boolean protectsReservedNames() {
+        return reservedTopics;
+    }
+
+    /** Whether the {@link ServiceRules} may deny a Kafka client something that exists. */
+    boolean isLimitedByServices(Principal principal) {
+        return reservedTopics || principal.service() != null;
     }
 
     public AclPolicy policy() {
@@ -85,18 +102,30 @@ public final class AclAuthorizer implements Authorizer {
 
     @Override
     public boolean allowsEverything(Principal principal) {
+        if (principal.origin() == Origin.CLIENT && isLimitedByServices(principal)) {
+            return !principal.isAnonymous() && principal.service() == null && asSuperUser(policy, principal) != null;
+        }
         return principal.origin() == Origin.APPLICATION
                 || principal.origin() == Origin.CLIENT && (policy.mode() == AclMode.OFF || asSuperUser(policy, principal) != null);
     }
 
     @Override
     public boolean isEnforced(Principal principal) {
-        return principal.origin() != Origin.CLIENT || policy.mode() == AclMode.ENFORCE;
+        return principal.origin() != Origin.CLIENT || policy.mode() == AclMode.ENFORCE || principal.service() != null;
+    }
+
+    @Override
+    public boolean filtersResponses(Principal principal) {
+        return reservedTopics || isEnforced(principal);
     }
 
     @Override
     public Decision authorize(Principal principal, Operation operation, Resource resource) {
         AclPolicy now = policy;
+        Decision byServices = byServices(principal, operation, resource, true);
+        if (byServices != null) {
+            return byServices;
+        }
         Decision byRole = byConsoleRole(principal, operation, resource);
         if (!byRole.isAllowed() || modeOf(now, operation) == AclMode.OFF) {
             return byRole;
@@ -106,18 +135,31 @@ public final class AclAuthorizer implements Authorizer {
 
     @Override
     public boolean allows(Principal principal, Operation operation, Resource resource) {
+        Decision byServices = byServices(principal, operation, resource, false);
+        if (byServices != null) {
+            return byServices.isAllowed();
+        }
         return modeOf(policy, operation) == AclMode.ENFORCE ? wouldAllow(principal, operation, resource)
                 : byConsoleRole(principal, operation, resource).isAllowed();
     }
 
     @Override
     public boolean wouldAllow(Principal principal, Operation operation, Resource resource) {
+        Decision byServices = byServices(principal, operation, resource, false);
+        if (byServices != null) {
+            return byServices.isAllowed();
+        }
         return byConsoleRole(principal, operation, resource).isAllowed() && verdict(policy, principal, operation, resource).isAllowed();
     }
 
     @Override
     public Principal forForwarding(Principal principal) {
         return roles.forForwarding(principal);
+    }
+
+    /** Null if the ordinary rules decide. */
+    private Decision byServices(Principal principal, Operation operation, Resource resource, boolean record) {
+        return ServiceRules.concern(principal, resource) ? services.decide(policy, principal, operation, resource, record) : null;
     }
 
     private Decision byConsoleRole(Principal principal, Operation operation, Resource resource) {

@@ -15,6 +15,11 @@ public record Authorization(Authorizer authorizer, Principal principal) {
         return authorizer.isEnforced(principal);
     }
 
+    /** See {@link Authorizer#filtersResponses}. */
+    public boolean filtersResponses() {
+        return authorizer.filtersResponses(principal);
+    }
+
     /** See {@link Authorizer#allowsEverything}. */
     public boolean allowsEverything() {
         return authorizer.allowsEverything(principal);

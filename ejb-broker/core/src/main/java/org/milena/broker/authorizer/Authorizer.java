@@ -41,6 +41,11 @@ public interface Authorizer {
         return true;
     }
 
+    /** Whether responses omit what the principal may not describe. That includes the services' reserved names in every ACL mode. */
+    default boolean filtersResponses(Principal principal) {
+        return isEnforced(principal);
+    }
+
     /** An equivalent authorizer for repeated decisions about one principal, which may cache them. */
     default Authorizer forPrincipal(Principal principal) {
         return this;

@@ -47,6 +47,9 @@ final class CachingAuthorizer implements Authorizer {
     @Override
     public boolean allowsEverything(Principal principal) {
         AclPolicy policy = authorizer.policy();
+        if (authorizer.isLimitedByServices(principal)) {
+            return !principal.isAnonymous() && principal.service() == null && principal == owner && current(policy).isSuperUser();
+        }
         return principal == owner ? policy.mode() == AclMode.OFF || current(policy).isSuperUser() : authorizer.allowsEverything(principal);
     }
 
@@ -54,7 +57,7 @@ final class CachingAuthorizer implements Authorizer {
     public Decision authorize(Principal principal, Operation operation, Resource resource) {
         AclPolicy policy = authorizer.policy();
         boolean isCacheable = principal == owner && (resource.name() == null || resource.name().length() <= MAX_NAME_LENGTH);
-        if (!isCacheable || policy.mode() == AclMode.OFF) {
+        if (!isCacheable || policy.mode() == AclMode.OFF || ServiceRules.concern(principal, resource)) {
             return authorizer.authorize(principal, operation, resource);
         }
         Cache now = current(policy);
@@ -83,6 +86,11 @@ final class CachingAuthorizer implements Authorizer {
     @Override
     public boolean isEnforced(Principal principal) {
         return authorizer.isEnforced(principal);
+    }
+
+    @Override
+    public boolean filtersResponses(Principal principal) {
+        return authorizer.filtersResponses(principal);
     }
 
     @Override

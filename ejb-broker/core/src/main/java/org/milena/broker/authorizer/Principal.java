@@ -14,8 +14,9 @@ import org.milena.broker.api.operation.Caller;
  * @param host     the sender's address; the wildcard address if it has none
  * @param source   what has established the identity
  * @param user     the role and prefixes that the forwarding broker knows for this name; null unless the request is a user's and was forwarded
+ * @param service  null unless a service has logged in, for itself or for the user
  */
-public record Principal(KafkaPrincipal identity, InetAddress host, Origin origin, Source source, User user) {
+public record Principal(KafkaPrincipal identity, InetAddress host, Origin origin, Source source, User user, ServiceUse service) {
 
     /** How a request entered the cluster. */
     public enum Origin {
@@ -36,7 +37,13 @@ public record Principal(KafkaPrincipal identity, InetAddress host, Origin origin
         /** A credential of a stored user: a password, a SCRAM credential, a token or a console session. */
         STORED_USER,
         /** A certificate, a JWT, Kerberos or a JAAS entry. A stored user of the same name is somebody else, unless an administrator links them. */
-        EXTERNAL
+        EXTERNAL,
+        /** The own login of a {@link Service}. */
+        SERVICE
+    }
+
+    public Principal(KafkaPrincipal identity, InetAddress host, Origin origin, Source source, User user) {
+        this(identity, host, origin, source, user, null);
     }
 
     public Principal(KafkaPrincipal identity, InetAddress host, Origin origin, Source source) {
@@ -66,7 +73,7 @@ public record Principal(KafkaPrincipal identity, InetAddress host, Origin origin
     }
 
     public Principal withUser(User known) {
-        return new Principal(identity, host, origin, source, known);
+        return new Principal(identity, host, origin, source, known, service);
     }
 
     /** Also true for a client that has authenticated under the name ANONYMOUS. */

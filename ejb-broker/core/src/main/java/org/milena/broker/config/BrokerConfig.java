@@ -109,7 +109,8 @@ public final class BrokerConfig {
      */
     public static void refuseUnknown(Map<String, String> values) {
         for (String name : new TreeSet<>(values.keySet())) {
-            if (!BrokerKeys.KEYS.contains(name) && !KeysWithoutEffect.contains(name, values.get(name))) {
+            boolean ofService = name.startsWith("milena.connect.") || name.startsWith("milena.sql."); // the service checks these
+            if (!ofService && !BrokerKeys.KEYS.contains(name) && !KeysWithoutEffect.contains(name, values.get(name))) {
                 throw new ConfigException("Unknown configuration " + name + ": Milena has no such key. Correct or remove it. "
                         + "The supported keys are listed in docs/reference/configuration.md");
             }

@@ -29,7 +29,7 @@ public record AdvertisedBrokers(RequestContext context, MetadataImage image) {
             return broker.at(interBrokerListener()); // Its connection is not relayed to an earlier release, so it opens a socket.
         }
         boolean internal = principal.origin() != Principal.Origin.CLIENT || context.member() >= 0;
-        boolean plaintext = !context.isEncrypted() && principal.source() == Principal.Source.NONE;
+        boolean plaintext = !context.isEncrypted() && (principal.source() == Principal.Source.NONE || principal.service() != null);
         return internal || plaintext && broker.security().plaintextOnly() ? broker.addresses().get(0) : null;
     }
 

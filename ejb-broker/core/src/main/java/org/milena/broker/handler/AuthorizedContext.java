@@ -44,7 +44,7 @@ final class AuthorizedContext<Q extends ApiMessage, R extends ApiMessage> extend
     @Override
     @SuppressWarnings("unchecked")
     public void reply(ApiMessage response) {
-        send(() -> check.isEnforced() ? api.filter().apply((R) response, new Redactor(authorization())) : (R) response);
+        send(() -> authorization().filtersResponses() ? api.filter().apply((R) response, new Redactor(authorization())) : (R) response);
     }
 
     /** The error applies to the entries that the handler was given; the denied ones keep their own. */

@@ -5,8 +5,11 @@ import java.lang.System.Logger.Level;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.function.Supplier;
+import org.milena.broker.authentication.Mechanism;
 import org.milena.broker.time.BrokerClock;
 
 /**
@@ -31,6 +34,15 @@ public final class Authentication {
     public record Limits(int connections, int connectionsPerIp, long timeoutMs) {
     }
 
+    /**
+     * The mechanism with which services log in on a listener that does not offer it, with or without SASL.
+     *
+     * @param inUse completes with false if no service has ever been used; a handshake for the mechanism then fails like any other
+     */
+    public record ForServices(Mechanism mechanism, Supplier<CompletionStage<Boolean>> inUse) {
+    }
+
+    private final ForServices services;
     private final Map<String, LoginPolicy> policies;
     private final Map<String, AtomicLongArray> counts = new HashMap<>();
     private final UnauthenticatedConnections<Connection> unauthenticated;
@@ -41,6 +53,12 @@ public final class Authentication {
 
     /** @param policies by listener name; a listener without one is open */
     public Authentication(Map<String, LoginPolicy> policies, Limits limits, BrokerClock clock) {
+        this(policies, limits, clock, null);
+    }
+
+    /** @param services null if services cannot log in */
+    public Authentication(Map<String, LoginPolicy> policies, Limits limits, BrokerClock clock, ForServices services) {
+        this.services = services;
         this.policies = Map.copyOf(policies);
         this.unauthenticated = new UnauthenticatedConnections<>(limits.connections(), limits.connectionsPerIp(), Connection::evict);
         this.timeoutMs = limits.timeoutMs();
@@ -62,6 +80,11 @@ public final class Authentication {
     /** The number of connections that have not authenticated yet. */
     public int unauthenticatedCount() {
         return unauthenticated.size();
+    }
+
+    /** Null unless services log in with the mechanism of this name. */
+    ForServices forServices(String mechanism) {
+        return services != null && services.mechanism().name().equals(mechanism) ? services : null;
     }
 
     LoginPolicy policy(String listener) {

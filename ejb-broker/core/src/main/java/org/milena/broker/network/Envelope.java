@@ -25,6 +25,7 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.milena.broker.api.access.Role;
 import org.milena.broker.api.access.User;
 import org.milena.broker.authorizer.Principal;
+import org.milena.broker.authorizer.ServiceUse;
 
 /**
  * A request that one broker forwards to another, with the principal of its first sender (compare KIP-590). Unlike Kafka's envelope it wraps only the
@@ -48,8 +49,10 @@ public record Envelope(Principal principal, ByteBuffer request) {
         String role = struct.getString(ROLE.name);
         User user = role == null ? null : new User(name, Role.valueOf(role), strings(struct, TOPIC_PREFIXES), strings(struct, GROUP_PREFIXES),
                 (Boolean) struct.get(COMPANY_LOGIN.name));
+        String[] source = struct.getString(SOURCE.name).split(":", 2);
         Principal principal = new Principal(new KafkaPrincipal(struct.getString(PRINCIPAL_TYPE.name), name), host(struct),
-                Principal.Origin.valueOf(struct.getString(ORIGIN.name)), Principal.Source.valueOf(struct.getString(SOURCE.name)), user);
+                Principal.Origin.valueOf(struct.getString(ORIGIN.name)), Principal.Source.valueOf(source[0]), user,
+                source.length == 2 ? ServiceUse.decode(source[1]) : null);
         return new Envelope(principal, (ByteBuffer) struct.get(REQUEST_DATA.name));
     }
 
@@ -68,6 +71,11 @@ public record Envelope(Principal principal, ByteBuffer request) {
         }
     }
 
+    /** A service login is appended to the source. None exists while a broker of an earlier release, which could not read it, is registered. */
+    private String source() {
+        return principal.service() == null ? principal.source().name() : principal.source() + ":" + principal.service().encode();
+    }
+
     public Struct toStruct() {
         User user = principal.user();
         return new Struct(REQUEST)
@@ -75,7 +83,7 @@ public record Envelope(Principal principal, ByteBuffer request) {
                 .set(PRINCIPAL_NAME.name, principal.name())
                 .set(HOST.name, ByteBuffer.wrap(principal.host().getAddress()))
                 .set(ORIGIN.name, principal.origin().name())
-                .set(SOURCE.name, principal.source().name())
+                .set(SOURCE.name, source())
                 .set(ROLE.name, user == null ? null : user.role().name())
                 .set(TOPIC_PREFIXES.name, user == null ? new Object[0] : user.topics().toArray())
                 .set(GROUP_PREFIXES.name, user == null ? new Object[0] : user.groups().toArray())

@@ -1,6 +1,7 @@
 package org.milena.broker.network;
 
 import io.netty.buffer.ByteBuf;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -255,6 +256,10 @@ final class LoginGate {
 
     /** Serves a request that belongs to a login. Returns false for any other, which the caller dispatches. */
     boolean intercept(Request request) {
+        if (request.data() instanceof SaslHandshakeRequestData handshake && mayBeOfService(request, handshake.mechanism())) {
+            onServiceHandshake(request, authentication.forServices(handshake.mechanism()));
+            return true;
+        }
         if (state == LoginState.ADMITTED && expiresMs == NEVER) {
             return false;
         }
@@ -284,6 +289,43 @@ final class LoginGate {
         return expiresMs != NEVER;
     }
 
+    /** Whether this is a first handshake for the services' mechanism, on a listener that does not offer it. */
+    private boolean mayBeOfService(Request request, String name) {
+        boolean optional = state == LoginState.ADMITTED && policy.mechanisms().isEmpty() && mechanism.isEmpty() && session.broker() < 0
+                && !session.isApplication();
+        return (optional || state == LoginState.AWAITING_HANDSHAKE) && !request.isForwarded() && request.apiVersion() > 0
+                && policy.mechanism(name) == null && authentication.forServices(name) != null;
+    }
+
+    private void onServiceHandshake(Request request, Authentication.ForServices services) {
+        request.releaseFrame(); // the request gets no response if the connection closes first
+        enter(LoginState.VERIFYING);
+        services.inUse().get().whenCompleteAsync((inUse, fault) -> {
+            if (state != LoginState.VERIFYING) {
+                return;
+            }
+            String name = services.mechanism().name();
+            if (Boolean.TRUE.equals(inUse)) {
+                deadlineMs = Math.min(deadlineMs, now() + authentication.timeoutMs());
+                mechanism = name;
+                exchange = services.mechanism().begin(new Mechanism.Client(connection.address(), session.isEncrypted()));
+                enter(LoginState.AWAITING_TOKEN);
+                request.reply(new SaslHandshakeResponseData().setMechanisms(List.of(name)));
+            } else if (policy.mechanisms().isEmpty()) {
+                enter(LoginState.ADMITTED);
+                request.reply(new SaslHandshakeResponseData().setErrorCode(Errors.ILLEGAL_SASL_STATE.code()));
+            } else {
+                refuseMechanism(request, name);
+            }
+        }, connection.executor());
+    }
+
+    private void refuseMechanism(Request request, String name) {
+        recordFailure("the client requested mechanism " + name + ", and the listener has " + policy.mechanismNames());
+        failAfterDelay(() -> request.reply(new SaslHandshakeResponseData().setMechanisms(policy.mechanismNames())
+                .setErrorCode(Errors.UNSUPPORTED_SASL_MECHANISM.code())));
+    }
+
     private void onHandshake(Request request, String name) {
         if (isReauthentication()) {
             nextReauthMs = now() + MIN_REAUTH_INTERVAL_MS;
@@ -292,9 +334,8 @@ final class LoginGate {
         SaslHandshakeResponseData response = new SaslHandshakeResponseData().setMechanisms(policy.mechanismNames());
         Mechanism chosen = policy.mechanism(name);
         if (chosen == null) {
-            recordFailure("the client requested mechanism " + name + ", and the listener has " + policy.mechanismNames());
             enter(LoginState.VERIFYING);
-            failAfterDelay(() -> request.reply(response.setErrorCode(Errors.UNSUPPORTED_SASL_MECHANISM.code())));
+            refuseMechanism(request, name);
             return;
         }
         if (isReauthentication() && !name.equals(mechanism)) {

@@ -1,5 +1,6 @@
 package org.milena.broker.network;
 
+import java.util.Objects;
 import org.milena.broker.authentication.Login;
 import org.milena.broker.authorizer.Authorization;
 import org.milena.broker.authorizer.Authorizer;
@@ -47,13 +48,14 @@ final class Session {
     void onLogin(Login login) {
         byExpiringToken = login.source() == Principal.Source.STORED_USER && login.expiresAtMs() != Login.NEVER;
         authorization = new Authorization(authorizer,
-                new Principal(login.principal(), authorization.principal().host(), Principal.Origin.CLIENT, login.source()));
+                new Principal(login.principal(), authorization.principal().host(), Principal.Origin.CLIENT, login.source(), null, login.service()));
     }
 
     /** Whether the login has this session's identity. A stored user and an external principal of the same name are different. */
     boolean isOf(Login login) {
         Principal principal = authorization.principal();
-        return principal.identity().equals(login.principal()) && principal.source() == login.source();
+        return principal.identity().equals(login.principal()) && principal.source() == login.source()
+                && Objects.equals(principal.service(), login.service());
     }
 
     boolean isApplication() {

@@ -13,6 +13,7 @@ import org.milena.broker.authorizer.Decision;
 import org.milena.broker.authorizer.Operation;
 import org.milena.broker.authorizer.Principal;
 import org.milena.broker.authorizer.Resource;
+import org.milena.broker.authorizer.Service;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.SchemaRegistryKeys;
 
@@ -44,6 +45,9 @@ final class SubjectAuthorizer {
     Decision decide(Caller caller, Right right, String subject, boolean record) {
         if (caller.origin() == Caller.Origin.APPLICATION) {
             return Decision.ALLOWED;
+        }
+        if (Service.reserving(caller.name()) != null) {
+            return right == Right.READ ? Decision.ALLOWED : Decision.denied(Resource.CLUSTER, caller.name() + " may only read schemas");
         }
         Principal user = Principal.of(caller);
         boolean anonymous = caller.name().equals(Caller.ANONYMOUS);

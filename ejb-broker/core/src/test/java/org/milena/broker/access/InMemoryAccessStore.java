@@ -79,6 +79,12 @@ public final class InMemoryAccessStore implements AccessStore {
     }
 
     @Override
+    public synchronized String findSecret(String name) {
+        ensureUp();
+        return secrets.get(name);
+    }
+
+    @Override
     public synchronized List<StoredToken> tokens() {
         return List.copyOf(tokens.values());
     }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.ThreadFactory;
+import java.util.function.BiFunction;
 import org.milena.broker.Broker;
 import org.milena.broker.BrokerEnvironment;
 import org.milena.broker.access.InMemoryAccessStore;
@@ -104,6 +105,11 @@ public final class EmbeddedBroker implements AutoCloseable {
 
     public Broker broker() {
         return broker;
+    }
+
+    /** The service operations, as a service finds them in JNDI. */
+    public BiFunction<String, Map<String, Object>, Map<String, Object>> services() {
+        return broker.services();
     }
 
     public int port() {

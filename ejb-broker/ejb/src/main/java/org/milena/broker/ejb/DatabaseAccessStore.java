@@ -125,6 +125,11 @@ public final class DatabaseAccessStore implements AccessStore {
     }
 
     @Override
+    public String findSecret(String name) {
+        return database.read(entities -> new AccessRepository(entities).findSecret(name));
+    }
+
+    @Override
     public List<StoredToken> tokens() {
         return database.read(entities -> {
             AccessRepository repository = new AccessRepository(entities);

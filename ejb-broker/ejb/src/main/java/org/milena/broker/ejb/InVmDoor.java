@@ -3,7 +3,6 @@ package org.milena.broker.ejb;
 import java.lang.System.Logger.Level;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
-import org.milena.broker.network.InVmAccess;
 
 /** Where other deployments of this server find the broker: a function of JDK types, bound in JNDI while the broker runs (decision 6). */
 final class InVmDoor {
@@ -12,15 +11,27 @@ final class InVmDoor {
 
     private static final System.Logger LOG = System.getLogger(InVmDoor.class.getName());
 
-    private InVmAccess bound;
+    private final String name;
+    private final String remedy;
+    private Object bound;
+
+    InVmDoor() {
+        this(NAME, "connectors in this server must use bootstrapServers");
+    }
+
+    /** @param remedy what the other deployments must do if the name cannot be bound */
+    InVmDoor(String name, String remedy) {
+        this.name = name;
+        this.remedy = remedy;
+    }
 
     /** Without it other deployments need a socket: told, but no reason not to start. */
-    void open(InVmAccess access) {
+    void open(Object access) {
         try {
-            new InitialContext().rebind(NAME, access);
+            new InitialContext().rebind(name, access);
             bound = access;
         } catch (NamingException e) {
-            LOG.log(Level.WARNING, "Milena can''t be bound to {0}: connectors in this server must use bootstrapServers: {1}", NAME, e.toString());
+            LOG.log(Level.WARNING, "Milena can''t be bound to {0}: {1}: {2}", name, remedy, e.toString());
         }
     }
 
@@ -30,10 +41,10 @@ final class InVmDoor {
             return;
         }
         try {
-            new InitialContext().unbind(NAME);
+            new InitialContext().unbind(name);
         } catch (NamingException e) {
             if (isBound()) {
-                LOG.log(Level.WARNING, "{0} can''t be unbound: {1}", NAME, e.toString());
+                LOG.log(Level.WARNING, "{0} can''t be unbound: {1}", name, e.toString());
             }
         }
         bound = null;
@@ -41,7 +52,7 @@ final class InVmDoor {
 
     private boolean isBound() {
         try {
-            return new InitialContext().lookup(NAME) == bound;
+            return new InitialContext().lookup(name) == bound;
         } catch (NamingException e) {
             return false;
         }

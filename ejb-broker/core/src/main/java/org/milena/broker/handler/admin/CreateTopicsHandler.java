@@ -9,8 +9,11 @@ import org.apache.kafka.common.message.CreateTopicsResponseData;
 import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicResult;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.resource.ResourceType;
+import org.milena.broker.authorizer.Decision;
 import org.milena.broker.authorizer.Operation;
 import org.milena.broker.authorizer.Resource;
+import org.milena.broker.authorizer.Service;
 import org.milena.broker.controller.TopicAdministration;
 import org.milena.broker.handler.AccessCheck;
 import org.milena.broker.handler.AccessRule;
@@ -39,17 +42,22 @@ final class CreateTopicsHandler implements RequestHandler<CreateTopicsRequestDat
     Api<CreateTopicsRequestData, CreateTopicsResponseData> api() {
         return new Api<>(ApiSpec.of(ApiKeys.CREATE_TOPICS, 2, 7),
                 Routing.controller(administration.controller(), CreateTopicsRequestData::timeoutMs),
-                AccessRule.of(CreateTopicsHandler::authorize),
+                AccessRule.guardingSecurity(CreateTopicsHandler::authorize),
                 CreateTopicsHandler::filter,
                 Audit.always(CreateTopicsHandler::changes, CreateTopicsHandler::results),
                 Throttling.CONTROLLER_MUTATION,
                 this);
     }
 
+    /** Runs for every caller, because a name that is reserved for a service is protected before its topic exists. */
     private static void authorize(CreateTopicsRequestData request, AccessCheck<CreateTopicsResponseData> check) {
-        if (!check.allows(Operation.CREATE, Resource.CLUSTER)) {
-            check.retainTopics(Operation.CREATE, request.topics(), CreatableTopic::name, (response, topic, denial) -> response.topics().add(
-                    new CreatableTopicResult().setName(topic.name()).setErrorCode(denial.error().code()).setErrorMessage(denial.reason())));
+        boolean onCluster = check.allows(Operation.CREATE, Resource.CLUSTER);
+        if (!onCluster || request.topics().stream().anyMatch(topic -> Service.reserving(topic.name()) != null)) {
+            check.retain(Operation.CREATE, ResourceType.TOPIC, request.topics(),
+                    topic -> onCluster && Service.reserving(topic.name()) == null ? Decision.ALLOWED
+                            : check.authorizeTopic(Operation.CREATE, topic.name()),
+                    (response, topic, denial) -> response.topics().add(
+                            new CreatableTopicResult().setName(topic.name()).setErrorCode(denial.error().code()).setErrorMessage(denial.reason())));
         }
     }
 

@@ -9,6 +9,7 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.milena.broker.authorizer.Decision;
 import org.milena.broker.authorizer.Operation;
 import org.milena.broker.authorizer.Resource;
+import org.milena.broker.authorizer.Service;
 import org.milena.broker.controller.TopicAdministration;
 import org.milena.broker.handler.AccessCheck;
 import org.milena.broker.handler.AccessRule;
@@ -48,18 +49,19 @@ final class DeleteTopicsHandler implements RequestHandler<DeleteTopicsRequestDat
     }
 
     private void authorize(DeleteTopicsRequestData request, AccessCheck<DeleteTopicsResponseData> check) {
-        if (check.allows(Operation.DELETE, Resource.CLUSTER)) {
-            return;
-        }
-        check.retain(Operation.DELETE, ResourceType.TOPIC, request.topicNames(), name -> decide(check, name),
+        boolean onCluster = check.allows(Operation.DELETE, Resource.CLUSTER);
+        check.retain(Operation.DELETE, ResourceType.TOPIC, request.topicNames(), name -> decide(check, onCluster, name),
                 (response, name, denial) -> response.responses().add(refused(name, denial)));
         check.retain(Operation.DELETE, ResourceType.TOPIC, request.topics(),
-                topic -> decide(check, topic.name() != null ? topic.name() : TopicIds.nameOf(cache.image(), topic.topicId())),
+                topic -> decide(check, onCluster, topic.name() != null ? topic.name() : TopicIds.nameOf(cache.image(), topic.topicId())),
                 (response, topic, denial) -> response.responses().add(refused(topic.name(), denial).setTopicId(topic.topicId())));
     }
 
     /** As in Kafka, a client that may only describe a topic learns that it does not exist. */
-    private Decision decide(AccessCheck<?> check, String topic) {
+    private Decision decide(AccessCheck<?> check, boolean onCluster, String topic) {
+        if (onCluster && Service.reserving(topic) == null) {
+            return Decision.ALLOWED;
+        }
         Decision delete = check.authorizeTopic(Operation.DELETE, topic);
         if (delete.isAllowed()) {
             return check.authorizeTopic(Operation.DESCRIBE, topic);

@@ -24,6 +24,7 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.milena.broker.authorizer.Authorization;
 import org.milena.broker.authorizer.Operation;
 import org.milena.broker.authorizer.Resource;
+import org.milena.broker.authorizer.Service;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.controller.TopicAdministration;
 import org.milena.broker.handler.AccessCheck;
@@ -184,7 +185,8 @@ final class MetadataHandler implements RequestHandler<MetadataRequestData> {
     }
 
     private static boolean mayCreate(Authorization caller, String topic) {
-        return caller.wouldAllow(Operation.CREATE, Resource.CLUSTER) || caller.authorize(Operation.CREATE, Resource.topic(topic)).isAllowed();
+        return Service.reserving(topic) == null && caller.wouldAllow(Operation.CREATE, Resource.CLUSTER)
+                || caller.authorize(Operation.CREATE, Resource.topic(topic)).isAllowed();
     }
 
     private static MetadataResponseTopic refused(String name) {

@@ -113,6 +113,11 @@ final class ServerKeys {
         return factory;
     }
 
+    /** All certificates that the listener presents. */
+    List<X509Certificate> certificates() {
+        return chains.stream().flatMap(List::stream).toList();
+    }
+
     Set<String> algorithms() {
         return chains.stream().map(chain -> chain.get(0).getPublicKey().getAlgorithm()).collect(Collectors.toSet());
     }

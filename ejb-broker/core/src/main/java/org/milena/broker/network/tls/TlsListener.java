@@ -47,7 +47,7 @@ final class TlsListener implements AutoCloseable {
     private StoreWatcher keystore;
     /** The keystore that a dynamic config has selected and that could not be loaded yet; else null. */
     private StoreWatcher requested;
-    private TrustManagerFactory trust;
+    private volatile TrustManagerFactory trust;
     private Instant nextExpiryWarning = Instant.MIN;
     private volatile ServerKeys keys;
     private volatile boolean reloadFailed;
@@ -211,6 +211,15 @@ final class TlsListener implements AutoCloseable {
         X509Certificate first = keys.firstToExpire();
         return new Certificate(config.name(), ServerKeys.subject(first), first.getNotBefore().toInstant(), first.getNotAfter().toInstant(),
                 reloadFailed);
+    }
+
+    /** See {@link ClientTrust}. */
+    String clientTrust() {
+        return ClientTrust.pem(keys.certificates(), trust);
+    }
+
+    String name() {
+        return config.name();
     }
 
     synchronized SslHandler newHandler(ByteBufAllocator allocator) {

@@ -125,6 +125,11 @@ public final class TlsListeners implements Encryption, AutoCloseable {
         return listeners().map(TlsListener::certificate).toList();
     }
 
+    /** The certificates, in PEM form, with which a client can verify the TLS listener of this name on every broker. */
+    public String clientTrust(String name) {
+        return listeners().filter(listener -> listener.name().equals(name)).findAny().orElseThrow().clientTrust();
+    }
+
     /** Only the reasons that have occurred. */
     public List<FailureCount> failures() {
         return ports.values().stream().flatMap(port -> port.failures().counts().stream()).toList();

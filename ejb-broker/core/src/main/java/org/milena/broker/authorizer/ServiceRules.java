@@ -59,6 +59,11 @@ final class ServiceRules {
         if (operation.changesSecurity() || operation == Operation.CLUSTER_ACTION) {
             return Decision.denied(resource, "A connector or query cannot change security or act as a broker");
         }
+        if (use.service() == Service.SQL && operation == Operation.DESCRIBE_CONFIGS && resource.type() == ResourceType.TOPIC
+                && (asUser(policy, principal, Operation.READ, resource, false).isAllowed()
+                || asUser(policy, principal, Operation.WRITE, resource, false).isAllowed())) {
+            return Decision.ALLOWED; // a query must know whether its topics are compacted
+        }
         return asUser(policy, principal, operation, resource, record);
     }
 

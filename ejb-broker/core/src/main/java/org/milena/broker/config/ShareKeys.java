@@ -10,6 +10,7 @@ import org.apache.kafka.common.config.ConfigDef.Type;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.internals.Topic;
+import org.milena.broker.authorizer.Service;
 import org.milena.broker.config.ConfigKey.Scope;
 import org.milena.broker.config.ConfigKey.Unit;
 import org.milena.broker.group.GroupConfig;
@@ -128,7 +129,7 @@ public final class ShareKeys {
         } catch (InvalidTopicException e) {
             throw new ConfigException(DEAD_LETTER_TOPIC, topic, e.getMessage());
         }
-        if (topic.startsWith("__") || topic.equals("_schemas")) {
+        if (topic.startsWith("__") || topic.equals("_schemas") || Service.reserving(topic) != null) {
             throw new ConfigException(DEAD_LETTER_TOPIC, topic, "The name is reserved for an internal topic");
         }
     }

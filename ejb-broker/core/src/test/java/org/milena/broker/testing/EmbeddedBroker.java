@@ -69,13 +69,29 @@ public final class EmbeddedBroker implements AutoCloseable {
 
     private static EmbeddedBroker start(Path dataDir, MetadataStore store, Map<String, String> settings, ThreadFactory threads, BrokerClock clock,
                                         Disk disk, MemberStore members) {
+        return start(dataDir, store, settings, new JvmPlatform(threads, clock, disk), members, InMemoryAccessStore.withAdministrator("anna"));
+    }
+
+    /** Keeps the users and the service logins across a restart with the same {@code users}. */
+    public static EmbeddedBroker startWithUsers(Path dataDir, MetadataStore store, Map<String, String> settings, InMemoryAccessStore users) {
+        return start(dataDir, store, settings, new JvmPlatform(Thread::new, BrokerClock.SYSTEM, new NioDisk()), null, users);
+    }
+
+    /** The brokers that share {@code users} accept the same users and service logins. */
+    public static EmbeddedBroker startMemberWithUsers(Path dataDir, InMemoryMetadataStore store, Map<String, String> settings,
+                                                      InMemoryAccessStore users) {
+        return start(dataDir, store, settings, new JvmPlatform(Thread::new, BrokerClock.SYSTEM, new NioDisk()), store, users);
+    }
+
+    private static EmbeddedBroker start(Path dataDir, MetadataStore store, Map<String, String> settings, JvmPlatform platform, MemberStore members,
+                                        InMemoryAccessStore users) {
         Map<String, String> all = new HashMap<>(Map.of("milena.data.dir", dataDir.toString(), "listeners", "PLAINTEXT://127.0.0.1:0",
                 "group.initial.rebalance.delay.ms", "0", "offsets.topic.num.partitions", "5", "transaction.state.log.num.partitions", "5"));
         all.putAll(settings);
-        Broker broker = new Broker(new BrokerEnvironment(BrokerConfig.of(all), new JvmPlatform(threads, clock, disk), () -> store,
+        Broker broker = new Broker(new BrokerEnvironment(BrokerConfig.of(all), platform, () -> store,
                 () -> Optional.ofNullable(members), null));
         try {
-            startAllStages(broker);
+            startAllStages(broker, users);
         } catch (RuntimeException | Error e) {
             broker.close();
             throw e;

@@ -26,5 +26,9 @@
     <resource-bundle><base-name>org.milena.web.text.Audit</base-name><var>auditText</var></resource-bundle>
     <resource-bundle><base-name>org.milena.web.text.Api</base-name><var>apiText</var></resource-bundle>
     <resource-bundle><base-name>org.milena.web.text.Times</base-name><var>timesText</var></resource-bundle>
+    <resource-bundle><base-name>org.milena.web.text.Services</base-name><var>servicesText</var></resource-bundle>
+    <resource-bundle><base-name>org.milena.web.text.Connect</base-name><var>connectText</var></resource-bundle>
+    <resource-bundle><base-name>org.milena.web.text.Migration</base-name><var>migrationText</var></resource-bundle>
+    <resource-bundle><base-name>org.milena.web.text.Sql</base-name><var>sqlText</var></resource-bundle>
   </application>
 </faces-config>

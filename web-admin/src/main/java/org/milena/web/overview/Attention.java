@@ -28,6 +28,8 @@ import org.milena.web.page.Answers;
 import org.milena.web.page.CurrentUrl;
 import org.milena.web.page.Format;
 import org.milena.web.page.Texts;
+import org.milena.web.service.Service;
+import org.milena.web.service.ServiceReports;
 import org.milena.web.transactions.TransactionList;
 
 /** The problems that need an operator, the severe ones first, each with a link to the page that helps to fix it. */
@@ -80,6 +82,9 @@ public class Attention {
     @Inject
     private ClusterState cluster;
 
+    @Inject
+    private ServiceReports services;
+
     private List<Point> points;
     private Map<String, Check> checks;
 
@@ -120,6 +125,9 @@ public class Attention {
         found.addAll(CertificatePoints.of(monitoring.certificates(), Instant.now(), CurrentUrl.under("status")));
         attempt(found, () -> addTransactions(found));
         attempt(found, () -> addGroups(found));
+        for (Service service : Service.values()) {
+            attempt(found, () -> services.of(service).ifPresent(report -> found.addAll(ServicePoints.of(service).of(report, me.isLimited()))));
+        }
         addSingleCopies(found);
         monitoring.underusedBrokers().stream().limit(MOST).forEach(broker ->
                 found.add(new Point(Texts.of("Overview", "underused", String.valueOf(broker)), CurrentUrl.under("balance"), false)));

@@ -27,6 +27,7 @@ final class KafkaOperations implements ServiceOperations {
     private final ClientAccess access;
     private final Caller administrator;
     private final Optional<String> password;
+    private volatile Supplier<ServiceStatus> registered;
 
     KafkaOperations(ServiceSettings settings) {
         this.settings = settings;
@@ -89,7 +90,12 @@ final class KafkaOperations implements ServiceOperations {
 
     @Override
     public void register(URI url, Supplier<ServiceStatus> status) {
-        // Such a cluster has no console.
+        registered = status;
+    }
+
+    @Override
+    public Optional<Report> report() {
+        return Optional.ofNullable(registered).map(status -> Report.of(settings.kind(), status.get()));
     }
 
     @Override

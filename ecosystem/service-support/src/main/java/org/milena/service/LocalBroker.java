@@ -3,9 +3,12 @@ package org.milena.service;
 import java.lang.System.Logger.Level;
 import java.lang.ref.WeakReference;
 import java.net.URI;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
@@ -14,22 +17,23 @@ import javax.naming.NamingException;
 
 /**
  * The broker in this JVM. It is looked up for every call and never held, so that it can be redeployed. A redeployed broker knows nothing of the
- * service, so a thread repeats the registration when it finds another instance.
+ * service, so a thread repeats the registration when it finds another instance. The same thread computes the status.
  */
 final class LocalBroker implements BrokerLink {
 
     private static final String JNDI_NAME = "java:global/milena/services";
     private static final long CHECK_INTERVAL_MS = 1_000;
+    private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(2);
     private static final long STOP_TIMEOUT_MS = 10_000;
     private static final System.Logger LOG = System.getLogger(LocalBroker.class.getName());
 
     private final ServiceKind kind;
     private final Supplier<BiFunction<String, Map<String, Object>, Map<String, Object>>> broker;
     private final Supplier<Optional<URI>> registryUrl;
-    private final CountDownLatch closed = new CountDownLatch(1);
+    private boolean closed;
     private Map<String, Object> registration;
     private WeakReference<Object> registeredWith = new WeakReference<>(null);
-    private Thread watcher;
+    private ScheduledExecutorService thread;
 
     /** @param broker returns null while there is no broker */
     LocalBroker(ServiceKind kind, Supplier<BiFunction<String, Map<String, Object>, Map<String, Object>>> broker,
@@ -77,27 +81,20 @@ final class LocalBroker implements BrokerLink {
 
     @Override
     public synchronized void register(URI url, Supplier<Map<String, Object>> status) {
-        if (closed.getCount() == 0) {
+        if (closed) {
             return;
         }
-        registration = Map.of("url", url.toString(), "status", status);
+        if (thread == null) {
+            thread = Executors.newSingleThreadScheduledExecutor(task -> {
+                Thread created = new Thread(task, "milena-" + kind.id() + "-status");
+                created.setDaemon(true);
+                return created;
+            });
+            thread.scheduleWithFixedDelay(this::renew, CHECK_INTERVAL_MS, CHECK_INTERVAL_MS, TimeUnit.MILLISECONDS);
+        }
+        registration = Map.of("url", url.toString(), "status", new BoundedStatus(status, thread, STATUS_TIMEOUT));
         registeredWith.clear();
         renew();
-        if (watcher == null) {
-            watcher = new Thread(this::watch, "milena-" + kind.id() + "-registration");
-            watcher.setDaemon(true);
-            watcher.start();
-        }
-    }
-
-    private void watch() {
-        try {
-            while (!closed.await(CHECK_INTERVAL_MS, TimeUnit.MILLISECONDS)) {
-                renew();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 
     private synchronized void renew() {
@@ -114,10 +111,10 @@ final class LocalBroker implements BrokerLink {
 
     @Override
     public void close() {
-        Thread running;
+        ExecutorService running;
         synchronized (this) {
-            closed.countDown();
-            running = watcher;
+            closed = true;
+            running = thread;
             if (registration != null) {
                 registration = null;
                 unregister();
@@ -125,7 +122,8 @@ final class LocalBroker implements BrokerLink {
         }
         try {
             if (running != null) {
-                running.join(STOP_TIMEOUT_MS);
+                running.shutdownNow();
+                running.awaitTermination(STOP_TIMEOUT_MS, TimeUnit.MILLISECONDS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

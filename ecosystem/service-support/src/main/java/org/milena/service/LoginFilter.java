@@ -12,18 +12,23 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.Principal;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
  * Authenticates every request to a service and makes its {@link Caller} the request's principal. A refusal has the body
  * {@code {"error_code":401,"message":"..."}}, with the status 401, 403 (a request that another web site caused), 429 (too many failed logins) or
- * 503 (no broker). Add it with {@code ServletContext.addFilter}.
+ * 503 (no broker). Add it for {@code /*} with {@code ServletContext.addFilter}.
+ *
+ * <p>It also serves {@code GET /service/status} and {@code GET /service/metrics}, for a service on a server without a broker.
  */
 public final class LoginFilter implements Filter {
 
     private static final String CALLER = Caller.class.getName();
     private static final int TOO_MANY_REQUESTS = 429;
+    private static final String STATUS = "/service/status";
+    private static final String METRICS = "/service/metrics";
 
     private final Supplier<ServiceOperations> operations;
     private final Predicate<HttpServletRequest> exempt;
@@ -69,8 +74,27 @@ public final class LoginFilter implements Filter {
             refuse(response, HttpServletResponse.SC_SERVICE_UNAVAILABLE, e.getMessage());
             return;
         }
+        String path = request.getServletPath() + (request.getPathInfo() == null ? "" : request.getPathInfo());
+        if (request.getMethod().equals("GET") && (path.equals(STATUS) || path.equals(METRICS))) {
+            report(response, caller, path.equals(METRICS));
+            return;
+        }
         request.setAttribute(CALLER, caller);
         chain.doFilter(new CallerRequest(request, caller), response);
+    }
+
+    private void report(HttpServletResponse response, Caller caller, boolean metrics) throws IOException {
+        if (!caller.has(Caller.VIEW)) {
+            refuse(response, HttpServletResponse.SC_FORBIDDEN, "The status needs the role viewer or a higher one.");
+            return;
+        }
+        Optional<ServiceOperations.Report> report = operations.get().report();
+        if (report.isEmpty()) {
+            refuse(response, HttpServletResponse.SC_SERVICE_UNAVAILABLE, "The service is starting.");
+            return;
+        }
+        response.setContentType(metrics ? "text/plain; version=0.0.4; charset=utf-8" : "application/json");
+        response.getOutputStream().write((metrics ? report.get().prometheus() : report.get().json()).getBytes(StandardCharsets.UTF_8));
     }
 
     /** A browser repeats Basic credentials on its own, so a page of another origin must not be able to change anything. */

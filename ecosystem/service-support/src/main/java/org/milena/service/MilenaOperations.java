@@ -21,13 +21,16 @@ final class MilenaOperations implements ServiceOperations {
 
     private static final System.Logger LOG = System.getLogger(MilenaOperations.class.getName());
 
+    private final ServiceKind kind;
     private final BrokerLink broker;
     private final String listener;
     private final Optional<URI> registryUrl;
     /** The operator's client properties, such as a key store for a listener that requires client certificates. */
     private final Map<String, String> overrides;
+    private volatile Supplier<ServiceStatus> registered;
 
     MilenaOperations(ServiceSettings settings, BrokerLink broker) {
+        kind = settings.kind();
         this.broker = broker;
         listener = settings.string("listener", null);
         registryUrl = Urls.setting(settings, "registry.url");
@@ -96,7 +99,13 @@ final class MilenaOperations implements ServiceOperations {
 
     @Override
     public void register(URI url, Supplier<ServiceStatus> status) {
-        broker.register(url, () -> status.get().toMap());
+        registered = status;
+        broker.register(url, () -> status.get().toMap(kind));
+    }
+
+    @Override
+    public Optional<Report> report() {
+        return Optional.ofNullable(registered).map(status -> Report.of(kind, status.get()));
     }
 
     @Override

@@ -82,11 +82,24 @@ public interface ServiceOperations extends AutoCloseable {
      * Announces the service to the console and the metrics of a broker in this application server, now or whenever one is deployed. Never throws.
      *
      * @param url    the root of the service's REST API; see {@link WebAddress}
-     * @param status is called for each view of the overview and each scrape, and must return at once from memory
+     * @param status is called for each view of the overview and each scrape, and should return at once from memory
      */
     void register(URI url, Supplier<ServiceStatus> status);
+
+    /** The registered status, which {@link LoginFilter} serves to a console or a Prometheus on another server; empty before the registration. */
+    default Optional<Report> report() {
+        return Optional.empty();
+    }
 
     /** Withdraws the registration. */
     @Override
     void close();
+
+    /** The status of a service in the formats in which it is served. */
+    record Report(String json, String prometheus) {
+
+        static Report of(ServiceKind kind, ServiceStatus status) {
+            return new Report(status.toJson(), MetricsText.of(kind, status, false));
+        }
+    }
 }

@@ -1,5 +1,8 @@
 package org.milena.service;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Map;
 
@@ -38,7 +41,7 @@ public record ServiceStatus(State state, String message, List<Failure> failures,
      * One sample.
      *
      * @param name in Prometheus's style, beginning with {@code milena_connect_} or {@code milena_sql_}; a name that ends with {@code _total} is
-     *             a counter, and any other a gauge
+     *             a counter, and any other a gauge. The gauge {@code milena_<service>_up} is added from the state
      */
     public record Metric(String name, String help, Map<String, String> labels, double value) {
 
@@ -47,11 +50,16 @@ public record ServiceStatus(State state, String message, List<Failure> failures,
         }
     }
 
-    /** The form in which the status crosses to the broker's class loader. */
-    Map<String, Object> toMap() {
-        return Map.of("state", state.name(), "message", message,
-                "failures", failures.stream()
-                        .map(f -> Map.of("name", f.name(), "task", f.task(), "cause", f.cause() == null ? "" : f.cause())).toList(),
-                "metrics", metrics.stream().map(m -> Map.of("name", m.name(), "help", m.help(), "labels", m.labels(), "value", m.value())).toList());
+    /** The state and the failures, as the console reads them. */
+    String toJson() {
+        ObjectNode json = JsonNodeFactory.instance.objectNode().put("state", state.name()).put("message", message);
+        ArrayNode array = json.putArray("failures");
+        failures.forEach(each -> array.addObject().put("name", each.name()).put("task", each.task()).put("cause", each.cause()));
+        return json.toString();
+    }
+
+    /** The form in which the status crosses to the console's class loader. */
+    Map<String, Object> toMap(ServiceKind kind) {
+        return Map.of("json", toJson(), "prometheus", MetricsText.of(kind, this, false), "openMetrics", MetricsText.of(kind, this, true));
     }
 }

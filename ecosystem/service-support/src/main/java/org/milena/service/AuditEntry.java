@@ -8,25 +8,36 @@ import java.lang.System.Logger.Level;
  * @param action  such as {@code CreateConnector}
  * @param address the client's IP address
  * @param error   null if the action succeeded, otherwise a short code such as {@link #DENIED} or {@link #FAILED}
+ * @param origin  see {@link Caller#origin()}
  */
-public record AuditEntry(String grant, String action, String resource, String address, String before, String after, String error, String message) {
+public record AuditEntry(String grant, String action, String resource, String address, String before, String after, String error, String message,
+        String origin) {
 
     public static final String DENIED = "DENIED";
     public static final String FAILED = "FAILED";
 
     private static final System.Logger LOG = System.getLogger("org.milena.service.audit");
 
-    /** An action that succeeded. */
+    public AuditEntry(String grant, String action, String resource, String address, String before, String after, String error, String message) {
+        this(grant, action, resource, address, before, after, error, message, null);
+    }
+
+    /** A request that succeeded. */
+    public static AuditEntry of(Caller caller, String action, String resource) {
+        return new AuditEntry(caller.grant(), action, resource, caller.address(), null, null, null, null, caller.origin());
+    }
+
+    /** An action that succeeded outside a request. */
     public static AuditEntry of(String grant, String action, String resource, String address) {
-        return new AuditEntry(grant, action, resource, address, null, null, null, null);
+        return new AuditEntry(grant, action, resource, address, null, null, null, null, null);
     }
 
     public AuditEntry withChange(String oldValue, String newValue) {
-        return new AuditEntry(grant, action, resource, address, oldValue, newValue, error, message);
+        return new AuditEntry(grant, action, resource, address, oldValue, newValue, error, message, origin);
     }
 
     public AuditEntry withError(String code, String cause) {
-        return new AuditEntry(grant, action, resource, address, before, after, code, cause);
+        return new AuditEntry(grant, action, resource, address, before, after, code, cause, origin);
     }
 
     /** Writes the entry to the server's log, in one line. */

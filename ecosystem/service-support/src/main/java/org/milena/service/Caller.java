@@ -6,11 +6,13 @@ import java.util.Set;
 /**
  * The authenticated user of a request.
  *
- * @param role   {@code NONE}, {@code VIEWER}, {@code READER}, {@code OPERATOR} or {@code ADMINISTRATOR}
- * @param grant  names this incarnation of the user; it is no secret, and is stored with the user's connectors and queries. Null for the service
- * @param rights what the broker allows the user to do with the service
+ * @param role    {@code NONE}, {@code VIEWER}, {@code READER}, {@code OPERATOR} or {@code ADMINISTRATOR}
+ * @param grant   names this incarnation of the user; it is no secret, and is stored with the user's connectors and queries. Null for the service
+ * @param rights  what the broker allows the user to do with the service
+ * @param origin  {@code CONSOLE} or {@code REST}, for the audit log; null outside a request
+ * @param address the client's IP address, which for the console is the browser's; null outside a request
  */
-public record Caller(String name, String role, String grant, Set<String> rights) implements Principal {
+public record Caller(String name, String role, String grant, Set<String> rights, String origin, String address) implements Principal {
 
     public static final String ADMINISTRATOR = "ADMINISTRATOR";
 
@@ -27,6 +29,10 @@ public record Caller(String name, String role, String grant, Set<String> rights)
 
     public Caller {
         rights = Set.copyOf(rights);
+    }
+
+    public Caller(String name, String role, String grant, Set<String> rights) {
+        this(name, role, grant, rights, null, null);
     }
 
     /** The name of the user that a grant stands for, who may have been deleted. */

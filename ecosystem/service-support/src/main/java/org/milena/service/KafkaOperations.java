@@ -65,7 +65,7 @@ final class KafkaOperations implements ServiceOperations {
             LOG.log(Level.INFO, "Refused a login to milena-{0} from {1}", settings.kind().id(), address);
             throw new LoginRefusedException("The user name or the password is wrong.", Duration.ZERO);
         }
-        return administrator;
+        return new Caller(administrator.name(), administrator.role(), administrator.grant(), administrator.rights(), "REST", address);
     }
 
     private static byte[] bytes(String text) {

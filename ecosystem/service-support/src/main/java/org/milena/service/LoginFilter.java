@@ -148,6 +148,11 @@ public final class LoginFilter implements Filter {
         }
 
         @Override
+        public String getRemoteAddr() {
+            return caller.address() == null ? super.getRemoteAddr() : caller.address();
+        }
+
+        @Override
         public boolean isUserInRole(String role) {
             return caller.role().equals(role);
         }

@@ -90,7 +90,7 @@ final class MilenaOperations implements ServiceOperations {
     public void audit(AuditEntry entry) {
         try {
             call("audit", "grant", entry.grant(), "action", entry.action(), "resource", entry.resource(), "address", entry.address(),
-                    "before", entry.before(), "after", entry.after(), "error", entry.error(), "message", entry.message());
+                    "before", entry.before(), "after", entry.after(), "error", entry.error(), "message", entry.message(), "origin", entry.origin());
         } catch (RuntimeException e) {
             LOG.log(Level.WARNING, "The next entry cannot be written to the audit log, and is only in this log: {0}", e.getMessage());
             entry.log();
@@ -138,7 +138,8 @@ final class MilenaOperations implements ServiceOperations {
     }
 
     private static Caller caller(Map<String, Object> result, String grant) {
-        return new Caller((String) result.get("name"), (String) result.get("role"), grant, strings(result.get("rights")));
+        return new Caller((String) result.get("name"), (String) result.get("role"), grant, strings(result.get("rights")),
+                (String) result.get("origin"), (String) result.get("address"));
     }
 
     private static Set<String> strings(Object list) {

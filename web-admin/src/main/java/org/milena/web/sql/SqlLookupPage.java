@@ -1,0 +1,89 @@
+package org.milena.web.sql;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import jakarta.json.JsonObject;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.milena.web.page.InputException;
+import org.milena.web.service.ServiceClient;
+import org.milena.web.sql.Table.Column;
+import org.omnifaces.util.Faces;
+
+/** Looks up a row by its key. The URL holds the table and, as {@code key.COLUMN}, each part of the key. */
+@Named
+@RequestScoped
+public class SqlLookupPage {
+
+    /**
+     * A column with a value.
+     *
+     * @param value null for NULL, and for a part of the key that was not given
+     */
+    public record Cell(String name, String type, String value) {
+    }
+
+    @Inject
+    private SqlApi api;
+
+    private List<String> tables = List.of();
+    private List<Cell> key;
+    private List<Cell> row;
+    private String problem = "";
+
+    public String getTable() {
+        return Faces.getRequestParameterMap().getOrDefault("table", "").strip();
+    }
+
+    /** A failure leaves the form on the page, so that the user can correct the input. */
+    public void load() {
+        if (!api.isDeployed() || !api.isMayQuery()) {
+            return;
+        }
+        try {
+            tables = api.tableNames();
+            if (getTable().isEmpty()) {
+                return;
+            }
+            key = api.table(getTable()).columnsOf("key").stream()
+                    .map(column -> new Cell(column.name(), column.type(), Faces.getRequestParameter("key." + column.name()))).toList();
+            if (!key.isEmpty() && key.stream().allMatch(cell -> cell.value() != null)) {
+                row = lookUp();
+            }
+        } catch (InputException e) {
+            problem = e.getMessage();
+        }
+    }
+
+    private List<Cell> lookUp() {
+        String parameters = key.stream().map(cell -> ServiceClient.encode(cell.name()) + "=" + ServiceClient.encode(cell.value()))
+                .collect(Collectors.joining("&"));
+        JsonObject result = api.call("GET", SqlApi.tablePath(getTable()) + "/row?" + parameters, null, SqlApi.ENGINE_TIMEOUT);
+        if (!result.getBoolean("found")) {
+            return List.of();
+        }
+        List<Column> columns = Table.columns(result);
+        List<String> values = Members.texts(result, "values");
+        return IntStream.range(0, columns.size()).mapToObj(i -> new Cell(columns.get(i).name(), columns.get(i).type(), values.get(i))).toList();
+    }
+
+    public List<String> getTables() {
+        return tables;
+    }
+
+    /** The key's columns with what was entered; null until a table is chosen. */
+    public List<Cell> getKey() {
+        return key;
+    }
+
+    /** Null before a look-up, and empty if the key has no row. */
+    public List<Cell> getRow() {
+        return row;
+    }
+
+    public String getProblem() {
+        return problem;
+    }
+}

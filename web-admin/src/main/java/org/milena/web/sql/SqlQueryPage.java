@@ -1,0 +1,98 @@
+package org.milena.web.sql;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import jakarta.servlet.http.HttpServletResponse;
+import org.milena.web.login.CurrentUser;
+import org.milena.web.page.CurrentUrl;
+import org.milena.web.page.InputException;
+import org.milena.web.page.Notices;
+import org.milena.web.page.Texts;
+import org.omnifaces.util.Faces;
+
+/** One persistent query, which its author or an administrator can pause, resume and drop. */
+@Named
+@RequestScoped
+public class SqlQueryPage {
+
+    @Inject
+    private SqlApi api;
+
+    @Inject
+    private CurrentUser me;
+
+    @Inject
+    private Notices notices;
+
+    private boolean loaded;
+    private Query query;
+    private String problem = "";
+    private String confirmation = "";
+
+    public String getName() {
+        return Faces.getRequestParameterMap().getOrDefault("name", "");
+    }
+
+    public void load() {
+        if (loaded || !api.isDeployed()) {
+            return;
+        }
+        loaded = true;
+        try {
+            if (getName().isEmpty()) {
+                throw new RefusedException(HttpServletResponse.SC_NOT_FOUND, Texts.of("Sql", "query.unnamed"));
+            }
+            query = Query.of(api.get(SqlApi.queryPath(getName())));
+        } catch (InputException e) {
+            problem = e.getMessage();
+            if (e instanceof RefusedException refused && refused.status() == HttpServletResponse.SC_NOT_FOUND
+                    && Faces.getRequestHeader("X-Milena-Refresh") == null) {
+                Faces.setResponseStatus(HttpServletResponse.SC_NOT_FOUND);
+            }
+        }
+    }
+
+    /** Null if it cannot be loaded. */
+    public Query getQuery() {
+        load();
+        return query;
+    }
+
+    public String getProblem() {
+        return problem;
+    }
+
+    public boolean isMayChange() {
+        return getQuery() != null && (me.isAdministrator() || me.getName().equals(query.author()));
+    }
+
+    public String getConfirmation() {
+        return confirmation;
+    }
+
+    public void setConfirmation(String confirmation) {
+        this.confirmation = confirmation;
+    }
+
+    public void pause() {
+        change("pause");
+    }
+
+    public void resume() {
+        change("resume");
+    }
+
+    private void change(String action) {
+        api.call("POST", SqlApi.queryPath(getName()) + "/" + action, null, SqlApi.ENGINE_TIMEOUT);
+        notices.done(Texts.of("Sql", action + ".done", getName()), CurrentUrl.of("sql-query", "name", getName()));
+    }
+
+    public void drop() {
+        if (!confirmation.strip().equals(getName())) {
+            throw new InputException(Texts.of("Sql", "drop.mismatch", getName()));
+        }
+        api.call("DELETE", SqlApi.queryPath(getName()), null, SqlApi.ENGINE_TIMEOUT);
+        notices.done(Texts.of("Sql", "drop.done", getName()), CurrentUrl.under("sql-queries"));
+    }
+}

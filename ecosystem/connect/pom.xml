@@ -6,7 +6,11 @@
   <artifactId>milena-connect</artifactId>
   <packaging>war</packaging>
   <name>Milena: Kafka Connect</name>
-  <properties><milena.first-tier-only>true</milena.first-tier-only></properties>
+  <properties>
+    <milena.first-tier-only>true</milena.first-tier-only>
+    <version.jetty>12.0.39</version.jetty>
+    <version.jersey>3.1.10</version.jersey>
+  </properties>
   <dependencies>
     <dependency><groupId>jakarta.platform</groupId><artifactId>jakarta.jakartaee-api</artifactId></dependency>
     <dependency><groupId>org.eclipse.microprofile.config</groupId><artifactId>microprofile-config-api</artifactId></dependency>
@@ -54,6 +58,17 @@
       <exclusions>
         <exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion>
       </exclusions>
+    </dependency>
+    <!-- Tests serve the REST API without an application server. -->
+    <dependency>
+      <groupId>org.eclipse.jetty.ee10</groupId><artifactId>jetty-ee10-servlet</artifactId><version>${version.jetty}</version><scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.glassfish.jersey.containers</groupId><artifactId>jersey-container-servlet-core</artifactId><version>${version.jersey}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.glassfish.jersey.inject</groupId><artifactId>jersey-hk2</artifactId><version>${version.jersey}</version><scope>test</scope>
     </dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-broker-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-broker-core</artifactId><type>test-jar</type><scope>test</scope></dependency>

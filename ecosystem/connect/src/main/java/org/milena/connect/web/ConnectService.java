@@ -1,0 +1,102 @@
+package org.milena.connect.web;
+
+import jakarta.servlet.Filter;
+import jakarta.servlet.http.HttpServletRequest;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.apache.kafka.connect.runtime.WorkerConfig;
+import org.milena.connect.monitor.ConnectStatus;
+import org.milena.connect.monitor.FiguresResource;
+import org.milena.connect.rest.ConnectApi;
+import org.milena.connect.runtime.WorkerExtension;
+import org.milena.connect.runtime.WorkerSetup;
+import org.milena.connect.runtime.WorkerSupervisor;
+import org.milena.service.LoginFilter;
+import org.milena.service.ServiceOperations;
+import org.milena.service.ServiceSettings;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Everything that one deployment of {@code milena-connect.war} runs, independent of the application server. */
+public final class ConnectService implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ConnectService.class);
+
+    private final ServiceSettings settings;
+    private final ServiceOperations operations;
+    private final Supplier<URI> url;
+    private final WorkerSupervisor supervisor;
+    private final Set<Object> restSingletons;
+    private boolean registered;
+
+    /**
+     * @param url the address of this worker's REST API; requested in the background
+     * @param extensions see {@link Extensions}
+     */
+    public ConnectService(ServiceSettings settings, ServiceOperations operations, Supplier<URI> url, List<WorkerExtension> extensions) {
+        this.settings = settings;
+        this.operations = operations;
+        this.url = url;
+        this.supervisor = new WorkerSupervisor(this::setup, extensions);
+        this.restSingletons = ConnectApi.singletons(supervisor, settings.withPrefix("worker."));
+        restSingletons.add(new FiguresResource(supervisor));
+    }
+
+    public WorkerSupervisor supervisor() {
+        return supervisor;
+    }
+
+    public Set<Object> restSingletons() {
+        return restSingletons;
+    }
+
+    /** Requires a login for every route but the health check. */
+    public Filter loginFilter() {
+        return new LoginFilter(() -> operations, ConnectService::isHealthCheck);
+    }
+
+    private static boolean isHealthCheck(HttpServletRequest request) {
+        return request.getMethod().equals("GET") && request.getRequestURI().equals(request.getContextPath() + "/health");
+    }
+
+    /** Runs on the supervisor's thread. */
+    private WorkerSetup setup() {
+        URI own = url.get();
+        if (!registered) {
+            operations.register(own, new ConnectStatus(supervisor));
+            registered = true;
+        }
+        Map<String, String> overrides = new HashMap<>(settings.withPrefix("worker."));
+        return new WorkerSetup(operations.client(), own, withPluginPath(overrides));
+    }
+
+    private Map<String, String> withPluginPath(Map<String, String> overrides) {
+        List<String> directories = new ArrayList<>(settings.list("plugin.path"));
+        if (directories.isEmpty()) {
+            Path standard = settings.dataDirectory().resolve("connect").resolve("plugins").toAbsolutePath();
+            try {
+                directories.add(Files.createDirectories(standard).toString());
+            } catch (IOException e) {
+                LOG.warn("The plugin directory {} cannot be created ({}). Only the bundled plugins are available; set {} to use others.",
+                    standard, e.toString(), settings.fullKey("plugin.path"));
+                return overrides;
+            }
+        }
+        overrides.putIfAbsent(WorkerConfig.PLUGIN_PATH_CONFIG, String.join(",", directories));
+        return overrides;
+    }
+
+    @Override
+    public void close() {
+        try (operations) {
+            supervisor.close();
+        }
+    }
+}

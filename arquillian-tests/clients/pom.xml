@@ -43,6 +43,11 @@
     </dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-protocol</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-connector-api</artifactId><scope>test</scope></dependency>
+    <!-- starts PostgreSQL -->
+    <dependency>
+      <groupId>org.milena</groupId><artifactId>milena-persistence</artifactId><type>test-jar</type><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>jakarta.platform</groupId><artifactId>jakarta.jakartaee-api</artifactId></dependency>
     <!-- to compile the Streams application; it runs in a JVM of its own -->
     <dependency>

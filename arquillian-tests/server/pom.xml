@@ -32,6 +32,14 @@
     </dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-broker-api</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-client</artifactId><scope>test</scope></dependency>
+    <!-- the source cluster of a migration -->
+    <dependency><groupId>org.milena</groupId><artifactId>milena-broker-core</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.milena</groupId><artifactId>milena-broker-core</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <!-- its jar becomes a plugin of Connect -->
+    <dependency>
+      <groupId>org.apache.kafka</groupId><artifactId>connect-file</artifactId><version>4.3.1</version><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency>
       <groupId>org.milena</groupId><artifactId>milena-persistence</artifactId><type>test-jar</type><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>

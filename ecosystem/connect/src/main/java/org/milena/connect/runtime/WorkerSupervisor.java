@@ -196,7 +196,7 @@ public final class WorkerSupervisor implements AutoCloseable {
                 pause(FIRST_RETRY_MS);
                 continue;
             }
-            for (long waited = 0; !worker.isReady() && isWanted() && failure.get() == null && waited < PROBE_INTERVAL_MS; waited += STARTING_POLL_MS) {
+            for (long ms = 0; !worker.isReady() && isWanted() && failure.get() == null && ms < PROBE_INTERVAL_MS; ms += STARTING_POLL_MS) {
                 pause(STARTING_POLL_MS);
             }
             if (worker.isReady() && failure.get() == null) {

@@ -1,0 +1,109 @@
+package org.milena.web.connect.page;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.milena.web.connect.ConfigKey;
+import org.milena.web.connect.ConfigText;
+import org.milena.web.connect.ConnectTexts;
+
+/** Arranges a plugin's config definition as a form: the required and important keys, then the plugin's groups, then undefined keys. */
+public final class FormLayout {
+
+    /** Plugins often declare a secret as a string, and nested client configs have no definition at all. */
+    private static final Pattern SECRET = Pattern.compile(
+            "(?i).*(password|passwd|secret|token|credentials?|jaas\\.config|user\\.info|(api|access|private|keystore|secret)[._]?key)");
+    private static final Pattern PROVIDER_REFERENCE = Pattern.compile("\\$\\{[^{}]+}");
+    private static final Set<String> FIXED = Set.of(ConfigText.NAME, ConfigText.CLASS);
+
+    private FormLayout() {
+    }
+
+    /** The kind of input element. */
+    public enum Input { TEXT, LINES, PASSWORD, BOOLEAN }
+
+    /**
+     * One input.
+     *
+     * @param value null if the key is not set, which differs from an empty value
+     */
+    public record Field(int id, ConfigKey key, Input input, String value) {
+
+        public boolean isEmptyValue() {
+            return "".equals(value);
+        }
+
+        /** The content of a text area. Browsers drop a line break that directly follows the start tag, so the value's own must come second. */
+        public String lines() {
+            return "\n" + value;
+        }
+
+        public String placeholder() {
+            return isEmptyValue() ? ConnectTexts.of("form.empty") : input == Input.PASSWORD ? "" : key.defaultValue();
+        }
+    }
+
+    /** Fields under one heading. */
+    public record Group(String title, boolean main, List<Field> fields) {
+
+        public boolean isOpen() {
+            return main || fields.stream().anyMatch(field -> field.value() != null || !field.key().errors().isEmpty());
+        }
+    }
+
+    /** Connect lists a key twice if both it and the plugin define it. */
+    static Map<String, ConfigKey> byName(List<ConfigKey> keys) {
+        Map<String, ConfigKey> merged = new LinkedHashMap<>();
+        keys.forEach(key -> merged.merge(key.name(), key,
+                (first, second) -> first.withErrors(Stream.concat(first.errors().stream(), second.errors().stream()).distinct().toList())));
+        return merged;
+    }
+
+    /** @param key null if the plugin does not define it */
+    static boolean isSecret(String name, ConfigKey key, String value) {
+        String type = key == null ? "STRING" : key.type();
+        return (type.equals("PASSWORD") || type.equals("STRING") && SECRET.matcher(name).matches()) && !PROVIDER_REFERENCE.matcher(value).matches();
+    }
+
+    /** @param config as it may be shown */
+    static List<Group> of(Map<String, ConfigKey> keys, Map<String, String> config) {
+        List<Field> main = new ArrayList<>();
+        Map<String, List<Field>> groups = new LinkedHashMap<>();
+        int id = 0;
+        for (ConfigKey key : keys.values()) {
+            String value = config.get(key.name());
+            if (!FIXED.contains(key.name()) && (key.visible() || value != null || !key.errors().isEmpty())) {
+                String title = key.group().isBlank() ? ConnectTexts.of("form.ungrouped") : key.group();
+                (isMain(key) ? main : groups.computeIfAbsent(title, any -> new ArrayList<>())).add(field(id++, key, value));
+            }
+        }
+        for (String name : config.keySet()) {
+            if (!FIXED.contains(name) && !keys.containsKey(name)) {
+                groups.computeIfAbsent(ConnectTexts.of("form.undefined"), any -> new ArrayList<>())
+                        .add(field(id++, ConfigKey.undefined(name), config.get(name)));
+            }
+        }
+        main.sort(Comparator.comparing(field -> !field.key().required()));
+        List<Group> all = new ArrayList<>(main.isEmpty() ? List.of() : List.of(new Group(ConnectTexts.of("form.main"), true, main)));
+        groups.forEach((title, fields) -> all.add(new Group(title, false, fields)));
+        return all;
+    }
+
+    /** Connect rates its rarely used keys for plugin versions as important. The keys of one transformation stay together in its group. */
+    private static boolean isMain(ConfigKey key) {
+        return (key.required() || key.important()) && !key.name().matches("(transforms|predicates)\\..*|.*plugin\\.version|ssl\\..*");
+    }
+
+    private static Field field(int id, ConfigKey key, String value) {
+        String text = value == null ? "" : value;
+        Input input = isSecret(key.name(), key, text) ? Input.PASSWORD
+                : text.contains("\n") || text.contains("\r") ? Input.LINES
+                : key.type().equals("BOOLEAN") && (value == null || value.matches("true|false")) ? Input.BOOLEAN : Input.TEXT;
+        return new Field(id, key, input, value);
+    }
+}

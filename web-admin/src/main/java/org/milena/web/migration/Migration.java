@@ -1,0 +1,68 @@
+package org.milena.web.migration;
+
+import jakarta.json.JsonObject;
+import java.util.Comparator;
+import java.util.List;
+import org.milena.web.connect.Fields;
+
+/**
+ * The status of a migration. A negative number is unknown.
+ *
+ * @param state    STARTING, COPYING, CAUGHT_UP, FAILED or COMPLETED
+ * @param lag      the records that have not been copied yet
+ * @param topics   the largest lag first
+ * @param groups   those that cannot switch first
+ * @param schemas  null if they are not migrated
+ * @param blockers why a cut-over would be refused now
+ */
+public record Migration(String name, String bootstrapServers, String state, String error, long lag, List<String> connectors, List<Topic> topics,
+        List<Group> groups, Schemas schemas, List<String> warnings, List<String> blockers) {
+
+    /** A topic that is being copied. */
+    public record Topic(String name, long partitions, long lag) {
+    }
+
+    /**
+     * A group whose offsets are being translated.
+     *
+     * @param state     on the source
+     * @param canSwitch whether it would continue on Milena without reading a record again
+     * @param reason    why it would not
+     */
+    public record Group(String name, String state, long sourceLag, boolean canSwitch, String reason) {
+    }
+
+    /** The progress of copying schemas. */
+    public record Schemas(long copied, long total, String error) {
+    }
+
+    static Migration of(JsonObject json) {
+        List<Topic> topics = Fields.objects(json, "topics").stream()
+                .map(each -> new Topic(Fields.text(each, "name"), Fields.count(each, "partitions"), Fields.count(each, "lag")))
+                .sorted(Comparator.comparingLong(Topic::lag).reversed().thenComparing(Topic::name)).toList();
+        List<Group> groups = Fields.objects(json, "groups").stream().map(each -> new Group(Fields.text(each, "name"), Fields.text(each, "state"),
+                Fields.count(each, "sourceLag"), each.getBoolean("canSwitch", false), Fields.text(each, "reason")))
+                .sorted(Comparator.comparing(Group::canSwitch).thenComparing(Group::name)).toList();
+        JsonObject copy = Fields.object(json, "schemas");
+        Schemas schemas = copy.isEmpty() ? null : new Schemas(Fields.count(copy, "copied"), Fields.count(copy, "total"), Fields.text(copy, "error"));
+        return new Migration(Fields.text(json, "name"), Fields.text(json, "bootstrapServers"), Fields.text(json, "state"), Fields.text(json, "error"),
+                Fields.count(json, "lag"), Fields.strings(json, "connectors"), topics, groups, schemas,
+                Fields.strings(json, "warnings"), Fields.strings(json, "blockers"));
+    }
+
+    public boolean isCompleted() {
+        return state.equals("COMPLETED");
+    }
+
+    public String badge() {
+        return switch (state) {
+            case "FAILED" -> "bad";
+            case "CAUGHT_UP", "COMPLETED" -> "good";
+            default -> "info";
+        };
+    }
+
+    public long switchableGroups() {
+        return groups.stream().filter(Group::canSwitch).count();
+    }
+}

@@ -105,6 +105,11 @@ public class Connectors {
                 .sorted(Comparator.comparing(Plugin::name).thenComparing(Plugin::version)).toList();
     }
 
+    /** Why plugins could not be loaded. */
+    public List<String> pluginProblems() {
+        return Fields.strings(optional("/milena/worker"), "pluginProblems");
+    }
+
     /** The keys that a plugin defines, without running its validation. */
     public List<ConfigKey> definition(String pluginClass) {
         return rest.get("/connector-plugins/" + ServiceClient.encode(pluginClass) + "/config").asJsonArray().getValuesAs(JsonObject.class).stream()

@@ -17,9 +17,15 @@ public class PluginList {
     private Connectors connectors;
 
     private List<Plugin> plugins = List.of();
+    private List<String> problems = List.of();
 
     public void load() {
         plugins = connectors.plugins();
+        problems = connectors.pluginProblems();
+    }
+
+    public List<String> getProblems() {
+        return problems;
     }
 
     public List<Plugin> getConnectorPlugins() {

@@ -16,7 +16,7 @@ public final class SqlSettings {
     private static final long MIB = 1L << 20;
     private static final long GIB = 1L << 30;
     private static final int HOUR_MS = 3_600_000;
-    private static final Pattern HTTP_URL = Pattern.compile("https?://[^/@\\s]+/?");
+    private static final Pattern HTTP_URL = Pattern.compile("https?://[^/@\\s]+:\\d+/?");
 
     private final Path directory;
     private final Optional<Path> sharedCheckpoints;
@@ -39,8 +39,8 @@ public final class SqlSettings {
         engine.put("workDirectory", workDirectory().toString())
                 .put("checkpointDirectory", checkpointDirectory().toString())
                 .put("parallelism", source.integer("parallelism", 1, 1, 128))
-                .put("maxQueries", source.integer("max.queries", 20, 0, 1000))
-                .put("maxInteractive", source.integer("max.interactive.queries", 5, 0, 100))
+                .put("maxQueries", source.integer("max.queries", 20, 1, 1000))
+                .put("maxInteractive", source.integer("max.interactive.queries", 5, 1, 100))
                 .put("checkpointIntervalMs", source.number("checkpoint.interval.ms", 5000, 100, HOUR_MS))
                 .put("transactionTimeoutMs", source.number("transaction.timeout.ms", 900_000, 1000, Integer.MAX_VALUE))
                 .put("maxStateBytes", source.number("max.state.bytes", 10 * GIB, 1, Long.MAX_VALUE))

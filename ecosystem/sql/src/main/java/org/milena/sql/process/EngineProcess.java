@@ -186,7 +186,7 @@ public final class EngineProcess implements AutoCloseable {
     private void exited() {
         awaitExit();
         if (exitReason == null) {
-            exitReason = closing ? "The SQL service is stopping." : describeExit();
+            exitReason = closing ? "The SQL engine was stopped. Try again." : describeExit();
         }
         if (!closing) {
             LOG.log(Level.WARNING, exitReason + " Its interactive queries have failed, and persistent queries resume from their checkpoints.");

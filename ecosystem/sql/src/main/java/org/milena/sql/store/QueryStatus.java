@@ -14,8 +14,15 @@ import com.fasterxml.jackson.databind.JsonNode;
  */
 public record QueryStatus(State state, long generation, String cause, String summary, String storage, boolean started, JsonNode figures) {
 
-    /** {@code PAUSED}, {@code FINISHED} and {@code FAILED} last until a user resumes the query. */
-    public enum State { STARTING, RUNNING, RESTARTING, PAUSED, FINISHED, FAILED }
+    /** The state of the query's job. */
+    public enum State {
+        STARTING, RUNNING, RESTARTING, PAUSED, FINISHED, FAILED;
+
+        /** Whether the state lasts until a user's next request. */
+        public boolean isAtRest() {
+            return this == PAUSED || this == FINISHED || this == FAILED;
+        }
+    }
 
     public QueryStatus withState(State newState, String newCause, String newSummary) {
         return new QueryStatus(newState, generation, newCause, newSummary, storage, started, figures);

@@ -1,7 +1,5 @@
 package org.milena.sql.store;
 
-import org.milena.sql.store.QueryStatus.State;
-
 /**
  * A persistent query as the store has it.
  *
@@ -17,8 +15,8 @@ public record StoredQuery(QueryDefinition definition, Target target, long genera
      *
      * @param acceptLoss resume although the output of an expired transaction is lost
      */
-    public record Target(boolean paused, boolean acceptLoss) {
-        static final Target INITIAL = new Target(false, false);
+    public record Target(boolean paused, boolean acceptLoss, long time) {
+        static final Target INITIAL = new Target(false, false, 0);
     }
 
     public String id() {
@@ -31,7 +29,6 @@ public record StoredQuery(QueryDefinition definition, Target target, long genera
 
     /** Whether the query has stopped, and stays so until the next request. */
     public boolean isAtRest() {
-        return status != null && status.generation() == generation
-                && (status.state() == State.PAUSED || status.state() == State.FAILED || status.state() == State.FINISHED);
+        return status != null && status.generation() == generation && status.state().isAtRest();
     }
 }

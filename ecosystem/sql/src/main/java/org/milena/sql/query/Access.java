@@ -1,0 +1,84 @@
+package org.milena.sql.query;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.resource.ResourceType;
+import org.milena.service.AuditEntry;
+import org.milena.service.Caller;
+import org.milena.service.ClientAccess;
+import org.milena.service.ServiceOperations;
+import org.milena.sql.common.Json;
+import org.milena.sql.common.SqlException;
+import org.milena.sql.common.SqlException.Code;
+import org.milena.sql.store.QueryDefinition;
+
+/** A user's rights and login, which the broker evaluates anew for every call. */
+public record Access(ServiceOperations operations) {
+
+    private static final Map<String, String> ROLES = Map.of(Caller.VIEW, "viewer", Caller.QUERY, "reader", Caller.MANAGE, "operator");
+
+    /** @param action completes the sentence "may not" */
+    public static void require(Caller caller, String right, String action) {
+        if (!caller.has(right)) {
+            throw new SqlException(Code.FORBIDDEN, "The user " + caller.name() + " may not " + action + ". This needs the role " + ROLES.get(right)
+                    + " or a higher one.");
+        }
+    }
+
+    Set<String> allowedTopics(String grant, AclOperation operation, Collection<String> topics) {
+        return topics.isEmpty() ? Set.of() : operations.authorize(grant, operation, ResourceType.TOPIC, topics);
+    }
+
+    void requireTopics(String grant, AclOperation operation, Collection<String> topics) {
+        Set<String> allowed = allowedTopics(grant, operation, topics);
+        List<String> denied = topics.stream().filter(topic -> !allowed.contains(topic)).toList();
+        if (!denied.isEmpty()) {
+            throw new SqlException(Code.FORBIDDEN, "The user " + Caller.nameOf(grant) + " lacks " + operation + " on the "
+                    + (denied.size() == 1 ? "topic " : "topics ") + String.join(", ", denied) + ".");
+        }
+    }
+
+    /** Checks everything that the author needed to create the query, apart from creating its topics. */
+    void requireAuthor(QueryDefinition query) {
+        require(operations.user(query.grant()), Caller.MANAGE, "run persistent queries");
+        requireTopics(query.grant(), AclOperation.READ, query.sources());
+        requireTopics(query.grant(), AclOperation.WRITE, query.writtenTopics());
+    }
+
+    /**
+     * A request for the engine with the user's login. It must never be stored or logged.
+     *
+     * @param job the id of a persistent query, or null
+     */
+    ObjectNode request(String grant, String job, Map<String, JsonNode> corrections) {
+        ClientAccess client = operations.client(grant, job);
+        ObjectNode request = Json.object();
+        ObjectNode session = request.putObject("session");
+        session.set("kafka", Json.tree(client.properties()));
+        session.putObject("corrections").setAll(corrections);
+        client.registry().ifPresent(registry -> session.putObject("registry").put("url", registry.url().toString())
+                .put("user", registry.user()).put("password", registry.password()));
+        return request;
+    }
+
+    /** Runs a change, and audits it unless it was refused for another reason than the caller's rights. */
+    <T> T audited(AuditEntry entry, Supplier<T> change) {
+        T result;
+        try {
+            result = change.get();
+        } catch (SqlException e) {
+            if (e.code() == Code.FORBIDDEN || e.code() == Code.UNAVAILABLE || e.code() == Code.INTERNAL) {
+                operations.audit(entry.withError(e.code() == Code.FORBIDDEN ? AuditEntry.DENIED : AuditEntry.FAILED, e.getMessage()));
+            }
+            throw e;
+        }
+        operations.audit(entry);
+        return result;
+    }
+}

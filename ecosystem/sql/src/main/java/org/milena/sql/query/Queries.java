@@ -1,0 +1,212 @@
+package org.milena.sql.query;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import org.apache.kafka.common.acl.AclOperation;
+import org.milena.service.AuditEntry;
+import org.milena.service.Caller;
+import org.milena.service.UserGoneException;
+import org.milena.sql.common.Json;
+import org.milena.sql.common.SqlException;
+import org.milena.sql.common.SqlException.Code;
+import org.milena.sql.common.SqlSettings;
+import org.milena.sql.process.Engine;
+import org.milena.sql.query.Statement.OnError;
+import org.milena.sql.store.QueryDefinition;
+import org.milena.sql.store.QueryStatus.State;
+import org.milena.sql.store.QueryStore;
+import org.milena.sql.store.StoreState;
+import org.milena.sql.store.StoredQuery;
+import org.milena.sql.store.StoredQuery.Target;
+
+/** Users' requests about persistent queries, on any server. A change is stored when its method returns, and the active server then carries it out. */
+public final class Queries {
+
+    private static final int NAME_IN_ID = 40;
+
+    private final Access access;
+    private final Engine engine;
+    private final QueryStore store;
+    private final SqlSettings settings;
+    private final QueryViews views;
+
+    public Queries(Access access, Engine engine, QueryStore store, SqlSettings settings, QueryViews views) {
+        this.access = access;
+        this.engine = engine;
+        this.store = store;
+        this.settings = settings;
+        this.views = views;
+    }
+
+    /** @param checked the result of the engine's {@code check} */
+    ObjectNode create(Caller caller, String address, Statement statement, JsonNode checked) {
+        String sink = checked.path("sink").asText();
+        StoreState before = store.latest();
+        String name = statement.name() != null ? statement.name() : defaultName(before, sink, statement);
+        return access.audited(AuditEntry.of(caller.grant(), "CreateQuery", name, address).withChange(null, statement.sql()), () -> {
+            String deadLetters = statement.onError() != OnError.DEAD_LETTER ? null
+                    : statement.deadLetterTopic() != null ? statement.deadLetterTopic() : name + "-dlq";
+            ObjectNode options = statement.options().put("live", true).put("deadLetterTopic", deadLetters);
+            String id = newId(name);
+            Function<String, QueryDefinition> withPlan = plan -> new QueryDefinition(id, name, statement.sql(), caller.name(), caller.grant(),
+                    System.currentTimeMillis(), Json.strings(checked.path("sources")), sink, statement.onError().text(), deadLetters, options, plan);
+            admit(before, withPlan.apply(null));
+            store.prepare();
+            ObjectNode request = access.request(caller.grant(), id, before.corrections()).put("statement", statement.sql()).set("options", options);
+            return add(withPlan.apply(engine.call("compile", request).path("plan").asText()));
+        });
+    }
+
+    /** A second query into one topic gets a numbered name, unless it repeats the first: a retried request must not double the output. */
+    private static String defaultName(StoreState state, String sink, Statement statement) {
+        for (StoredQuery query : state.queries()) {
+            if (query.definition().sql().equals(statement.sql())) {
+                return query.name();
+            }
+        }
+        String name = sink;
+        for (int number = 2; state.query(name).isPresent(); number++) {
+            name = sink + "-" + number;
+        }
+        return name;
+    }
+
+    /** The id has no hyphen, so the prefix of one query's groups and transactional ids never covers another's. */
+    private static String newId(String name) {
+        return name.substring(0, Math.min(name.length(), NAME_IN_ID)).replaceAll("[^A-Za-z0-9]", "_") + "_"
+                + UUID.randomUUID().toString().replace("-", "").substring(16);
+    }
+
+    /** Runs before compiling, which creates the result topic. */
+    private void admit(StoreState state, QueryDefinition query) {
+        access.requireAuthor(query);
+        if (query.deadLetterTopic() != null && query.topics().contains(query.deadLetterTopic())) {
+            throw new SqlException(Code.BAD_REQUEST, "The dead-letter topic must differ from the topics that the query reads and writes.");
+        }
+        if (state.query(query.name()).isPresent()) {
+            throw nameInUse(query.name());
+        }
+        if (state.queries().size() >= settings.maxQueries()) {
+            throw tooMany();
+        }
+    }
+
+    /** The order in the topic decides between concurrent requests, also on different servers. */
+    private ObjectNode add(QueryDefinition definition) {
+        StoreState state = store.add(definition);
+        List<StoredQuery> queries = state.queries();
+        int position = queries.stream().map(StoredQuery::id).toList().indexOf(definition.id());
+        if (position < 0 || position >= settings.maxQueries()) {
+            store.drop(definition.id());
+            throw position < 0 ? nameInUse(definition.name()) : tooMany();
+        }
+        return views.describe(state, queries.get(position), true);
+    }
+
+    private static SqlException nameInUse(String name) {
+        return new SqlException(Code.CONFLICT, "A query named " + name + " exists already. Drop it, or give this one another name.");
+    }
+
+    private SqlException tooMany() {
+        return new SqlException(Code.LIMIT, "There are " + settings.maxQueries() + " persistent queries, which is the limit. Drop one, or raise "
+                + "milena.sql.max.queries.");
+    }
+
+    public ObjectNode list(Caller caller) {
+        Access.require(caller, Caller.VIEW, "see persistent queries");
+        StoreState state = store.current();
+        List<StoredQuery> queries = state.queries();
+        Sight sight = sight(caller, queries);
+        return Json.items(queries.stream().filter(sight::sees).sorted(Comparator.comparing(StoredQuery::name))
+                .map(query -> views.describe(state, query, sight.readsSources(query))).toList());
+    }
+
+    public ObjectNode get(Caller caller, String name) {
+        return describe(caller, store.current(), name);
+    }
+
+    public ObjectNode pause(Caller caller, String address, String name) {
+        return change(caller, address, "PauseQuery", name, query -> {
+            if (query.isAtRest() && query.status().state() != State.PAUSED) {
+                throw new SqlException(Code.CONFLICT, "The query " + name + " is not running, so it cannot be paused.");
+            }
+            return describe(caller, query.target().paused() ? store.current() : setTarget(query, true, false), name);
+        });
+    }
+
+    /** @param acceptLoss resumes a query even if output of an expired transaction is lost */
+    public ObjectNode resume(Caller caller, String address, String name, boolean acceptLoss) {
+        return change(caller, address, acceptLoss ? "ResumeQueryAcceptingLoss" : "ResumeQuery", name, query -> {
+            if (query.isAtRest() && query.status().state() == State.FINISHED) {
+                throw new SqlException(Code.CONFLICT, "The query " + name + " has finished and has nothing more to do.");
+            }
+            try {
+                access.requireAuthor(query.definition());
+            } catch (UserGoneException e) {
+                throw new SqlException(Code.CONFLICT, "The query's author " + query.definition().author() + " has been deleted. Drop the query "
+                        + "and create it again.");
+            }
+            boolean stopped = query.target().paused() || query.isAtRest();
+            return describe(caller, stopped ? setTarget(query, false, acceptLoss) : store.current(), name);
+        });
+    }
+
+    public void drop(Caller caller, String address, String name) {
+        change(caller, address, "DropQuery", name, query -> store.drop(query.id()));
+    }
+
+    private StoreState setTarget(StoredQuery query, boolean paused, boolean acceptLoss) {
+        return store.setTarget(query.id(), new Target(paused, acceptLoss, System.currentTimeMillis()));
+    }
+
+    private <T> T change(Caller caller, String address, String action, String name, Function<StoredQuery, T> change) {
+        return access.audited(AuditEntry.of(caller.grant(), action, name, address), () -> {
+            StoredQuery query = find(caller, store.latest(), name);
+            if (!owns(caller, query)) {
+                throw new SqlException(Code.FORBIDDEN, "Only the query's author " + query.definition().author()
+                        + " and administrators may change it.");
+            }
+            return change.apply(query);
+        });
+    }
+
+    private ObjectNode describe(Caller caller, StoreState state, String name) {
+        StoredQuery query = find(caller, state, name);
+        return views.describe(state, query, sight(caller, List.of(query)).readsSources(query));
+    }
+
+    private StoredQuery find(Caller caller, StoreState state, String name) {
+        Access.require(caller, Caller.VIEW, "see persistent queries");
+        return state.query(name).filter(query -> sight(caller, List.of(query)).sees(query))
+                .orElseThrow(() -> new SqlException(Code.NOT_FOUND, "There is no query named " + name + "."));
+    }
+
+    private static boolean owns(Caller caller, StoredQuery query) {
+        return caller.isAdministrator() || query.definition().grant().equals(caller.grant());
+    }
+
+    private Sight sight(Caller caller, List<StoredQuery> queries) {
+        List<String> topics = queries.stream().filter(query -> !owns(caller, query)).flatMap(query -> query.definition().topics().stream())
+                .distinct().toList();
+        return new Sight(caller, access.allowedTopics(caller.grant(), AclOperation.DESCRIBE, topics),
+                access.allowedTopics(caller.grant(), AclOperation.READ, topics));
+    }
+
+    /** What a caller may learn about other users' queries. */
+    private record Sight(Caller caller, Set<String> describable, Set<String> readable) {
+
+        boolean sees(StoredQuery query) {
+            return owns(caller, query) || describable.containsAll(query.definition().topics());
+        }
+
+        /** The cause of a failure may quote records. */
+        boolean readsSources(StoredQuery query) {
+            return owns(caller, query) || readable.containsAll(query.definition().sources());
+        }
+    }
+}

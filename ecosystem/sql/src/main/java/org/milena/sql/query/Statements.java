@@ -1,0 +1,57 @@
+package org.milena.sql.query;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.regex.Pattern;
+import org.milena.service.Caller;
+import org.milena.sql.common.Json;
+import org.milena.sql.process.Engine;
+import org.milena.sql.store.QueryStore;
+
+/** Runs a statement as an interactive or a persistent query, depending on its kind. */
+public final class Statements {
+
+    /** Only saves planning the statement twice. The engine refuses an interactive query that is no SELECT. */
+    private static final Pattern PLAIN_SELECT = Pattern.compile("\\s*+(SELECT|WITH)\\b", Pattern.CASE_INSENSITIVE);
+
+    private final Access access;
+    private final Engine engine;
+    private final QueryStore store;
+    private final Results results;
+    private final Queries queries;
+
+    public Statements(Access access, Engine engine, QueryStore store, Results results, Queries queries) {
+        this.access = access;
+        this.engine = engine;
+        this.store = store;
+        this.results = results;
+        this.queries = queries;
+    }
+
+    /** Plans the statement without running it. */
+    public ObjectNode check(Caller caller, Statement statement) {
+        JsonNode checked = engine.call("check", request(caller, statement));
+        return Json.object().put("kind", "valid").put("persistent", isPersistent(checked)).set("columns", checked.get("columns"));
+    }
+
+    public ObjectNode run(Caller caller, String address, Statement statement) {
+        ObjectNode request = request(caller, statement);
+        if (!PLAIN_SELECT.matcher(statement.sql()).lookingAt()) {
+            JsonNode checked = engine.call("check", request);
+            if (isPersistent(checked)) {
+                return Json.object().put("kind", "query").set("query", queries.create(caller, address, statement, checked));
+            }
+        }
+        return results.start(caller, request.put("limit", statement.limit()));
+    }
+
+    private ObjectNode request(Caller caller, Statement statement) {
+        Access.require(caller, Caller.QUERY, "run SQL statements");
+        return access.request(caller.grant(), null, store.current().corrections()).put("statement", statement.sql())
+                .set("options", statement.options());
+    }
+
+    private static boolean isPersistent(JsonNode checked) {
+        return !checked.path("kind").asText().equals("SELECT");
+    }
+}

@@ -1,0 +1,87 @@
+package org.milena.sql.query;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.milena.service.ServiceStatus;
+import org.milena.service.ServiceStatus.Failure;
+import org.milena.service.ServiceStatus.Metric;
+import org.milena.sql.common.Json;
+import org.milena.sql.common.SqlSettings;
+import org.milena.sql.process.Engine;
+import org.milena.sql.store.QueryStore;
+import org.milena.sql.store.StoreState;
+import org.milena.sql.store.StoredQuery;
+
+/** The state of the service, from memory: for the REST API, the console's overview and the metrics. */
+public record Status(SqlSettings settings, Engine engine, QueryStore store, Results results, ThisServer server, QueryViews views) {
+
+    private static final List<String> STATES = List.of("starting", "running", "restarting", "pausing", "paused", "finished", "failed", "waiting");
+    private static final List<Figure> FIGURES = List.of(
+            new Figure("lag", "lag", "Records of the query's source topics that it has not read yet", 1),
+            new Figure("recordsIn", "records_in_total", "Records that the query has read since its job started", 1),
+            new Figure("recordsOut", "records_out_total", "Records that the query has written since its job started", 1),
+            new Figure("lateRecords", "late_records_total", "Records that the query has dropped as late since its job started", 1),
+            new Figure("unreadableRecords", "unreadable_records_total", "Records that the query could not read since its job started", 1),
+            new Figure("stateBytes", "state_bytes", "Size of the query's last checkpoint", 1),
+            new Figure("lastCheckpoint", "last_checkpoint_timestamp_seconds", "Time of the query's last checkpoint", 1000));
+
+    /** A member of a query's view that is also a metric. */
+    private record Figure(String member, String metric, String help, double divisor) {
+    }
+
+    public ObjectNode describe() {
+        StoreState state = store.cached().orElseGet(StoreState::new);
+        Optional<String> problem = store.problem();
+        ObjectNode status = Json.object().put("state", problem.isPresent() ? "waiting" : "ready").put("server", server.name());
+        problem.ifPresent(message -> status.put("message", message));
+        (server.isActive() ? Optional.of(server.name()) : views.activeServer(state)).ifPresent(name -> status.put("activeServer", name));
+        status.put("engine", engine.running().isPresent() ? "running" : "stopped").put("flink", settings.externalFlink() ? "external" : "embedded")
+                .put("sharedCheckpoints", settings.sharesCheckpoints() && !server.lacksCheckpoints())
+                .put("queries", state.queries().size()).put("failedQueries", failures(state).size());
+        status.putObject("limits").put("queries", settings.maxQueries()).put("interactiveQueries", settings.maxInteractiveQueries())
+                .put("resultRows", settings.maxResultRows()).put("resultBytes", settings.maxResultBytes())
+                .put("stateBytes", settings.maxStateBytes());
+        return status;
+    }
+
+    public ServiceStatus report() {
+        StoreState state = store.cached().orElseGet(StoreState::new);
+        Optional<String> problem = store.problem();
+        return new ServiceStatus(problem.isPresent() ? ServiceStatus.State.WAITING : ServiceStatus.State.RUNNING, problem.orElse(""),
+                failures(state), metrics(state));
+    }
+
+    private List<Failure> failures(StoreState state) {
+        return state.queries().stream().flatMap(query -> views.failure(state, query).map(cause -> new Failure(query.name(), -1, cause)).stream())
+                .toList();
+    }
+
+    /** Only the active server reports the figures of queries, so that a sum over all servers counts them once. */
+    private List<Metric> metrics(StoreState state) {
+        List<Metric> metrics = new ArrayList<>(List.of(
+                metric("active", "1 if this server runs the persistent queries", Map.of(), server.isActive() ? 1 : 0),
+                metric("engine_running", "1 if the engine's process is running", Map.of(), engine.running().isPresent() ? 1 : 0),
+                metric("engine_starts_total", "Starts of the engine's process", Map.of(), engine.starts()),
+                metric("interactive_queries", "Interactive queries that are running on this server", Map.of(), results.running())));
+        List<ObjectNode> queries = new ArrayList<>();
+        for (StoredQuery query : state.queries()) {
+            queries.add(views.describe(state, query, false));
+        }
+        for (String name : STATES) {
+            metrics.add(metric("queries", "Persistent queries of the cluster, by state", Map.of("state", name),
+                    queries.stream().filter(query -> query.get("state").asText().equals(name)).count()));
+        }
+        for (Figure figure : server.isActive() ? FIGURES : List.<Figure>of()) {
+            queries.stream().filter(query -> query.has(figure.member())).forEach(query -> metrics.add(metric("query_" + figure.metric(),
+                    figure.help(), Map.of("query", query.get("name").asText()), query.get(figure.member()).asDouble() / figure.divisor())));
+        }
+        return metrics;
+    }
+
+    private static Metric metric(String name, String help, Map<String, String> labels, double value) {
+        return new Metric("milena_sql_" + name, help, labels, value);
+    }
+}

@@ -1,0 +1,29 @@
+package org.milena.sql.rest;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.io.OutputStream;
+import org.milena.sql.common.Json;
+import org.milena.sql.common.SqlException;
+
+/** An HTTP response. Both {@code contentType} and {@code body} are null if it has no content. */
+public record Response(int status, String contentType, Body body) {
+
+    public static final String NDJSON = "application/x-ndjson";
+
+    static final Response NO_CONTENT = new Response(204, null, null);
+
+    /** Writes the content. It must be called exactly once, because a streamed result is released by it. */
+    @FunctionalInterface
+    public interface Body {
+        void writeTo(OutputStream out) throws IOException;
+    }
+
+    static Response json(int status, JsonNode content) {
+        return new Response(status, "application/json", out -> out.write(Json.bytes(content)));
+    }
+
+    public static Response problem(SqlException error) {
+        return new Response(error.code().status(), "application/problem+json", out -> out.write(Json.bytes(error.toProblem())));
+    }
+}

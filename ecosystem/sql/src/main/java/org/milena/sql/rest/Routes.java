@@ -1,0 +1,204 @@
+package org.milena.sql.rest;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.milena.service.BrokerUnavailableException;
+import org.milena.service.Caller;
+import org.milena.service.UserGoneException;
+import org.milena.sql.common.Json;
+import org.milena.sql.common.SqlException;
+import org.milena.sql.common.SqlException.Code;
+import org.milena.sql.query.Access;
+import org.milena.sql.query.Queries;
+import org.milena.sql.query.Results;
+import org.milena.sql.query.Statement;
+import org.milena.sql.query.Statements;
+import org.milena.sql.query.Status;
+import org.milena.sql.query.Tables;
+
+/**
+ * The REST API. A request blocks its thread, which belongs to the application server, so the number of requests that wait for the engine is limited:
+ * the console and the schema registry, which the engine calls, need threads too.
+ */
+public final class Routes {
+
+    private static final Logger LOG = System.getLogger(Routes.class.getName());
+    private static final int OK = 200;
+    private static final int CREATED = 201;
+    private static final int DEFAULT_WAIT_MS = 1000;
+    private static final int MAX_WAIT_MS = 10_000;
+
+    private final Statements statements;
+    private final Results results;
+    private final Status status;
+    private final List<Route> routes = new ArrayList<>();
+    private final Semaphore planning = new Semaphore(8, true);
+    private final Semaphore lookups = new Semaphore(8, true);
+
+    /** The handler's second argument is the path's variable, if it has one. */
+    private record Route(String method, Pattern path, BiFunction<Request, String, Response> handler) {
+    }
+
+    public Routes(Statements statements, Results results, Queries queries, Tables tables, Status status) {
+        this.statements = statements;
+        this.results = results;
+        this.status = status;
+        get("/status", (request, none) -> {
+            Access.require(request.caller(), Caller.VIEW, "see the SQL service");
+            return status.describe();
+        });
+        get("/functions", (request, none) -> limited(planning, () -> tables.functions(request.caller())));
+        get("/tables", (request, none) -> limited(planning, () -> tables.list(request.caller())));
+        get("/tables/{}", (request, topic) -> limited(planning, () -> tables.describe(request.caller(), topic)));
+        plain("PUT", "/tables/{}", (request, topic) -> ok(limited(planning,
+                () -> tables.correct(request.caller(), request.address(), topic, Input.correction(request)))));
+        plain("DELETE", "/tables/{}", (request, topic) -> done(() -> tables.correct(request.caller(), request.address(), topic, null)));
+        add("GET", "/tables/{}/row", (request, topic) -> ok(limited(lookups,
+                () -> tables.lookUp(request.caller(), topic, Input.anyParameters(request)))));
+        plain("POST", "/statements", (request, none) -> limited(planning, () -> statement(request)));
+        add("GET", "/results/{}", (request, id) -> {
+            Map<String, String> parameters = Input.parameters(request, "from", "waitMs");
+            return ok(results.page(request.caller(), id, Input.number(parameters, "from", 0, Integer.MAX_VALUE),
+                    Input.number(parameters, "waitMs", DEFAULT_WAIT_MS, MAX_WAIT_MS)));
+        });
+        plain("DELETE", "/results/{}", (request, id) -> done(() -> results.cancel(request.caller(), id)));
+        get("/queries", (request, none) -> queries.list(request.caller()));
+        get("/queries/{}", (request, name) -> queries.get(request.caller(), name));
+        plain("DELETE", "/queries/{}", (request, name) -> done(() -> queries.drop(request.caller(), request.address(), name)));
+        plain("POST", "/queries/{}/pause", (request, name) -> ok(queries.pause(request.caller(), request.address(), name)));
+        add("POST", "/queries/{}/resume", (request, name) -> ok(queries.resume(request.caller(), request.address(), name,
+                Input.flag(Input.parameters(request, "acceptLoss"), "acceptLoss"))));
+    }
+
+    private void get(String path, BiFunction<Request, String, JsonNode> handler) {
+        plain("GET", path, handler.andThen(Routes::ok));
+    }
+
+    /** Adds a route without parameters. */
+    private void plain(String method, String path, BiFunction<Request, String, Response> handler) {
+        add(method, path, (request, variable) -> {
+            Input.parameters(request);
+            return handler.apply(request, variable);
+        });
+    }
+
+    private void add(String method, String path, BiFunction<Request, String, Response> handler) {
+        routes.add(new Route(method, Pattern.compile(path.replace("{}", "([^/]+)")), handler));
+    }
+
+    /** Never throws. */
+    public Response handle(Request request) {
+        try {
+            return dispatch(request);
+        } catch (RuntimeException e) {
+            return Response.problem(translate(e));
+        }
+    }
+
+    private Response dispatch(Request request) {
+        if (request.caller().grant() == null) {
+            throw new SqlException(Code.FORBIDDEN, "Only users may call this API.");
+        }
+        List<String> methods = new ArrayList<>();
+        for (Route route : routes) {
+            Matcher path = route.path().matcher(request.path());
+            if (path.matches() && route.method().equals(request.method())) {
+                return route.handler().apply(request, path.groupCount() == 0 ? null : Input.name(path.group(1), "The name in the path"));
+            }
+            if (path.matches()) {
+                methods.add(route.method());
+            }
+        }
+        throw methods.isEmpty() ? new SqlException(Code.NOT_FOUND, "The SQL API has no such route.")
+                : new SqlException(Code.METHOD_NOT_ALLOWED, "This route supports only " + String.join(", ", methods) + ".");
+    }
+
+    private static SqlException translate(RuntimeException e) {
+        if (e instanceof SqlException refusal) {
+            return refusal;
+        }
+        if (e instanceof BrokerUnavailableException || e instanceof UserGoneException) {
+            return new SqlException(e instanceof UserGoneException ? Code.FORBIDDEN : Code.UNAVAILABLE, e.getMessage());
+        }
+        LOG.log(Level.ERROR, "A request to the SQL service failed unexpectedly", e);
+        return new SqlException(Code.INTERNAL, "The request failed unexpectedly. The server's log has details.");
+    }
+
+    private Response statement(Request request) {
+        ObjectNode body = Input.body(request, "sql", "live", "from", "limit", "name", "onError", "deadLetterTopic", "dryRun");
+        Statement statement = Input.statement(body, status.settings().maxResultRows());
+        if (Input.flag(body, "dryRun")) {
+            return ok(statements.check(request.caller(), statement));
+        }
+        ObjectNode started = statements.run(request.caller(), request.address(), statement);
+        if (started.has("query")) {
+            return Response.json(CREATED, started);
+        }
+        return request.streaming() ? new Response(OK, Response.NDJSON, out -> stream(request.caller(), started, out)) : ok(started);
+    }
+
+    private void stream(Caller caller, ObjectNode started, OutputStream out) throws IOException {
+        String id = started.get("id").asText();
+        try {
+            line(out, started);
+            ObjectNode page = Json.object();
+            while (!page.path("done").asBoolean()) {
+                out.flush();
+                page = results.page(caller, id, page.path("next").asInt(), DEFAULT_WAIT_MS);
+                for (JsonNode row : page.path("rows")) {
+                    line(out, row);
+                }
+                if (page.path("rows").isEmpty() && !page.path("done").asBoolean()) {
+                    out.write('\n'); // only a write reveals that the client has gone
+                }
+            }
+            line(out, page.retain("state", "message"));
+        } catch (RuntimeException e) {
+            line(out, Json.object().put("state", "failed").put("message", translate(e).getMessage()));
+        } finally {
+            results.delete(id);
+        }
+    }
+
+    private static void line(OutputStream out, JsonNode content) throws IOException {
+        out.write(Json.bytes(content));
+        out.write('\n');
+    }
+
+    private static <T> T limited(Semaphore permits, Supplier<T> operation) {
+        try {
+            if (!permits.tryAcquire(1, TimeUnit.SECONDS)) {
+                throw new SqlException(Code.LIMIT, "The SQL engine is busy with other requests of this kind. Try again.");
+            }
+        } catch (InterruptedException e) {
+            throw SqlException.interrupted();
+        }
+        try {
+            return operation.get();
+        } finally {
+            permits.release();
+        }
+    }
+
+    private static Response ok(JsonNode content) {
+        return Response.json(OK, content);
+    }
+
+    private static Response done(Runnable operation) {
+        operation.run();
+        return Response.NO_CONTENT;
+    }
+}

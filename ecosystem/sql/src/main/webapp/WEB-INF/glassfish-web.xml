@@ -1,0 +1,8 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!DOCTYPE glassfish-web-app PUBLIC "-//GlassFish.org//DTD GlassFish Application Server 3.1 Servlet 3.0//EN"
+  "http://glassfish.org/dtds/glassfish-web-app_3_0-1.dtd">
+<glassfish-web-app>
+  <context-root>/milena-sql</context-root>
+  <!-- The WAR's libraries come before the server's, which has another Jackson. -->
+  <class-loader delegate="false"/>
+</glassfish-web-app>

@@ -108,6 +108,10 @@ final class AvroSchema implements ParsedSchema {
         return type.toString(referenced, false);
     }
 
+    Schema model() {
+        return schema;
+    }
+
     @Override
     public SchemaType type() {
         return SchemaType.AVRO;

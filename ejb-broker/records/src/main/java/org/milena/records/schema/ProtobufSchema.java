@@ -50,6 +50,10 @@ final class ProtobufSchema implements ParsedSchema {
         return ProtoPrinter.print(file.toProto(), names, sorted);
     }
 
+    FileDescriptor model() {
+        return file;
+    }
+
     @Override
     public SchemaType type() {
         return SchemaType.PROTOBUF;

@@ -1,0 +1,81 @@
+package org.milena.sql.engine.catalog;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Properties;
+import org.apache.flink.kafka.shaded.org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+
+/**
+ * Copies unreadable records to a topic, with headers that name their origin and the problem. The reader flushes them before each checkpoint, so a
+ * record is written at least once. The producer is created for the first record.
+ */
+final class DeadLetters implements AutoCloseable {
+
+    private static final String HEADER_PREFIX = "milena.sql.";
+    private static final int BUFFER_BYTES = 16 << 20;
+
+    private final Connection connection;
+    private final String topic;
+    private Producer<byte[], byte[]> producer;
+    private volatile Exception failure;
+
+    DeadLetters(Connection connection, String topic) {
+        this.connection = connection;
+        this.topic = topic;
+    }
+
+    void add(ConsumerRecord<byte[], byte[]> record, String problem) {
+        if (producer == null) {
+            Properties properties = connection.properties();
+            properties.put("buffer.memory", BUFFER_BYTES);
+            properties.put("max.request.size", BUFFER_BYTES); // The topic's own limit decides.
+            properties.put("enable.metrics.push", "false");
+            producer = new KafkaProducer<>(properties, new ByteArraySerializer(), new ByteArraySerializer());
+        }
+        ProducerRecord<byte[], byte[]> letter = new ProducerRecord<>(topic, record.key(), record.value());
+        record.headers().forEach(header -> letter.headers().add(header.key(), header.value()));
+        addHeader(letter, "error", problem);
+        addHeader(letter, "topic", record.topic());
+        addHeader(letter, "partition", record.partition());
+        addHeader(letter, "offset", record.offset());
+        addHeader(letter, "timestamp", record.timestamp());
+        producer.send(letter, (metadata, exception) -> {
+            if (exception != null) {
+                failure = exception;
+            }
+        });
+        checkFailure();
+    }
+
+    private static void addHeader(ProducerRecord<byte[], byte[]> letter, String name, Object value) {
+        letter.headers().add(HEADER_PREFIX + name, value.toString().getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Waits until all records are written, and fails if one was not. */
+    void flush() {
+        if (producer != null) {
+            producer.flush();
+            checkFailure();
+        }
+    }
+
+    private void checkFailure() {
+        if (failure != null) {
+            String message = "An unreadable record cannot be written to the dead-letter topic " + topic + ": " + failure.getMessage();
+            throw failure instanceof RetriableException ? new KafkaException(message, failure) : new TableProblem(message);
+        }
+    }
+
+    @Override
+    public void close() {
+        if (producer != null) {
+            producer.close(Duration.ZERO);
+        }
+    }
+}

@@ -1,0 +1,41 @@
+package org.milena.sql.engine.catalog;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.Serializable;
+import java.io.UncheckedIOException;
+import java.util.Map;
+import org.milena.sql.engine.format.Encoding;
+
+/**
+ * How a table's columns are stored in the records of its topic. It is the table's option in a compiled plan, so a query keeps its columns when
+ * the topic's schema or records change. Stored plans outlive releases: components can be added, but not renamed.
+ *
+ * @param key        null for a result without keys
+ * @param timeColumn the column that watermarks are based on; null for a result
+ */
+public record Layout(String topic, boolean upsert, Encoding key, Encoding value, String timeColumn, long watermarkDelayMs) implements Serializable {
+
+    static final String CONNECTOR = "milena";
+    private static final String OPTION = "layout";
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    static Layout of(Map<String, String> options) {
+        if (!CONNECTOR.equals(options.get("connector")) || !options.containsKey(OPTION) || options.size() != 2) {
+            throw new TableProblem("Only topics can be used as tables, and their options cannot be changed.");
+        }
+        try {
+            return JSON.readValue(options.get(OPTION), Layout.class);
+        } catch (JsonProcessingException e) {
+            throw new TableProblem("The query's plan was written by a newer release of Milena, or is damaged: " + e.getOriginalMessage());
+        }
+    }
+
+    Map<String, String> options() {
+        try {
+            return Map.of("connector", CONNECTOR, OPTION, JSON.writeValueAsString(this));
+        } catch (JsonProcessingException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

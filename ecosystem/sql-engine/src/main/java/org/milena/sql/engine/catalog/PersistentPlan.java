@@ -1,0 +1,122 @@
+package org.milena.sql.engine.catalog;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.clients.admin.CreateTopicsOptions;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.config.TopicConfig;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.RetriableException;
+import org.milena.sql.engine.format.Encoding;
+import org.milena.sql.engine.format.RegistryFailure;
+
+/** A compiled persistent query, and the topics and schemas that must exist before it starts. */
+public final class PersistentPlan {
+
+    private final String json;
+    private final Layout result;
+    /** Null for INSERT INTO. */
+    private final NewTopic newTopic;
+    private final Topics topics;
+    private final JobSettings settings;
+
+    PersistentPlan(String json, Layout result, NewTopic newTopic, Topics topics, JobSettings settings) {
+        this.json = json;
+        this.result = result;
+        this.newTopic = newTopic;
+        this.topics = topics;
+        this.settings = settings;
+    }
+
+    /** Returns Flink's compiled plan. */
+    public String json() {
+        return json;
+    }
+
+    public String topic() {
+        return result.topic();
+    }
+
+    public boolean createsTopic() {
+        return newTopic != null;
+    }
+
+    public boolean upsert() {
+        return result.upsert();
+    }
+
+    /**
+     * Creates the result topic with its schemas, and the dead-letter topic, with the author's rights. The result topic comes last, so the
+     * statement can be repeated after a failure.
+     *
+     * @param replicationFactor for topics that set none; -1 for the broker's default
+     */
+    public void createTopics(short replicationFactor) {
+        if (newTopic == null) {
+            createDeadLetterTopic(topics, settings, replicationFactor);
+            return;
+        }
+        short replicas = newTopic.replicationFactor() > 0 ? newTopic.replicationFactor() : replicationFactor;
+        NewTopic topic = new NewTopic(topic(), Optional.of(newTopic.numPartitions()), positive(replicas)).configs(newTopic.configs());
+        create(topics, topic, true);
+        checkNoStaleSubject(topic() + "-key", result.key());
+        checkNoStaleSubject(topic() + "-value", result.value());
+        createDeadLetterTopic(topics, settings, replicationFactor);
+        register(topic() + "-value", result.value());
+        register(topic() + "-key", result.key());
+        create(topics, topic, false);
+    }
+
+    /** A subject outlives its topic, and would define the new table's columns. */
+    private void checkNoStaleSubject(String subject, Encoding encoding) {
+        if ((encoding == null || encoding.newSchema() == null) && topics.registry().latest(subject).isPresent()) {
+            throw new TableProblem("The schema registry has a subject " + subject + " that does not describe this result. Delete the subject, "
+                    + "or choose another name.");
+        }
+    }
+
+    private void register(String subject, Encoding encoding) {
+        if (encoding == null || encoding.newSchema() == null) {
+            return;
+        }
+        try {
+            topics.registry().register(subject, encoding.format().schemaType(), encoding.newSchema());
+        } catch (RegistryFailure e) {
+            if (!e.isRefusal()) {
+                throw e;
+            }
+            throw new TableProblem("The result's schema cannot be registered. " + (e.isForbidden() ? ""
+                    : "If the subject " + subject + " remains from an earlier topic, delete it or choose another name. ") + e.getMessage());
+        }
+    }
+
+    static void createDeadLetterTopic(Topics topics, JobSettings settings, short replicationFactor) {
+        if (settings.unreadable() != Unreadable.DEAD_LETTER) {
+            return;
+        }
+        String name = settings.deadLetterTopic();
+        if (!Topics.isValidName(name) || Topics.isInternal(name)) {
+            throw new TableProblem("The name '" + name + "' is not valid for a dead-letter topic.");
+        }
+        if (topics.describe(name).isEmpty()) {
+            create(topics, new NewTopic(name, Optional.of(1), positive(replicationFactor))
+                    .configs(Map.of(TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.CLEANUP_POLICY_DELETE)), false);
+        }
+    }
+
+    private static Optional<Short> positive(short number) {
+        return number > 0 ? Optional.of(number) : Optional.empty();
+    }
+
+    private static void create(Topics topics, NewTopic topic, boolean validateOnly) {
+        try {
+            Topics.await(topics.admin().createTopics(List.of(topic), new CreateTopicsOptions().validateOnly(validateOnly)).all());
+        } catch (AuthorizationException e) {
+            throw new TableProblem("You may not create the topic " + topic.name() + ". It needs the right CREATE.");
+        } catch (ApiException e) {
+            throw e instanceof RetriableException ? e : new TableProblem("The topic " + topic.name() + " cannot be created: " + e.getMessage());
+        }
+    }
+}

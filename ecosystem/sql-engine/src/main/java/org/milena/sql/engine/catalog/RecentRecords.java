@@ -1,0 +1,100 @@
+package org.milena.sql.engine.catalog;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.milena.sql.engine.format.Shape.Sample;
+
+/** A sample of a topic's newest committed keys and values, oldest first and without nulls. */
+record RecentRecords(List<Sample> keys, List<Sample> values) {
+
+    static final RecentRecords NONE = new RecentRecords(List.of(), List.of());
+    static final String KEY_SCHEMA_HEADER = "__key_schema_id";
+    static final String VALUE_SCHEMA_HEADER = "__value_schema_id";
+
+    private static final int MAX_RECORDS = 500;
+    private static final int MAX_BYTES = 4 << 20;
+    private static final int MAX_PARTITIONS = 20;
+    private static final int WIDENING = 32;
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+    /** Returns a consumer of committed records that belongs to no group and creates no topic. */
+    static Consumer<byte[], byte[]> consumer(Connection connection) {
+        Properties properties = connection.properties();
+        properties.putAll(Map.of("isolation.level", "read_committed", "allow.auto.create.topics", "false", "auto.offset.reset", "earliest",
+                "fetch.max.wait.ms", "20", "fetch.max.bytes", Integer.toString(MAX_BYTES), "enable.metrics.push", "false"));
+        return new KafkaConsumer<>(properties, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+    }
+
+    static RecentRecords read(Connection connection, List<TopicPartition> all) {
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        try (Consumer<byte[], byte[]> consumer = consumer(connection)) {
+            consumer.assign(all);
+            Map<TopicPartition, Long> starts = consumer.beginningOffsets(all);
+            Map<TopicPartition, Long> ends = consumer.endOffsets(all);
+            List<TopicPartition> partitions = all.stream().filter(partition -> ends.get(partition) > starts.get(partition))
+                    .limit(MAX_PARTITIONS).toList();
+            long longest = partitions.stream().mapToLong(partition -> ends.get(partition) - starts.get(partition)).max().orElse(0);
+            // The last offsets can be tombstones, aborted records and transaction markers.
+            for (long window = MAX_RECORDS / Math.max(1, partitions.size()); ; window *= WIDENING) {
+                consumer.assign(partitions);
+                for (TopicPartition partition : partitions) {
+                    consumer.seek(partition, Math.max(starts.get(partition), ends.get(partition) - window));
+                }
+                RecentRecords sample = of(poll(consumer, ends, deadline));
+                if (!sample.values.isEmpty() || window >= longest) {
+                    return sample;
+                }
+            }
+        }
+    }
+
+    private static List<ConsumerRecord<byte[], byte[]>> poll(Consumer<byte[], byte[]> consumer, Map<TopicPartition, Long> ends, long deadline) {
+        List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
+        Set<TopicPartition> unfinished = new HashSet<>(consumer.assignment());
+        long bytes = 0;
+        while (!unfinished.isEmpty() && records.size() < MAX_RECORDS && bytes < MAX_BYTES) {
+            if (System.nanoTime() - deadline > 0) {
+                throw new TimeoutException("its newest records were not read within " + TIMEOUT.toSeconds() + " seconds");
+            }
+            for (ConsumerRecord<byte[], byte[]> record : consumer.poll(Duration.ofMillis(50))) {
+                if (record.value() != null || records.isEmpty()) {
+                    records.add(record);
+                    bytes += Math.max(0, record.serializedKeySize()) + Math.max(0, record.serializedValueSize());
+                }
+            }
+            if (unfinished.removeIf(partition -> consumer.position(partition) >= ends.get(partition))) {
+                consumer.assign(unfinished);
+            }
+        }
+        return records;
+    }
+
+    private static RecentRecords of(List<ConsumerRecord<byte[], byte[]>> records) {
+        RecentRecords sample = new RecentRecords(new ArrayList<>(), new ArrayList<>());
+        records.sort(Comparator.<ConsumerRecord<byte[], byte[]>>comparingLong(ConsumerRecord::timestamp).thenComparing(ConsumerRecord::partition));
+        for (ConsumerRecord<byte[], byte[]> record : records) {
+            add(sample.keys, record.key(), record.headers().lastHeader(KEY_SCHEMA_HEADER));
+            add(sample.values, record.value(), record.headers().lastHeader(VALUE_SCHEMA_HEADER));
+        }
+        return sample;
+    }
+
+    private static void add(List<Sample> samples, byte[] content, Header schemaHeader) {
+        if (content != null) {
+            samples.add(new Sample(content, schemaHeader == null ? null : schemaHeader.value()));
+        }
+    }
+}

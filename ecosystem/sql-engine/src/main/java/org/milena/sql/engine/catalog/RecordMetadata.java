@@ -1,0 +1,56 @@
+package org.milena.sql.engine.catalog;
+
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import org.apache.flink.kafka.shaded.org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.flink.table.api.DataTypes;
+import org.apache.flink.table.data.GenericMapData;
+import org.apache.flink.table.data.StringData;
+import org.apache.flink.table.data.TimestampData;
+import org.apache.flink.table.types.DataType;
+
+/** The parts of a record besides its key and value. Every table has them as columns that {@code SELECT *} leaves out. */
+enum RecordMetadata {
+    TIMESTAMP(DataTypes.TIMESTAMP_LTZ(3)),
+    PARTITION(DataTypes.INT()),
+    OFFSET(DataTypes.BIGINT()),
+    /** Of headers with the same name, the last one counts. */
+    HEADERS(DataTypes.MAP(DataTypes.STRING(), DataTypes.BYTES()));
+
+    private final transient DataType type;
+
+    RecordMetadata(DataType type) {
+        this.type = type;
+    }
+
+    static RecordMetadata ofKey(String key) {
+        return valueOf(key.toUpperCase(Locale.ROOT));
+    }
+
+    /** Returns the name in a plan. */
+    String key() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    String column() {
+        return "_" + key();
+    }
+
+    DataType type() {
+        return type;
+    }
+
+    Object read(ConsumerRecord<byte[], byte[]> record) {
+        return switch (this) {
+            case TIMESTAMP -> TimestampData.fromEpochMillis(record.timestamp());
+            case PARTITION -> record.partition();
+            case OFFSET -> record.offset();
+            case HEADERS -> {
+                Map<StringData, byte[]> headers = new HashMap<>();
+                record.headers().forEach(header -> headers.put(StringData.fromString(header.key()), header.value()));
+                yield new GenericMapData(headers);
+            }
+        };
+    }
+}

@@ -1,0 +1,66 @@
+package org.milena.sql.engine.catalog;
+
+import java.util.List;
+import org.apache.flink.kafka.shaded.org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.flink.kafka.shaded.org.apache.kafka.common.header.Header;
+import org.apache.flink.table.data.GenericRowData;
+import org.apache.flink.table.data.TimestampData;
+import org.apache.flink.types.RowKind;
+import org.milena.sql.engine.format.UnreadableException;
+
+/** Turns a table's records into the rows of a job. In an upsert table a tombstone deletes its key, and elsewhere it is a row of NULLs. */
+final class RecordRows {
+
+    private final Scan scan;
+    private final RowDecoder decoder;
+    private final int storedArity;
+    /** The position of the time column, or -1 if it is the record's timestamp. */
+    private final int time;
+    private final int[] primaryKey;
+
+    RecordRows(Scan scan) {
+        Layout layout = scan.layout();
+        this.scan = scan;
+        this.decoder = new RowDecoder(layout, scan.stored(), scan.connection().registry());
+        this.storedArity = scan.stored().getFieldCount();
+        this.time = scan.stored().getFieldIndex(layout.timeColumn());
+        this.primaryKey = (layout.upsert() ? layout.key().columns() : List.<String>of()).stream().mapToInt(scan.stored()::getFieldIndex).toArray();
+    }
+
+    GenericRowData row(ConsumerRecord<byte[], byte[]> record) throws UnreadableException {
+        RowKind kind = !scan.layout().upsert() ? RowKind.INSERT : record.value() == null ? RowKind.DELETE : RowKind.UPDATE_AFTER;
+        GenericRowData row = new GenericRowData(kind, storedArity + scan.metadata().size());
+        decoder.decode(record.key(), header(record, RecentRecords.KEY_SCHEMA_HEADER), record.value(),
+                header(record, RecentRecords.VALUE_SCHEMA_HEADER), row);
+        for (int position : primaryKey) {
+            if (row.isNullAt(position)) {
+                throw new UnreadableException("the key column " + scan.stored().getFieldNames().get(position)
+                        + " is NULL, but it is the primary key of a compacted topic");
+            }
+        }
+        if (time >= 0 && row.isNullAt(time)) {
+            if (record.value() != null) {
+                throw new UnreadableException("the time column " + scan.layout().timeColumn() + " is NULL");
+            }
+            row.setField(time, TimestampData.fromEpochMillis(record.timestamp()));
+        }
+        for (int i = 0; i < scan.metadata().size(); i++) {
+            row.setField(storedArity + i, scan.metadata().get(i).read(record));
+        }
+        return row;
+    }
+
+    long eventTime(GenericRowData row, ConsumerRecord<byte[], byte[]> record) {
+        return time < 0 ? record.timestamp() : ((TimestampData) row.getField(time)).getMillisecond();
+    }
+
+    /** A tombstone has no time column. The record's timestamp stands in for it, but may be far ahead of the event times. */
+    boolean advancesTime(ConsumerRecord<byte[], byte[]> record) {
+        return time < 0 || record.value() != null;
+    }
+
+    private static byte[] header(ConsumerRecord<byte[], byte[]> record, String name) {
+        Header header = record.headers().lastHeader(name);
+        return header == null ? null : header.value();
+    }
+}

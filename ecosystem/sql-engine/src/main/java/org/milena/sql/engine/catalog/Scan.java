@@ -1,0 +1,15 @@
+package org.milena.sql.engine.catalog;
+
+import java.io.Serializable;
+import java.time.Duration;
+import java.util.List;
+import org.apache.flink.table.types.logical.RowType;
+
+/**
+ * What the readers of one table need at run time. A row has the stored columns, followed by the metadata.
+ *
+ * @param idleTimeout null if the job needs no watermarks
+ */
+record Scan(Layout layout, RowType stored, List<RecordMetadata> metadata, Connection connection, Unreadable unreadable, String deadLetterTopic,
+        Duration idleTimeout) implements Serializable {
+}

@@ -1,0 +1,61 @@
+package org.milena.sql.engine.catalog;
+
+import java.util.List;
+import java.util.Optional;
+import org.apache.flink.table.catalog.CatalogBaseTable;
+import org.apache.flink.table.catalog.GenericInMemoryCatalog;
+import org.apache.flink.table.catalog.ObjectPath;
+import org.apache.flink.table.catalog.exceptions.TableNotExistException;
+
+/** A read-only catalog with one database, whose tables are the topics. Compiled plans contain both names. */
+final class TopicCatalog extends GenericInMemoryCatalog {
+
+    static final String NAME = "milena";
+    static final String DATABASE = "topics";
+
+    private final Topics topics;
+
+    TopicCatalog(Topics topics) {
+        super(NAME, DATABASE);
+        this.topics = topics;
+    }
+
+    private Optional<TopicTable> find(ObjectPath path) {
+        return DATABASE.equals(path.getDatabaseName()) ? topics.table(path.getObjectName()) : Optional.empty();
+    }
+
+    @Override
+    public List<String> listTables(String database) {
+        return DATABASE.equals(database) ? topics.names() : List.of();
+    }
+
+    @Override
+    public boolean tableExists(ObjectPath path) {
+        return find(path).isPresent();
+    }
+
+    @Override
+    public CatalogBaseTable getTable(ObjectPath path) throws TableNotExistException {
+        return find(path).orElseThrow(() -> new TableNotExistException(NAME, path)).toCatalogTable();
+    }
+
+    @Override
+    public void createTable(ObjectPath path, CatalogBaseTable table, boolean ignoreIfExists) {
+        throw new TableProblem("Every topic is a table already. Create a topic, or use CREATE TABLE ... AS SELECT.");
+    }
+
+    @Override
+    public void alterTable(ObjectPath path, CatalogBaseTable table, boolean ignoreIfNotExists) {
+        throw new TableProblem("A table's columns come from its topic. Register a schema, or correct the inferred columns.");
+    }
+
+    @Override
+    public void renameTable(ObjectPath path, String name, boolean ignoreIfNotExists) {
+        throw new TableProblem("A table has the name of its topic, which cannot be changed.");
+    }
+
+    @Override
+    public void dropTable(ObjectPath path, boolean ignoreIfNotExists) {
+        throw new TableProblem("A table exists as long as its topic. Delete the topic instead.");
+    }
+}

@@ -1,0 +1,181 @@
+package org.milena.sql.engine.catalog;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.apache.flink.api.common.eventtime.Watermark;
+import org.apache.flink.api.connector.source.ReaderOutput;
+import org.apache.flink.api.connector.source.SourceOutput;
+import org.apache.flink.api.connector.source.SourceReader;
+import org.apache.flink.connector.kafka.source.split.KafkaPartitionSplit;
+import org.apache.flink.core.io.InputStatus;
+import org.apache.flink.kafka.shaded.org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.flink.metrics.Counter;
+import org.apache.flink.table.data.GenericRowData;
+import org.apache.flink.table.data.RowData;
+import org.apache.flink.util.IOUtils;
+import org.milena.sql.engine.format.UnreadableException;
+
+/** Decodes the records of Flink's Kafka reader, handles the unreadable ones, and emits the watermarks. It is used by the task's thread. */
+final class TopicReader implements SourceReader<RowData, KafkaPartitionSplit> {
+
+    private static final long TICK_MS = 200;
+
+    private final SourceReader<ConsumerRecord<byte[], byte[]>, KafkaPartitionSplit> kafka;
+    private final Scan scan;
+    private final Counter unreadable;
+    private final RecordRows rows;
+    private final DeadLetters deadLetters;
+    private final LagCheck lag;
+    /** Null if the job needs no watermarks. */
+    private final PartitionClocks clocks;
+    private final Records records = new Records();
+    private final List<String> splitIds = new ArrayList<>();
+    private CompletableFuture<Void> tick = CompletableFuture.completedFuture(null);
+    private ReaderOutput<RowData> output;
+
+    TopicReader(SourceReader<ConsumerRecord<byte[], byte[]>, KafkaPartitionSplit> kafka, Scan scan, Counter unreadable) {
+        this.kafka = kafka;
+        this.scan = scan;
+        this.unreadable = unreadable;
+        this.rows = new RecordRows(scan);
+        this.deadLetters = new DeadLetters(scan.connection(), scan.deadLetterTopic());
+        this.lag = new LagCheck(scan.connection(), scan.layout().topic());
+        this.clocks = scan.idleTimeout() == null ? null
+                : new PartitionClocks(scan.layout().watermarkDelayMs(), scan.idleTimeout(), lag::caughtUp, System::nanoTime);
+    }
+
+    @Override
+    public void start() {
+        kafka.start();
+    }
+
+    @Override
+    public InputStatus pollNext(ReaderOutput<RowData> current) throws Exception {
+        output = current;
+        InputStatus status = kafka.pollNext(records);
+        if (clocks != null && tick.isDone()) {
+            tick = new CompletableFuture<Void>().completeOnTimeout(null, TICK_MS, TimeUnit.MILLISECONDS);
+            clocks.tick(records);
+        }
+        if (status == InputStatus.END_OF_INPUT) {
+            deadLetters.flush();
+        }
+        return status;
+    }
+
+    private void emit(ConsumerRecord<byte[], byte[]> record) {
+        GenericRowData row = null;
+        try {
+            row = rows.row(record);
+        } catch (UnreadableException e) {
+            reject(record, e.getMessage());
+        }
+        long time = row == null ? PartitionClocks.NO_TIME : rows.eventTime(row, record);
+        if (clocks != null) {
+            clocks.read(record.partition(), record.offset(), rows.advancesTime(record) ? time : PartitionClocks.NO_TIME, records);
+        }
+        if (row != null) {
+            output.collect(row, time);
+        }
+    }
+
+    private void reject(ConsumerRecord<byte[], byte[]> record, String problem) {
+        unreadable.inc();
+        if (scan.unreadable() == Unreadable.STOP) {
+            throw new TableProblem("The record at offset " + record.offset() + " of " + record.topic() + "-" + record.partition()
+                    + " is unreadable: " + problem + ". Correct the table's columns, or let the query skip unreadable records or send them to a "
+                    + "dead-letter topic.");
+        }
+        if (scan.unreadable() == Unreadable.DEAD_LETTER) {
+            deadLetters.add(record, problem);
+        }
+    }
+
+    @Override
+    public CompletableFuture<Void> isAvailable() {
+        return clocks == null ? kafka.isAvailable() : CompletableFuture.anyOf(kafka.isAvailable(), tick).thenAccept(any -> { });
+    }
+
+    @Override
+    public void addSplits(List<KafkaPartitionSplit> splits) {
+        for (KafkaPartitionSplit split : splits) {
+            splitIds.add(split.splitId());
+            if (clocks != null) {
+                clocks.add(split.getPartition(), split.getStartingOffset(), TimedSplit.timeOf(split));
+            }
+        }
+        kafka.addSplits(splits);
+    }
+
+    @Override
+    public List<KafkaPartitionSplit> snapshotState(long checkpointId) {
+        deadLetters.flush();
+        List<KafkaPartitionSplit> splits = kafka.snapshotState(checkpointId);
+        return clocks == null ? splits
+                : splits.stream().<KafkaPartitionSplit>map(split -> new TimedSplit(split, clocks.time(split.getPartition()))).toList();
+    }
+
+    @Override
+    public void notifyCheckpointComplete(long checkpointId) throws Exception {
+        kafka.notifyCheckpointComplete(checkpointId);
+    }
+
+    @Override
+    public void notifyCheckpointAborted(long checkpointId) throws Exception {
+        kafka.notifyCheckpointAborted(checkpointId);
+    }
+
+    @Override
+    public void notifyNoMoreSplits() {
+        kafka.notifyNoMoreSplits();
+    }
+
+    @Override
+    public void close() throws Exception {
+        IOUtils.closeAll(kafka, lag, deadLetters);
+    }
+
+    /** Receives the records of all partitions, and sends the reader's watermarks through Flink's main output. */
+    private final class Records implements ReaderOutput<ConsumerRecord<byte[], byte[]>> {
+
+        @Override
+        public void collect(ConsumerRecord<byte[], byte[]> record) {
+            emit(record);
+        }
+
+        @Override
+        public void collect(ConsumerRecord<byte[], byte[]> record, long timestamp) {
+            emit(record);
+        }
+
+        @Override
+        public void emitWatermark(Watermark watermark) {
+            output.emitWatermark(watermark);
+        }
+
+        /** Flink keeps an output for each split, although none is used, and a source is idle only if those are too. */
+        @Override
+        public void markIdle() {
+            splitIds.forEach(id -> output.createOutputForSplit(id).markIdle());
+            output.markIdle();
+        }
+
+        @Override
+        public void markActive() {
+            output.markActive();
+        }
+
+        @Override
+        public SourceOutput<ConsumerRecord<byte[], byte[]>> createOutputForSplit(String splitId) {
+            return this;
+        }
+
+        @Override
+        public void releaseOutputForSplit(String splitId) {
+            splitIds.remove(splitId);
+            output.releaseOutputForSplit(splitId);
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package org.milena.sql.engine.catalog;
+
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Set;
+import org.apache.flink.table.api.TableEnvironment;
+import org.apache.flink.table.api.config.TableConfigOptions;
+import org.apache.flink.table.api.config.TableConfigOptions.ColumnExpansionStrategy;
+import org.apache.flink.table.api.internal.TableEnvironmentInternal;
+import org.apache.flink.table.operations.CreateTableASOperation;
+import org.apache.flink.table.operations.Operation;
+import org.apache.flink.table.operations.SinkModifyOperation;
+
+/** Makes the topics the tables of one table environment, which serves one statement. */
+public final class TopicTables {
+
+    private final TableEnvironmentInternal environment;
+    private final Topics topics;
+    private final JobSettings settings;
+    private final TopicFactory factory;
+    private final TopicCatalog catalog;
+
+    private TopicTables(TableEnvironment environment, Topics topics, JobSettings settings) {
+        this.environment = (TableEnvironmentInternal) environment;
+        this.topics = topics;
+        this.settings = settings;
+        this.factory = new TopicFactory(topics.connection(), settings);
+        this.catalog = new TopicCatalog(topics);
+    }
+
+    /** Prepares an environment to plan a statement. */
+    public static TopicTables install(TableEnvironment environment, Topics topics, JobSettings settings) {
+        TopicTables tables = new TopicTables(environment, topics, settings);
+        configure(environment, tables.factory);
+        environment.registerCatalog(TopicCatalog.NAME, tables.catalog);
+        environment.useCatalog(TopicCatalog.NAME);
+        return tables;
+    }
+
+    /** Prepares an environment to run a compiled plan. It gets no catalog, because Flink refuses a plan whose tables have changed since. */
+    public static void installForPlan(TableEnvironment environment, Connection connection, JobSettings settings) {
+        configure(environment, new TopicFactory(connection, settings));
+    }
+
+    private static void configure(TableEnvironment environment, TopicFactory factory) {
+        environment.getConfig().setLocalTimeZone(ZoneId.of("UTC"));
+        environment.getConfig().set(TableConfigOptions.TABLE_COLUMN_EXPANSION_STRATEGY, List.of(
+                ColumnExpansionStrategy.EXCLUDE_DEFAULT_VIRTUAL_METADATA_COLUMNS, ColumnExpansionStrategy.EXCLUDE_ALIASED_VIRTUAL_METADATA_COLUMNS));
+        environment.loadModule(Layout.CONNECTOR, factory);
+    }
+
+    /** Returns the topics that the statements planned so far read. */
+    public Set<String> read() {
+        return factory.read();
+    }
+
+    /** Returns the topics that the statements planned so far write. */
+    public Set<String> written() {
+        return factory.written();
+    }
+
+    /** Compiles {@code CREATE TABLE AS} or {@code INSERT INTO}, without changing anything in the cluster. */
+    public PersistentPlan compile(Operation operation) {
+        if (operation instanceof CreateTableASOperation create) {
+            int partitions = read().stream().flatMap(topic -> topics.table(topic).stream()).mapToInt(TopicTable::partitions).max().orElse(1);
+            return new ResultTable(environment, catalog, create).compile(topics, settings, partitions);
+        }
+        if (!(operation instanceof SinkModifyOperation insert) || insert.isUpdate() || insert.isDelete() || insert.isOverwrite()) {
+            throw new TableProblem("A persistent query must be CREATE TABLE ... AS SELECT or INSERT INTO. A topic cannot be overwritten.");
+        }
+        Layout layout = Layout.of(insert.getContextResolvedTable().getResolvedTable().getOptions());
+        return new PersistentPlan(environment.compilePlan(List.of(insert)).asJsonString(), layout, null, topics, settings);
+    }
+
+    /** Creates the dead-letter topic of the job's settings, if they have one and it does not exist. */
+    public void createDeadLetterTopic(short replicationFactor) {
+        PersistentPlan.createDeadLetterTopic(topics, settings, replicationFactor);
+    }
+}

@@ -1,0 +1,170 @@
+package org.milena.sql.engine.catalog;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.concurrent.ExecutionException;
+import java.util.regex.Pattern;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.config.TopicConfig;
+import org.apache.kafka.common.errors.InterruptException;
+import org.apache.kafka.common.errors.InvalidTopicException;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.milena.sql.engine.format.RegistryClient;
+import org.milena.sql.engine.format.RegistryClient.Registered;
+import org.milena.sql.engine.format.RegistryFailure;
+import org.milena.sql.engine.format.Shape;
+
+/**
+ * The topics that one user can see, as tables. It serves one request on one thread: each table is derived once, so that a statement is planned
+ * with consistent columns. An unavailable broker is a {@link KafkaException}, and an unavailable registry a {@link RegistryFailure}.
+ */
+public final class Topics implements AutoCloseable {
+
+    private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9._-]{1,249}");
+    /** The fraction of the values that must be JSON objects. The others are unreadable, which is no reason to hide the columns. */
+    private static final double JSON_VALUES = 0.5;
+
+    private final Connection connection;
+    private final Map<String, Correction> corrections;
+    private final RegistryClient registry;
+    private final Map<String, Optional<TopicTable>> tables = new HashMap<>();
+    private Admin admin;
+
+    /** @param corrections by topic */
+    public Topics(Connection connection, Map<String, Correction> corrections) {
+        this.connection = connection;
+        this.corrections = corrections;
+        this.registry = connection.registry();
+    }
+
+    /** Whether a topic belongs to the broker, the registry or a service. Such topics are not listed, and cannot be written. */
+    static boolean isInternal(String topic) {
+        return topic.startsWith("__") || topic.startsWith("_milena-") || topic.equals("_schemas");
+    }
+
+    static boolean isValidName(String topic) {
+        return NAME.matcher(topic).matches() && !topic.equals(".") && !topic.equals("..");
+    }
+
+    /** Returns the names of the topics, sorted. */
+    public List<String> names() {
+        return await(admin().listTopics().names()).stream().filter(name -> !isInternal(name)).sorted().toList();
+    }
+
+    /**
+     * Returns a topic's table. It is empty if there is no such topic, or if the user may not know.
+     *
+     * @throws TableProblem if the correction is not valid, or the user lacks a right that the columns depend on
+     */
+    public Optional<TopicTable> table(String topic) {
+        return tables.computeIfAbsent(topic, name -> describe(name).map(this::derive));
+    }
+
+    Optional<TopicDescription> describe(String topic) {
+        try {
+            return isValidName(topic) ? Optional.of(await(admin().describeTopics(List.of(topic)).allTopicNames()).get(topic)) : Optional.empty();
+        } catch (UnknownTopicOrPartitionException | InvalidTopicException | TopicAuthorizationException e) {
+            return Optional.empty();
+        }
+    }
+
+    private TopicTable derive(TopicDescription description) {
+        String topic = description.name();
+        boolean upsert = isCompacted(topic);
+        TableBuilder builder = new TableBuilder(topic, corrections.getOrDefault(topic, Correction.NONE));
+        Shape key = builder.correctedKey();
+        Shape value = builder.correctedValue();
+        Optional<Registered> keySchema = key == null ? latest(topic + "-key") : Optional.empty();
+        Optional<Registered> valueSchema = latest(topic + "-value");
+        RecentRecords recent = sample(description, valueSchema.isEmpty() && value == null);
+        if (key == null) {
+            key = keySchema.map(schema -> Shape.of(schema, recent.keys(), registry)).orElseGet(() -> Shape.infer(recent.keys(), 1, registry));
+        }
+        Shape found = valueSchema.map(schema -> Shape.of(schema, recent.values(), registry))
+                .orElseGet(() -> Shape.infer(recent.values(), JSON_VALUES, registry));
+        return builder.build(key, value == null || found.format().schemaType() != null ? found : value, upsert, description.partitions().size());
+    }
+
+    private Optional<Registered> latest(String subject) {
+        try {
+            return registry.latest(subject);
+        } catch (RegistryFailure e) {
+            throw e.isForbidden() ? new TableProblem("You may not read the schema of subject " + subject + ".") : e;
+        }
+    }
+
+    /** A user who may only write a topic still gets its table, unless the value's columns depend on the records. */
+    private RecentRecords sample(TopicDescription description, boolean required) {
+        try {
+            return RecentRecords.read(connection, description.partitions().stream()
+                    .map(partition -> new TopicPartition(description.name(), partition.partition())).toList());
+        } catch (TopicAuthorizationException e) {
+            if (required) {
+                throw new TableProblem("You may not read the topic " + description.name() + ". It needs the right READ.");
+            }
+            return RecentRecords.NONE;
+        }
+    }
+
+    private boolean isCompacted(String topic) {
+        ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+        try {
+            ConfigEntry policy = await(admin().describeConfigs(List.of(resource)).all()).get(resource).get(TopicConfig.CLEANUP_POLICY_CONFIG);
+            return policy != null && policy.value() != null && policy.value().contains(TopicConfig.CLEANUP_POLICY_COMPACT);
+        } catch (TopicAuthorizationException e) {
+            throw new TableProblem("You need the right DESCRIBE_CONFIGS on the topic " + topic + ", because its cleanup.policy decides whether "
+                    + "the table has every record or the latest of each key.");
+        }
+    }
+
+    Connection connection() {
+        return connection;
+    }
+
+    RegistryClient registry() {
+        return registry;
+    }
+
+    Admin admin() {
+        if (admin == null) {
+            admin = admin(connection);
+        }
+        return admin;
+    }
+
+    static Admin admin(Connection connection) {
+        Properties properties = connection.properties();
+        properties.put("enable.metrics.push", "false");
+        return Admin.create(properties);
+    }
+
+    /** Waits for the result, which the admin client limits in time, and throws Kafka's own exception. */
+    static <T> T await(KafkaFuture<T> future) {
+        try {
+            return future.get();
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof KafkaException cause ? cause : new KafkaException(e.getCause());
+        } catch (InterruptedException e) {
+            throw new InterruptException(e);
+        }
+    }
+
+    @Override
+    public void close() {
+        if (admin != null) {
+            admin.close(Duration.ZERO);
+            admin = null;
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package org.milena.sql.engine.format;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import org.apache.avro.AvroRuntimeException;
+import org.apache.avro.Schema;
+import org.apache.avro.SchemaCompatibility;
+import org.apache.avro.generic.GenericDatumReader;
+import org.apache.avro.generic.GenericDatumWriter;
+import org.apache.avro.io.DecoderFactory;
+import org.apache.avro.io.EncoderFactory;
+import org.milena.records.schema.InvalidPayloadException;
+import org.milena.records.schema.ParsedSchema;
+import org.milena.records.schema.SchemaModels;
+
+/**
+ * Reads Avro data that was written with another version of a table's schema. If the table's schema can read that version, Avro's rules apply,
+ * with defaults and aliases. Otherwise fields are matched by name, and a missing one is NULL: a running query keeps its schema while producers
+ * move on to newer ones.
+ */
+final class AvroEvolution {
+
+    private final ParsedSchema writer;
+    private final ParsedSchema reader;
+    private final boolean sameType;
+    /** Null if the schemas do not resolve. */
+    private final GenericDatumReader<Object> resolving;
+    private final GenericDatumWriter<Object> rewriting;
+
+    AvroEvolution(ParsedSchema writer, ParsedSchema reader) {
+        this.writer = writer;
+        this.reader = reader;
+        Schema from = AvroTypes.withoutNull(SchemaModels.avro(writer));
+        Schema to = AvroTypes.withoutNull(SchemaModels.avro(reader));
+        boolean records = from.getType() == Schema.Type.RECORD && to.getType() == Schema.Type.RECORD;
+        this.sameType = !records || SchemaCompatibility.schemaNameEquals(to, from);
+        this.resolving = records && reader.problemsReading(writer).isEmpty()
+                ? new GenericDatumReader<>(SchemaModels.avro(writer), SchemaModels.avro(reader)) : null;
+        this.rewriting = new GenericDatumWriter<>(SchemaModels.avro(reader));
+    }
+
+    Object decode(byte[] bytes, int from) throws InvalidPayloadException {
+        if (!sameType) {
+            throw new InvalidPayloadException("it is a " + SchemaModels.avro(writer).getFullName() + ", but the table has the columns of "
+                    + SchemaModels.avro(reader).getFullName());
+        }
+        if (resolving == null) {
+            return writer.decode(bytes, from);
+        }
+        writer.validate(ByteBuffer.wrap(bytes).position(from)); // Avro's reader allocates whatever length the data claims.
+        try {
+            ByteArrayOutputStream resolved = new ByteArrayOutputStream();
+            rewriting.write(resolving.read(null, DecoderFactory.get().binaryDecoder(bytes, from, bytes.length - from, null)),
+                    EncoderFactory.get().directBinaryEncoder(resolved, null));
+            return reader.decode(resolved.toByteArray(), 0);
+        } catch (IOException | AvroRuntimeException e) {
+            throw new InvalidPayloadException(String.valueOf(e.getMessage()));
+        }
+    }
+}

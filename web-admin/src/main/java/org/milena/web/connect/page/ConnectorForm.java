@@ -170,6 +170,11 @@ public class ConnectorForm {
         return shown;
     }
 
+    /** False while Faces decodes a submitted form, which comes before the page is loaded. */
+    public boolean isLoaded() {
+        return config != null;
+    }
+
     public List<FormLayout.Group> getGroups() {
         if (groups == null) {
             groups = FormLayout.of(keys(), shown());

@@ -147,5 +147,74 @@
         </plugins>
       </build>
     </profile>
+    <profile>
+      <!--
+        -Dconnect adds milena-connect.war to the provisioned server. The dependency only makes Maven build it first; nothing of it enters the EAR.
+        wildfly:provision replaces a server that has never run, but wildfly:run repeats the package phase after it, and with it the copy.
+      -->
+      <id>connect</id>
+      <activation><property><name>connect</name></property></activation>
+      <dependencies>
+        <dependency>
+          <groupId>org.milena</groupId><artifactId>milena-connect</artifactId><version>${project.version}</version><type>pom</type><scope>provided</scope>
+          <exclusions>
+            <exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>deploy-connect</id>
+                <phase>package</phase>
+                <goals><goal>run</goal></goals>
+                <configuration>
+                  <target>
+                    <copy file="${project.basedir}/../ecosystem/connect/target/milena-connect.war"
+                          todir="${project.build.directory}/server/standalone/deployments"/>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- -Dsql does the same for milena-sql.war. -->
+      <id>sql</id>
+      <activation><property><name>sql</name></property></activation>
+      <dependencies>
+        <dependency>
+          <groupId>org.milena</groupId><artifactId>milena-sql</artifactId><version>${project.version}</version><type>pom</type><scope>provided</scope>
+          <exclusions>
+            <exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>deploy-sql</id>
+                <phase>package</phase>
+                <goals><goal>run</goal></goals>
+                <configuration>
+                  <target>
+                    <copy file="${project.basedir}/../ecosystem/sql/target/milena-sql.war"
+                          todir="${project.build.directory}/server/standalone/deployments"/>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
   </profiles>
 </project>

@@ -1,0 +1,87 @@
+package org.milena.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.milena.broker.text.PropertiesFiles;
+
+/** Where settings come from, and how invalid ones are refused. */
+class ServiceSettingsTest {
+
+    @TempDir
+    Path dir;
+
+    @Test
+    void systemPropertiesWinOverTheEnvironmentAndThatOverTheFile() throws IOException {
+        Files.writeString(dir.resolve("milena.properties"), """
+                milena.sql.client.a=file
+                milena.sql.client.b.c=file
+                milena.sql.client.d=file
+                milena.sql.client.empty=
+                milena.connect.client.other=file
+                """);
+        ServiceSettings settings = ServiceSettings.of(ServiceKind.SQL, new SettingSource.Plain(Map.of("milena.sql.client.a", "property"),
+                Map.of("MILENA_SQL_CLIENT_A", "variable", "MILENA_SQL_CLIENT_B_C", "variable", "MILENA_SQL_CLIENT_E_F", " variable ")), dir);
+        assertThat(settings.withPrefix("client.")).isEqualTo(Map.of("a", "property", "b.c", "variable", "d", "file", "e.f", "variable"));
+        assertThat(settings.find("client.empty")).isEmpty();
+    }
+
+    @Test
+    void theFileIsReadAsTheBrokerReadsIt() throws IOException {
+        String text = "\ufeffmilena.sql.a\u00a0=\u200b하늘\u3000\n# comment\nmilena.sql.b : x\\u00a0\n";
+        for (byte[] bytes : new byte[][] {text.getBytes(StandardCharsets.UTF_8), text.getBytes(StandardCharsets.UTF_16LE),
+                text.getBytes(StandardCharsets.UTF_16BE)}) {
+            assertThat(SettingsFile.parse(bytes)).containsEntry("milena.sql.a", "하늘").isEqualTo(PropertiesFiles.parseStrictly(bytes));
+        }
+        assertThatThrownBy(() -> SettingsFile.parse("milena.sql.admin.password=für".getBytes(StandardCharsets.ISO_8859_1)))
+                .hasMessage("The entry milena.sql.admin.password is not valid UTF-8. Save the file as UTF-8");
+    }
+
+    @Test
+    void anInvalidValueNamesItsKey() {
+        ServiceSettings settings = settings(Map.of("n", "11", "word", "ten", "list", " a, ,b"));
+        assertThat(settings.integer("n", 1, 0, 11)).isEqualTo(11);
+        assertThat(settings.integer("absent", 1, 0, 11)).isOne();
+        assertThat(settings.list("list")).containsExactly("a", "b");
+        assertThatThrownBy(() -> settings.integer("n", 1, 0, 10)).hasMessageContainingAll("milena.sql.n", "from 0 to 10");
+        assertThatThrownBy(() -> settings.integer("word", 1, 0, 10)).hasMessageContaining("milena.sql.word");
+        assertThatThrownBy(() -> settings.flag("word", true)).hasMessageContainingAll("milena.sql.word", "true or false");
+    }
+
+    @Test
+    void contradictingSettingsAreRefusedWithoutShowingSecrets() {
+        assertThatThrownBy(() -> ServiceOperations.of(settings(Map.of("bootstrap.servers", "127.0.0.1:1", "milena.url", "http://127.0.0.1:1"))))
+                .hasMessageContaining("Only one of");
+        assertThatThrownBy(() -> ServiceOperations.of(settings(Map.of("milena.url", "http://127.0.0.1:1"))))
+                .hasMessageContaining("milena.sql.milena.token");
+        assertThatThrownBy(() -> ServiceOperations.of(settings(Map.of("milena.url", "http://admin:secret@127.0.0.1:1"))))
+                .hasMessageContaining("milena.sql.milena.url").hasMessageNotContaining("secret");
+        assertThatThrownBy(() -> ServiceOperations.of(settings(Map.of("client.sasl.jaas.config", "secret"))))
+                .hasMessageContaining("milena.sql.client.sasl.jaas.config").hasMessageNotContaining("secret");
+    }
+
+    @Test
+    void theWebAddressComesFromTheSettingOrFromPayarasDomain() throws IOException {
+        assertThat(WebAddress.advertised(settings(Map.of("advertised.url", "https://sql.example.com/x/")), "/milena-sql"))
+                .hasToString("https://sql.example.com/x");
+        Path domain = Files.writeString(dir.resolve("domain.xml"), """
+                <domain><servers><server name="server" config-ref="server-config"/></servers><configs>
+                  <config name="default-config"><network-listener name="http-listener-1" port="${HTTP_LISTENER_PORT}"/></config>
+                  <config name="server-config"><network-listener name="admin-listener" port="4848"/>
+                    <network-listener name="http-listener-1" address="127.0.0.2" port="8123"/></config>
+                </configs></domain>""");
+        assertThat(WebAddress.ofPayara(domain, "server")).isEqualTo(new WebAddress.Listener("127.0.0.2", 8123));
+        assertThatThrownBy(() -> WebAddress.ofPayara(domain, "other")).hasMessageContaining("http-listener-1");
+    }
+
+    private ServiceSettings settings(Map<String, String> values) {
+        return ServiceSettings.of(ServiceKind.SQL, values, dir);
+    }
+}

@@ -24,11 +24,13 @@
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-broker-core</artifactId><scope>test</scope></dependency>
-    <dependency><!-- the load and its verification: the same for the broker alone and in the server -->
+    <!-- the load and its verification: the same for the broker alone and in the server -->
+    <dependency>
       <groupId>org.milena</groupId><artifactId>milena-broker-core</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
-    <dependency><!-- XaLoad, and its database -->
+    <!-- XaLoad, and its database -->
+    <dependency>
       <groupId>org.milena</groupId><artifactId>milena-client-broker-tests</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
@@ -37,7 +39,8 @@
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><scope>test</scope></dependency>
-    <dependency><!-- drives XA branches as a transaction manager does -->
+    <!-- drives XA branches as a transaction manager does -->
+    <dependency>
       <groupId>org.milena</groupId><artifactId>milena-client</artifactId><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>

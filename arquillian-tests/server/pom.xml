@@ -35,6 +35,10 @@
     <!-- the source cluster of a migration -->
     <dependency><groupId>org.milena</groupId><artifactId>milena-broker-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-broker-core</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency>
+      <groupId>org.apache.kafka</groupId><artifactId>connect-api</artifactId><version>${version.kafka}</version><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <!-- its jar becomes a plugin of Connect -->
     <dependency>
       <groupId>org.apache.kafka</groupId><artifactId>connect-file</artifactId><version>4.3.1</version><scope>test</scope>

@@ -52,7 +52,6 @@
       </exclusions>
     </dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
-    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><scope>runtime</scope></dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId><artifactId>connect-file</artifactId><version>4.3.1</version><scope>test</scope>
       <exclusions>

@@ -40,6 +40,7 @@ public final class ConnectApi {
         all.add(new WorkerResource(supervisor, herder));
         all.add(new ConnectorsResource(herder, config, client, TIMEOUT));
         all.add(new InternalConnectResource(herder, client, TIMEOUT));
+        all.add(new LoggersResource(herder));
         supervisor.extensions().forEach(extension -> all.addAll(extension.restSingletons(supervisor)));
         return all;
     }

@@ -1,6 +1,7 @@
 package org.milena.connect.runtime;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Consumer;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.connect.connector.policy.ConnectorClientConfigOverridePolicy;
@@ -9,6 +10,7 @@ import org.apache.kafka.connect.runtime.distributed.DistributedConfig;
 import org.apache.kafka.connect.runtime.distributed.DistributedHerder;
 import org.apache.kafka.connect.storage.ConfigBackingStore;
 import org.apache.kafka.connect.storage.StatusBackingStore;
+import org.milena.connect.logging.LogLevels;
 
 /** Kafka's herder, which reports the error that ends its thread. Kafka's own only logs the error and exits. */
 final class SupervisedHerder extends DistributedHerder {
@@ -40,6 +42,12 @@ final class SupervisedHerder extends DistributedHerder {
     @Override
     public void tick() {
         rememberFailure(super::tick);
+    }
+
+    /** Called when another worker has set a level for the whole cluster. */
+    @Override
+    public List<String> setWorkerLoggerLevel(String namespace, String level) {
+        return LogLevels.set(namespace, level.toUpperCase(Locale.ROOT));
     }
 
     private void rememberFailure(Runnable step) {

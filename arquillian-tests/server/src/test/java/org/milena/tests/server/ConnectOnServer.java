@@ -1,0 +1,129 @@
+package org.milena.tests.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
+import java.util.stream.Collectors;
+import org.apache.kafka.connect.file.FileStreamSinkConnector;
+import org.milena.testing.Wait;
+import org.milena.testing.server.AppServer;
+
+/** {@code milena-connect.war} on a server, as an administrator uses it, with a pipeline that copies one file to another through a topic. */
+final class ConnectOnServer {
+    static final String WAR_NAME = "milena-connect.war";
+
+    private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private static final String TEXT = "org.apache.kafka.connect.storage.StringConverter";
+
+    private final AppServer server;
+    private final String password;
+
+    ConnectOnServer(AppServer server, String password) {
+        this.server = server;
+        this.password = password;
+    }
+
+    /** Installs Kafka's file connectors, a plugin with a JDBC driver and {@link ClassProbeConnector}, and a plugin that cannot be loaded. */
+    void installPlugins(Path directory) throws IOException, URISyntaxException {
+        Path probe = Files.createDirectories(directory.resolve("probe"));
+        Files.copy(jarOf(FileStreamSinkConnector.class), directory.resolve("connect-file.jar"), StandardCopyOption.REPLACE_EXISTING);
+        Files.copy(jarOf(org.postgresql.Driver.class), probe.resolve("postgresql.jar"), StandardCopyOption.REPLACE_EXISTING);
+        writePlugin(probe.resolve("probe.jar"), ClassProbeConnector.class.getName());
+        writePlugin(directory.resolve("broken.jar"), "com.example.Missing");
+    }
+
+    private static Path jarOf(Class<?> type) throws URISyntaxException {
+        return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
+    }
+
+    private static void writePlugin(Path file, String declared) throws IOException {
+        String entry = ClassProbeConnector.class.getName().replace('.', '/') + ".class";
+        try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(file));
+             InputStream code = ClassProbeConnector.class.getResourceAsStream("/" + entry)) {
+            jar.putNextEntry(new JarEntry(entry));
+            code.transferTo(jar);
+            jar.putNextEntry(new JarEntry("META-INF/services/org.apache.kafka.connect.source.SourceConnector"));
+            jar.write(declared.getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    void deploy() throws IOException {
+        server.deploy(Path.of(System.getProperty("milena.test.connect")));
+    }
+
+    void awaitRunning() {
+        await("GET", "/connectors", null, 200);
+    }
+
+    /** Creates the connectors {@code NAME-in} and {@code NAME-out}. */
+    void createPipeline(String name) throws IOException {
+        Files.writeString(file(name, "in"), "");
+        await("PUT", "/connectors/" + name + "-in/config", Map.of("connector.class", "FileStreamSource", "topic", name,
+            "file", file(name, "in").toString(), "value.converter", TEXT, "exactly.once.support", "required"), 200, 201);
+        await("PUT", "/connectors/" + name + "-out/config", Map.of("connector.class", "FileStreamSink", "topics", name,
+            "file", file(name, "out").toString(), "value.converter", TEXT), 200, 201);
+    }
+
+    void deletePipeline(String name) {
+        await("DELETE", "/connectors/" + name + "-in", null, 204, 404);
+        await("DELETE", "/connectors/" + name + "-out", null, 204, 404);
+    }
+
+    /** Appends a line to the pipeline's input, and waits until it is in the output. */
+    void assertCopies(String name, String line) throws IOException {
+        Files.writeString(file(name, "in"), line + "\n", StandardOpenOption.APPEND);
+        Path out = file(name, "out");
+        Wait.until("the line " + line, Wait.TIMEOUT, () -> Files.exists(out) && Files.readAllLines(out).contains(line),
+            () -> send("GET", "/connectors?expand=status", null).body());
+    }
+
+    private Path file(String name, String end) {
+        return server.directory().resolve(name + "." + end);
+    }
+
+    /** Repeats a request until it has one of these statuses: a starting or rebalancing worker refuses requests. */
+    HttpResponse<String> await(String method, String path, Map<String, String> body, Integer... statuses) {
+        return Wait.forValue(method + " " + path, () -> new Shown(send(method, path, body)),
+            shown -> List.of(statuses).contains(shown.response.statusCode())).response;
+    }
+
+    HttpResponse<String> send(String method, String path, Map<String, String> body) throws IOException, InterruptedException {
+        String login = Base64.getEncoder().encodeToString(("admin:" + password).getBytes(StandardCharsets.UTF_8));
+        HttpRequest.BodyPublisher content = body == null ? HttpRequest.BodyPublishers.noBody() : HttpRequest.BodyPublishers.ofString(
+            body.entrySet().stream().map(e -> "\"" + e.getKey() + "\":\"" + e.getValue() + "\"").collect(Collectors.joining(",", "{", "}")));
+        return HTTP.send(HttpRequest.newBuilder(URI.create(server.url() + "/milena-connect" + path)).timeout(Wait.TIMEOUT).method(method, content)
+            .header("Authorization", "Basic " + login).header("Content-Type", "application/json").build(), HttpResponse.BodyHandlers.ofString());
+    }
+
+    /** Whether a plugin can load this class. */
+    boolean pluginSees(String className) {
+        String result = await("PUT", "/connector-plugins/ClassProbeConnector/config/validate",
+            Map.of("connector.class", ClassProbeConnector.class.getName(), "name", "probe", "probe", className), 200).body();
+        assertThat(result).contains("\"error_count\":");
+        return result.contains("\"error_count\":0");
+    }
+
+    /** Shows a response's body in the message of a failed wait. */
+    private record Shown(HttpResponse<String> response) {
+        @Override
+        public String toString() {
+            return response.statusCode() + " " + response.body();
+        }
+    }
+}

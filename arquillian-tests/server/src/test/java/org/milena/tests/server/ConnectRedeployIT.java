@@ -1,0 +1,78 @@
+package org.milena.tests.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.milena.testing.SecondTier;
+import org.milena.testing.Wait;
+import org.milena.testing.server.AppServer;
+
+/** Connect's WAR and the EAR come and go independently, connectors resume each time, and an undeployment releases everything. */
+@SecondTier
+class ConnectRedeployIT {
+    private static final String PASSWORD = "test-password-1";
+    private static final int ROUNDS = 5;
+    /** Well above the 60 s after which idle threads of WildFly's pools end: until then one may hold what it was started for. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(150);
+    /** An enum, whose constants exist once per class loader. */
+    private static final String PHASES = "org.milena.connect.runtime.WorkerState$Phase";
+    private static final int PHASES_PER_CLASS_LOADER = 5;
+    private static final String PLUGIN_LOADER = "org.milena.connect.isolation.ReleasablePluginClassLoader";
+    private static final Pattern THREADS = Pattern.compile(
+        "milena-connect.*|kafka-.*|.*Herder.*|StartAndStop.*|ForwardRequest.*|(task|connector)-thread.*|KafkaBasedLog.*|HttpClient@.*");
+
+    @Test
+    void fiveRedeploymentsLeaveNothingBehind() throws Exception {
+        try (AppServer server = AppServer.underTest("connect-redeploy")) {
+            server.jvmOptions().add("-XX:SoftRefLRUPolicyMSPerMB=0"); // soft references are no leak
+            server.config().put("group.initial.rebalance.delay.ms", "0");
+            server.config().put("milena.admin.password", PASSWORD);
+            ConnectOnServer connect = new ConnectOnServer(server, PASSWORD);
+            Path plugins = server.data().resolve("connect/plugins");
+            connect.installPlugins(plugins);
+            server.start();
+
+            connect.deploy();
+            connect.await("GET", "/connectors", null, 503);
+            server.deploy(AppServer.ear());
+            connect.createPipeline("lines");
+            for (int round = 0; round < ROUNDS; round++) {
+                connect.assertCopies("lines", "round " + round);
+                assertThat(connect.pluginSees("org.postgresql.Driver")).isTrue();
+                server.undeploy(ConnectOnServer.WAR_NAME);
+                assertStopped(server, plugins);
+                connect.deploy();
+            }
+            connect.assertCopies("lines", "last round");
+
+            // Without a broker, Kafka's clients would wait for ever to flush.
+            server.undeploy(AppServer.EAR_NAME);
+            server.undeploy(ConnectOnServer.WAR_NAME);
+            assertStopped(server, plugins);
+            assertReleased(server);
+        }
+    }
+
+    private static void assertStopped(AppServer server, Path plugins) throws IOException {
+        ServerProcess process = new ServerProcess(server);
+        Wait.forValue("the end of Connect's threads", () -> process.threads().stream().filter(THREADS.asMatchPredicate()).toList(),
+            threads -> threads.isEmpty());
+        assertThat(process.openFiles(plugins)).isEmpty();
+    }
+
+    private static void assertReleased(AppServer server) throws IOException {
+        try {
+            Wait.until("the release of the class loaders", TIMEOUT,
+                () -> server.instances(PLUGIN_LOADER) == 0 && server.instances(PHASES) == 0,
+                () -> server.instances(PLUGIN_LOADER) + " of plugins, " + server.instances(PHASES) / PHASES_PER_CLASS_LOADER + " of the WAR");
+        } catch (AssertionError kept) {
+            Path dump = server.directory().resolve("kept.hprof");
+            new ServerProcess(server).dumpHeap(dump);
+            throw new AssertionError(kept.getMessage() + "; the heap is in " + dump, kept);
+        }
+    }
+}

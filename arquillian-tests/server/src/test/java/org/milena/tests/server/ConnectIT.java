@@ -8,7 +8,6 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.milena.testing.SecondTier;
 import org.milena.testing.server.AppServer;
-import org.milena.testing.server.FileTrees;
 
 /** The smoke test of {@code milena-connect.war} beside the EAR, with nothing configured. The second tier runs it on both servers. */
 @SecondTier
@@ -43,7 +42,7 @@ class ConnectIT {
             connect.deletePipeline("connect-smoke");
         } finally {
             server.undeploy(ConnectOnServer.WAR_NAME);
-            FileTrees.delete(plugins);
+            connect.removePlugins(plugins);
         }
     }
 }

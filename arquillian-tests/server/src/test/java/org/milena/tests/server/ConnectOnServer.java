@@ -48,6 +48,12 @@ final class ConnectOnServer {
         writePlugin(directory.resolve("broken.jar"), "com.example.Missing");
     }
 
+    void removePlugins(Path directory) throws IOException {
+        for (String file : List.of("connect-file.jar", "broken.jar", "probe/probe.jar", "probe/postgresql.jar", "probe")) {
+            Files.deleteIfExists(directory.resolve(file));
+        }
+    }
+
     private static Path jarOf(Class<?> type) throws URISyntaxException {
         return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
     }

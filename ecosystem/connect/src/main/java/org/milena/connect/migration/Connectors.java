@@ -34,7 +34,7 @@ final class Connectors {
     }
 
     List<Plan> plans() {
-        return worker.storedConnectors().stream().sorted().flatMap(name -> Plan.of(name, worker.storedConfig(name)).stream()).toList();
+        return worker.herder().connectors().stream().sorted().flatMap(name -> Plan.of(name, worker.storedConfig(name)).stream()).toList();
     }
 
     Optional<Plan> plan(String name) {
@@ -42,7 +42,7 @@ final class Connectors {
     }
 
     boolean exists(String connector) {
-        return worker.storedConfig(connector) != null;
+        return !worker.storedConfig(connector).isEmpty();
     }
 
     boolean isExactlyOnce() {

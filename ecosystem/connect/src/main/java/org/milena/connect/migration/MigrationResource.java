@@ -112,7 +112,7 @@ public final class MigrationResource {
     }
 
     private <T> T change(String action, String name, HttpServletRequest request, Supplier<T> step) {
-        AuditEntry entry = AuditEntry.of(manager(request).grant(), action, name, request.getRemoteAddr());
+        AuditEntry entry = AuditEntry.of(manager(request), action, name);
         if (!changes.tryAcquire()) {
             throw new MigrationException(MigrationException.CONFLICT, "Another migration is being started, cut over or deleted. Try again.");
         }

@@ -52,7 +52,7 @@ record Plan(String name, String alias, Map<String, String> source, List<String> 
     /** Returns nothing for a connector that is not the records connector of a migration. */
     static Optional<Plan> of(String connector, Map<String, String> config) {
         Matcher matcher = RECORDS_CONNECTOR.matcher(connector);
-        if (!matcher.matches() || config == null || !config.keySet().containsAll(List.of(TOPICS, GROUPS, WARNINGS, ALIAS))) {
+        if (!matcher.matches() || !config.keySet().containsAll(List.of(TOPICS, GROUPS, WARNINGS, ALIAS))) {
             return Optional.empty();
         }
         Map<String, String> source = new HashMap<>();

@@ -1,0 +1,255 @@
+package org.milena.connect.converter;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.math.BigDecimal;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.connect.data.Date;
+import org.apache.kafka.connect.data.Decimal;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaAndValue;
+import org.apache.kafka.connect.data.SchemaBuilder;
+import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.data.Time;
+import org.apache.kafka.connect.data.Timestamp;
+import org.apache.kafka.connect.errors.DataException;
+import org.apache.kafka.connect.errors.RetriableException;
+import org.apache.kafka.connect.storage.Converter;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.records.schema.SchemaType;
+import org.milena.records.schema.Schemas;
+import org.milena.service.RegistryClient;
+
+/** What both converters do, against Milena's registry. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+abstract class ConverterContract {
+
+    TestRegistry registry;
+    String topic;
+    private EmbeddedBroker broker;
+
+    abstract Converter newConverter();
+
+    @BeforeAll
+    void start(@TempDir Path directory) {
+        broker = EmbeddedBroker.start(directory);
+        registry = new TestRegistry(broker);
+    }
+
+    @AfterAll
+    void stop() {
+        registry.close();
+        broker.close();
+    }
+
+    @BeforeEach
+    void nameTopic(TestInfo test) {
+        topic = test.getTestMethod().orElseThrow().getName();
+        registry.logins().clear();
+        registry.failNext(0);
+    }
+
+    Converter converter(String... keysAndValues) {
+        Map<String, String> config = new HashMap<>(Map.of("milena.registry.url", registry.url(), "milena.registry.user", "creator",
+                "milena.registry.password", "derived"));
+        for (int i = 0; i < keysAndValues.length; i += 2) {
+            config.put(keysAndValues[i], keysAndValues[i + 1]);
+        }
+        Converter converter = newConverter();
+        converter.configure(config, false);
+        return converter;
+    }
+
+    static byte[] framed(int id, byte[] payload) {
+        return ByteBuffer.allocate(5 + payload.length).put((byte) 0).putInt(id).put(payload).array();
+    }
+
+    /** Also checks the record as a topic with schema validation would. */
+    SchemaAndValue roundTrip(Schema schema, Object value) throws Exception {
+        byte[] bytes = converter().fromConnectData(topic, schema, value);
+        RegistryClient.Schema stored = registry.client().byId(ByteBuffer.wrap(bytes).getInt(1), null).orElseThrow();
+        Schemas.parse(SchemaType.valueOf(stored.type()), stored.text(), List.of()).validate(ByteBuffer.wrap(bytes).position(5));
+        return converter().toConnectData(topic, bytes);
+    }
+
+    private static Struct order(String... optionalFields) {
+        SchemaBuilder schema = SchemaBuilder.struct().name("shop.Order").field("id", Schema.INT64_SCHEMA);
+        Arrays.stream(optionalFields).forEach(field -> schema.field(field, Schema.OPTIONAL_STRING_SCHEMA));
+        return new Struct(schema.build()).put("id", 7L);
+    }
+
+    @Test
+    void everyTypeKeepsItsSchemaAndValue() throws Exception {
+        Schema point = SchemaBuilder.struct().field("x", Schema.INT32_SCHEMA).build();
+        Schema schema = SchemaBuilder.struct().name("shop.All").version(3).doc("주문").parameter("origin", "test")
+                .field("int8", Schema.INT8_SCHEMA).field("int16", Schema.INT16_SCHEMA).field("int32", Schema.INT32_SCHEMA)
+                .field("int64", Schema.INT64_SCHEMA).field("float32", Schema.FLOAT32_SCHEMA).field("float64", Schema.FLOAT64_SCHEMA)
+                .field("flag", Schema.BOOLEAN_SCHEMA).field("이름", Schema.STRING_SCHEMA).field("bytes", Schema.BYTES_SCHEMA)
+                .field("price", Decimal.schema(2)).field("hundreds", Decimal.schema(-2)).field("day", Date.SCHEMA).field("time", Time.SCHEMA)
+                .field("at", Timestamp.SCHEMA).field("unit price", Schema.OPTIONAL_INT32_SCHEMA).field("unit_price", Schema.OPTIONAL_INT32_SCHEMA)
+                .field("tags", SchemaBuilder.array(Schema.OPTIONAL_STRING_SCHEMA).build())
+                .field("byName", SchemaBuilder.map(Schema.STRING_SCHEMA, point).build())
+                .field("byNumber", SchemaBuilder.map(Schema.INT32_SCHEMA, Schema.STRING_SCHEMA).build())
+                .field("byFlag", SchemaBuilder.map(Schema.BOOLEAN_SCHEMA, point).build()).build();
+        Struct value = new Struct(schema).put("int8", Byte.MIN_VALUE).put("int16", Short.MAX_VALUE).put("int32", -1).put("int64", Long.MAX_VALUE)
+                .put("float32", 0.1f).put("float64", 1e300).put("flag", true).put("이름", "김 \uFFFD \"😀\"").put("bytes", new byte[] {0, -1})
+                .put("price", new BigDecimal("-12345678901234567890.10")).put("hundreds", new BigDecimal("12E+2"))
+                .put("day", new java.util.Date(-86_400_000)).put("time", new java.util.Date(1234)).put("at", new java.util.Date(1_800_000_000_123L))
+                .put("unit price", 1).put("tags", Arrays.asList("a", null)).put("byName", Map.of("p", new Struct(point).put("x", 1)))
+                .put("byNumber", Map.of(1, "one", 2, "two")).put("byFlag", Map.of());
+
+        assertThat(roundTrip(schema, value)).isEqualTo(new SchemaAndValue(schema, value));
+    }
+
+    @Test
+    void aChangeEventKeepsItsSemanticTypesDefaultsAndNulls() throws Exception {
+        Schema row = SchemaBuilder.struct().name("shop-db.public.order-lines.Value").optional()
+                .field("id", SchemaBuilder.int32().defaultValue(0).build())
+                .field("note", SchemaBuilder.string().optional().defaultValue("none").build())
+                .field("price", Decimal.builder(2).parameter("connect.decimal.precision", "10").defaultValue(new BigDecimal("2.55")).build())
+                .field("at", SchemaBuilder.int64().name("io.debezium.time.MicroTimestamp").version(1).optional().build())
+                .field("a", numeric("a")).field("b", numeric("b")).build();
+        Schema envelope = SchemaBuilder.struct().name("shop-db.public.order-lines.Envelope").field("before", row).field("after", row).build();
+        Struct after = new Struct(row).put("id", 1).put("price", new BigDecimal("9.90")).put("at", 5L)
+                .put("b", new Struct(numeric("b")).put("scale", 1));
+
+        SchemaAndValue read = roundTrip(envelope, new Struct(envelope).put("after", after));
+
+        assertThat(read).isEqualTo(new SchemaAndValue(envelope, new Struct(envelope).put("after", after)));
+        assertThat(((Struct) read.value()).getStruct("after").getWithoutDefault("note")).isNull();
+    }
+
+    private static Schema numeric(String column) {
+        return SchemaBuilder.struct().name("io.debezium.data.VariableScaleDecimal").parameter("column", column).optional()
+                .field("scale", Schema.INT32_SCHEMA).build();
+    }
+
+    @Test
+    void primitivesAndTombstonesNeedNoStruct() throws Exception {
+        assertThat(roundTrip(null, "key")).isEqualTo(new SchemaAndValue(Schema.STRING_SCHEMA, "key"));
+        topic += "-bytes";
+        assertThat((byte[]) roundTrip(Schema.BYTES_SCHEMA, ByteBuffer.wrap(new byte[] {1, 2})).value()).containsExactly(1, 2);
+        assertThat(converter().fromConnectData(topic, order().schema(), null)).isNull();
+        assertThat(converter().toConnectData(topic, null)).isEqualTo(SchemaAndValue.NULL);
+        assertThatThrownBy(() -> converter().fromConnectData(topic, null, Map.of("a", 1))).hasMessageContaining("has no schema");
+    }
+
+    @Test
+    void anAddedFieldIsANewVersionAndAChangedTypeIsRefused() {
+        Converter converter = converter();
+        converter.fromConnectData(topic, order().schema(), order());
+        converter.fromConnectData(topic, order("note").schema(), order("note"));
+
+        assertThat(registry.client().latest(topic + "-value").orElseThrow().version()).isEqualTo(2);
+        assertThatThrownBy(() -> converter.fromConnectData(topic, Schema.STRING_SCHEMA, "text")).hasMessageContaining(topic + "-value")
+                .hasMessageContaining("409");
+    }
+
+    @Test
+    void theRegistryIsContactedOncePerSchemaWithTheCreatorsLogin() {
+        Converter converter = converter();
+        for (int i = 0; i < 3; i++) {
+            converter.toConnectData(topic, converter.fromConnectData(topic, order().schema(), order()));
+        }
+
+        assertThat(registry.logins()).containsExactly("creator:derived", "creator:derived");
+    }
+
+    @Test
+    void anotherRegistryNeverGetsTheCreatorsLogin() {
+        converter("schema.registry.url", registry.url()).fromConnectData(topic, null, "a");
+        converter("schema.registry.url", registry.url() + "/", "basic.auth.user.info", "shop:pass:word").fromConnectData(topic, null, "a");
+
+        assertThat(registry.logins()).containsExactly("", "shop:pass:word");
+    }
+
+    @Test
+    void itWaitsForAnUnavailableRegistryUntilTheTimeout() {
+        registry.failNext(2);
+        assertThat(converter().fromConnectData(topic, null, "a")).isNotEmpty();
+
+        registry.failNext(1);
+        assertThatThrownBy(() -> converter("schema.registry.retry.timeout.ms", "0").fromConnectData(topic, null, "a"))
+                .isInstanceOf(RetriableException.class).hasMessageContaining("The registry is starting");
+    }
+
+    @Test
+    void withoutAutoRegistrationTheSchemaMustExist() {
+        Converter strict = converter("auto.register.schemas", "false");
+        assertThatThrownBy(() -> strict.fromConnectData(topic, null, "a")).hasMessageContaining("auto.register.schemas is false");
+
+        byte[] written = converter().fromConnectData(topic, null, "a");
+
+        assertThat(strict.fromConnectData(topic, null, "a")).isEqualTo(written);
+    }
+
+    @Test
+    void theStrategyNamesTheSubject() {
+        converter("value.subject.name.strategy", "io.confluent.kafka.serializers.subject.RecordNameStrategy").fromConnectData(topic, null, order());
+        converter("value.subject.name.strategy", "TopicRecordNameStrategy").fromConnectData(topic, null, order());
+
+        assertThat(registry.client().subjects()).contains("shop.Order", topic + "-shop.Order").doesNotContain(topic + "-value");
+    }
+
+    @Test
+    void aConfigThatCannotBeHonoredIsRefused() {
+        for (List<String> config : List.of(List.of("use.latest.version", "true"), List.of("value.subject.name.strategy", "Other"),
+                List.of("schema.registry.url", "ftp://127.0.0.1"))) {
+            assertThatThrownBy(() -> converter(config.get(0), config.get(1))).isInstanceOf(ConfigException.class).hasMessageContaining(config.get(0));
+        }
+        assertThatThrownBy(() -> newConverter().configure(Map.of(), true)).hasMessageContaining("key.converter.schema.registry.url");
+    }
+
+    @Test
+    void anIdInAHeaderIsRead() {
+        byte[] bytes = converter().fromConnectData(topic, null, order());
+        var headers = new RecordHeaders().add("__value_schema_id", Arrays.copyOf(bytes, 5));
+
+        assertThat(converter().toConnectData(topic, headers, Arrays.copyOfRange(bytes, 5, bytes.length)).value()).isEqualTo(order());
+    }
+
+    @Test
+    void unreadableDataNamesTheTopicAndTheCause() {
+        byte[] good = converter().fromConnectData(topic, null, order());
+        int protobuf = registry.register("other-format", "PROTOBUF", "syntax = 'proto3'; message A { int32 a = 1; }");
+
+        assertUnreadable(new byte[] {'{', '}'}, "does not start with a zero byte");
+        assertUnreadable(framed(999_999, new byte[1]), "no schema 999999");
+        assertUnreadable(framed(protobuf, new byte[1]), "has the type PROTOBUF");
+        assertUnreadable(Arrays.copyOf(good, good.length - 1), topic);
+        assertUnreadable(ByteBuffer.allocate(good.length + 1).put(good).put((byte) '1').array(), topic);
+    }
+
+    void assertUnreadable(byte[] bytes, String reason) {
+        assertThatThrownBy(() -> converter().toConnectData(topic, bytes)).isInstanceOf(DataException.class).hasMessageContaining(topic)
+                .hasMessageContaining(reason);
+    }
+
+    @Test
+    void anInvalidValueNamesItsFieldAndLeavesTheConverterUsable() {
+        Schema schema = SchemaBuilder.struct().field("id", Schema.INT32_SCHEMA).field("price", Decimal.schema(1)).build();
+        Converter converter = converter();
+        Struct value = new Struct(schema).put("id", 1);
+
+        assertThatThrownBy(() -> converter.fromConnectData(topic, schema, value)).hasMessageContaining("field price: a required value is null");
+        assertThatThrownBy(() -> converter.fromConnectData(topic, schema, value.put("price", new BigDecimal("1.25"))))
+                .hasMessageContaining("field price: a decimal has more than the 1 fractional digits");
+        value.put("price", new BigDecimal("1.5"));
+        assertThat(converter.toConnectData(topic, converter.fromConnectData(topic, schema, value)).value()).isEqualTo(value);
+    }
+}

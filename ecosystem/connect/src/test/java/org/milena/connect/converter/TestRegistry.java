@@ -11,7 +11,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.milena.broker.api.Caller;
+import org.milena.broker.api.operation.Caller;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.registry.Registry;
 import org.milena.registry.rest.RegistryApi;
@@ -45,7 +45,8 @@ public final class TestRegistry implements AutoCloseable {
         logins.add(header == null ? "" : new String(Base64.getDecoder().decode(header.substring("Basic ".length())), StandardCharsets.UTF_8));
         Response response = outage.getAndUpdate(left -> Math.max(0, left - 1)) > 0 ? Response.error(503, 50001, "The registry is starting")
                 : api.handle(new Request(new Caller("anna", Caller.Origin.REST, "127.0.0.1"), exchange.getRequestMethod(),
-                        exchange.getRequestURI().getRawPath(), exchange.getRequestURI().getRawQuery(), "application/json", exchange.getRequestBody()));
+                        exchange.getRequestURI().getRawPath(), exchange.getRequestURI().getRawQuery(), "application/json",
+                        exchange.getRequestBody()));
         try (exchange) {
             exchange.getResponseHeaders().set("Connection", "close");
             exchange.sendResponseHeaders(response.status(), response.body().length);

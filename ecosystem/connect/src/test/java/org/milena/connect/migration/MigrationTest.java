@@ -1,0 +1,299 @@
+package org.milena.connect.migration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.milena.broker.access.InMemoryAccessStore;
+import org.milena.broker.api.operation.Caller;
+import org.milena.broker.metadata.InMemoryMetadataStore;
+import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.broker.testing.KafkaPeer;
+import org.milena.connect.converter.TestRegistry;
+import org.milena.connect.testing.TestWorker;
+import org.milena.connect.web.Extensions;
+import org.milena.service.ServiceKind;
+import org.milena.service.ServiceOperations;
+import org.milena.service.ServiceSettings;
+import org.milena.testing.Ports;
+import org.milena.testing.Wait;
+
+/** Migrations from a real Apache Kafka with SASL, through the REST routes of a worker that has Milena's logins. */
+class MigrationTest {
+
+    private static final String ROUTES = "/milena/migrations";
+    private static final String PASSWORD = "p\"a\\ss ${env:x}";
+    private static final String LAGGING = "reports, 보고서.*";
+
+    private static KafkaPeer kafka;
+    private static String saslAddress;
+    private static EmbeddedBroker milena;
+    private static TestRegistry registry;
+    private static TestWorker worker;
+    private static Admin source;
+    private static Admin target;
+
+    @BeforeAll
+    static void start(@TempDir Path directory) throws Exception {
+        milena = EmbeddedBroker.startWithUsers(directory.resolve("milena"), new InMemoryMetadataStore(),
+                Map.of("group.initial.rebalance.delay.ms", "0"), InMemoryAccessStore.withAdministrator("anna"));
+        registry = new TestRegistry(milena);
+        String password = milena.broker().access().users().generatePassword(new Caller("anna", Caller.Origin.CONSOLE, null), "anna", null);
+        ServiceSettings settings = ServiceSettings.of(ServiceKind.CONNECT, Map.of("registry.url", registry.url()), directory);
+        ServiceOperations operations = ServiceOperations.of(settings, milena::services);
+        worker = new TestWorker(settings, operations, Extensions.of(settings, operations)).as(TestWorker.basic("anna", password));
+
+        kafka = new KafkaPeer(directory.resolve("kafka"));
+        saslAddress = "127.0.0.1:" + Ports.reserve();
+        String controller = "127.0.0.1:" + Ports.reserve();
+        kafka.configure(Map.of("listeners", "PLAINTEXT://" + kafka.bootstrap() + ",SASL://" + saslAddress + ",CONTROLLER://" + controller,
+                "controller.quorum.voters", "1@" + controller, "sasl.enabled.mechanisms", "PLAIN",
+                "listener.security.protocol.map", "CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT,SASL:SASL_PLAINTEXT",
+                "listener.name.sasl.plain.sasl.jaas.config", "org.apache.kafka.common.security.plain.PlainLoginModule required user_mirror="
+                        + "\"p\\\\\"a\\\\\\\\ss \\\\044{env:x}\";", // escaped for JAAS, and again for the properties file
+                "log.retention.ms", "-1", "offsets.topic.num.partitions", "1")).start();
+        source = Admin.create(Map.of("bootstrap.servers", kafka.bootstrap()));
+        target = Admin.create(Map.of("bootstrap.servers", milena.bootstrap()));
+        worker.awaitRunning();
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        for (AutoCloseable each : new AutoCloseable[] {worker, source, target, registry, milena, kafka}) {
+            if (each != null) {
+                each.close();
+            }
+        }
+    }
+
+    @Test
+    void recordsConfigsOffsetsAndSchemasAreRightAfterTheCutOver() throws Exception {
+        create(new NewTopic("orders", 2, (short) 1).configs(Map.of("max.message.bytes", "3000000", "preallocate", "true")),
+                new NewTopic("prices", 1, (short) 1)
+                        .configs(Map.of("cleanup.policy", "compact", "segment.ms", "1", "min.cleanable.dirty.ratio", "0")),
+                new NewTopic("clicks", 1, (short) 1).configs(Map.of("message.timestamp.type", "LogAppendTime")),
+                new NewTopic("_schemas", 1, (short) 1).configs(Map.of("cleanup.policy", "compact")));
+        try (var plain = producer(Map.of("max.request.size", 3_000_000)); var shop = producer(Map.of("transactional.id", "shop"));
+             var billing = consumer(kafka.bootstrap(), "billing")) {
+            fill(plain);
+            shop.initTransactions();
+            order(shop, 0, true);
+            order(shop, 100, false);
+            order(shop, 200, true);
+            commit(LAGGING, Map.of(new TopicPartition("orders", 0), 30L, new TopicPartition("orders", 1), 60L, new TopicPartition("prices", 0), 1L));
+            billing.subscribe(List.of("orders"));
+            consumeAndCommit(billing, 200);
+
+            JsonNode found = ok(worker.send("POST", ROUTES + "/inspect", Map.of("source", source(PASSWORD))));
+            assertThat(named(found, "topics", "prices").path("compacted").asBoolean()).isTrue();
+            assertThat(named(found, "groups", "billing").path("topics").toString()).isEqualTo("[\"orders\"]");
+            assertThat(found.path("schemasTopic").asBoolean()).isTrue();
+            JsonNode started = ok(start("shop", List.of("orders", "prices", "clicks"), List.of("billing", LAGGING), true));
+            assertThat(started.path("warnings").toString()).contains("preallocate=true of the topic orders was not copied");
+            assertThat(worker.get("/connectors/migration-shop-records").text()).doesNotContain("env:x");
+
+            order(shop, 300, true);
+            order(shop, 400, false);
+            plain.send(new ProducerRecord<>("orders", 0, "large", "x".repeat(2_000_000))).get();
+            consumeAndCommit(billing, 101);
+            shop.beginTransaction();
+            shop.send(new ProducerRecord<>("orders", 1, "late", "in an open transaction")).get();
+            Wait.untilAsserted("the mirror", () -> assertThat(status("shop").toString()).contains("CAUGHT_UP", "A transaction is open"));
+            TestWorker.Reply refused = worker.send("POST", ROUTES + "/shop/cutover", null);
+            assertThat(refused.status()).isEqualTo(409);
+            assertThat(refused.text()).contains("The group billing still has members", "A transaction is open");
+            shop.commitTransaction();
+        }
+        Wait.untilAsserted("no blockers", () -> assertThat(status("shop").toString()).contains("CAUGHT_UP", "\"blockers\":[]"));
+        assertThat(named(status("shop"), "groups", LAGGING).path("sourceLag").asLong()).isPositive();
+
+        assertThat(ok(worker.send("POST", ROUTES + "/shop/cutover", null)).path("state").asText()).isEqualTo("COMPLETED");
+
+        for (String topic : List.of("orders", "prices", "clicks")) {
+            assertThat(read(milena.bootstrap(), null, topic)).isNotEmpty().isEqualTo(read(kafka.bootstrap(), null, topic));
+        }
+        assertThat(read(milena.bootstrap(), "billing", "orders")).singleElement().asString().contains("in an open transaction");
+        for (String topic : List.of("orders", "prices")) {
+            assertThat(read(milena.bootstrap(), LAGGING, topic)).isNotEmpty().isEqualTo(read(kafka.bootstrap(), LAGGING, topic));
+        }
+        assertThat(config("orders").get("max.message.bytes").value()).isEqualTo("3000000");
+        assertThat(config("orders").get("retention.ms").value()).as("inherited from the source's broker").isEqualTo("-1");
+        assertThat(config("orders").get("message.timestamp.after.max.ms").value()).isEqualTo("3600000");
+        assertThat(config("prices").get("cleanup.policy").value()).isEqualTo("compact");
+        assertThat(config("clicks").get("message.timestamp.type").value()).isEqualTo("LogAppendTime");
+        assertThat(registry.client().latest("orders-value").orElseThrow().id()).isEqualTo(41);
+        assertThat(registry.register("new-value", "AVRO", "'int'")).isEqualTo(42);
+        assertThat(worker.supervisor().require().storedConfig("migration-shop-records")).doesNotContainKey("source.cluster.sasl.jaas.config");
+        assertThat(source.listTopics().names().get()).noneMatch(topic -> topic.endsWith(".internal"));
+
+        assertThat(worker.send("DELETE", ROUTES + "/shop", null).status()).isEqualTo(204);
+        assertThat(worker.get(ROUTES + "/shop").status()).isEqualTo(404);
+        assertThat(target.listTopics().names().get()).contains("orders").noneMatch(topic -> topic.contains("shop-"));
+    }
+
+    /** Returns when Kafka has compacted the prices, so that their offsets have gaps. */
+    private static void fill(KafkaProducer<String, String> producer) {
+        producer.send(new ProducerRecord<>("_schemas", "{\"keytype\":\"SCHEMA\",\"subject\":\"orders-value\",\"version\":1,\"magic\":1}",
+                "{\"subject\":\"orders-value\",\"version\":1,\"id\":41,\"schema\":\"\\\"string\\\"\",\"deleted\":false}"));
+        for (int i = 0; i < 50; i++) {
+            producer.send(new ProducerRecord<>("clicks", "click " + i));
+            producer.send(new ProducerRecord<>("prices", 0, 1000L + i, "item " + i % 10, i == 45 ? null : "price " + i));
+        }
+        producer.send(new ProducerRecord<>("prices", "newest", "starts the next segment"));
+        producer.flush();
+        producer.send(new ProducerRecord<>("prices", 0, System.currentTimeMillis() + 1000, "last", "starts another"));
+        producer.flush();
+        Wait.until("the compaction of prices", () -> read(kafka.bootstrap(), null, "prices").size() == 12);
+    }
+
+    @Test
+    void aGroupThatWouldReadAgainNeedsForceAndSkipsNothing() throws Exception {
+        create(new NewTopic("ticks", 1, (short) 1));
+        try (var producer = producer(Map.of())) {
+            List.of("first", "tick", "tick", "tick", "last").forEach(value -> producer.send(new ProducerRecord<>("ticks", 0, 5000L, null, value)));
+        }
+        commit("counter", Map.of(new TopicPartition("ticks", 0), 3L));
+        ok(start("ticks", List.of("ticks"), List.of("counter"), false));
+        Wait.untilAsserted("the mirror", () -> assertThat(status("ticks").toString()).contains("CAUGHT_UP"));
+
+        assertThat(named(status("ticks"), "groups", "counter").toString()).contains("\"canSwitch\":false", "identical neighbor");
+        assertThat(start("again", List.of("ticks"), List.of(), false).text()).contains("The migration ticks is copying it");
+        assertThat(worker.send("POST", ROUTES + "/ticks/cutover", null).status()).isEqualTo(409);
+        assertThat(ok(worker.send("POST", ROUTES + "/ticks/cutover?force=true", null)).path("warnings").toString()).contains("was forced");
+
+        assertThat(read(milena.bootstrap(), "counter", "ticks")).isEqualTo(read(kafka.bootstrap(), null, "ticks").subList(1, 5));
+        assertThat(worker.get(ROUTES).text()).contains("COMPLETED");
+        assertThat(start("again", List.of("ticks"), List.of(), false).text()).contains("exists in Milena and has records");
+    }
+
+    @Test
+    void aRequestThatCannotWorkNamesTheCause() {
+        assertThat(worker.send("POST", ROUTES + "/inspect", Map.of("source", source("wrong"))).text()).contains("Authentication failed");
+        assertThat(worker.send("POST", ROUTES + "/inspect", Map.of("source", Map.of("bootstrapServers", milena.bootstrap()))).text())
+                .contains("this cluster's id");
+        assertThat(worker.send("POST", ROUTES + "/inspect", Map.of("source", Map.of("bootstrapServers", "no port"))).status()).isEqualTo(400);
+        assertThat(worker.send("POST", ROUTES + "/inspect", Map.of()).status()).isEqualTo(400);
+        assertThat(start("a/b", List.of("a"), List.of(), false).text()).contains("A migration's name");
+        assertThat(start("none", List.of(), List.of(), false).text()).contains("at least one topic");
+        assertThat(start("unknown", List.of("unknown"), List.of(), false).text()).contains("The source has no topic unknown");
+        assertThat(worker.get("/connectors").text()).doesNotContain("unknown");
+    }
+
+    private static Map<String, String> source(String password) {
+        return Map.of("bootstrapServers", saslAddress, "securityProtocol", "SASL_PLAINTEXT", "saslMechanism", "PLAIN", "username", "mirror",
+                "password", password);
+    }
+
+    private static TestWorker.Reply start(String name, List<String> topics, List<String> groups, boolean schemas) {
+        return worker.send("POST", ROUTES, Map.of("name", name, "source", source(PASSWORD), "topics", topics, "groups", groups, "schemas", schemas));
+    }
+
+    private static JsonNode status(String name) {
+        return ok(worker.get(ROUTES + "/" + name));
+    }
+
+    private static JsonNode ok(TestWorker.Reply reply) {
+        assertThat(reply.status()).as(reply.text()).isIn(200, 201);
+        return reply.json();
+    }
+
+    private static JsonNode named(JsonNode parent, String list, String name) {
+        return parent.path(list).valueStream().filter(each -> each.path("name").asText().equals(name)).findAny().orElseThrow();
+    }
+
+    private static Config config(String topic) throws Exception {
+        return target.describeConfigs(List.of(Cluster.resource(topic))).all().get().get(Cluster.resource(topic));
+    }
+
+    /** Returns when the partitions have leaders: Kafka can lose an idempotent producer's first batch in a new partition. */
+    private static void create(NewTopic... topics) throws Exception {
+        source.createTopics(List.of(topics)).all().get();
+        for (NewTopic topic : topics) {
+            Wait.untilAsserted("the topic " + topic.name(), () -> assertThat(read(kafka.bootstrap(), null, topic.name())).isEmpty());
+        }
+    }
+
+    private static void commit(String group, Map<TopicPartition, Long> offsets) throws Exception {
+        Map<TopicPartition, OffsetAndMetadata> committed = new HashMap<>();
+        offsets.forEach((partition, offset) -> committed.put(partition, new OffsetAndMetadata(offset)));
+        source.alterConsumerGroupOffsets(group, committed).all().get();
+    }
+
+    /** One transaction of 100 orders, whose timestamps are out of order. */
+    private static void order(KafkaProducer<String, String> producer, int first, boolean commit) {
+        producer.beginTransaction();
+        for (int i = first; i < first + 100; i++) {
+            var record = new ProducerRecord<>("orders", i % 2, 10_000L + i * 7 % 50, "order " + i, commit ? "주문 " + i : "aborted");
+            record.headers().add("trace", ("t" + i).getBytes(StandardCharsets.UTF_8)).add("empty", null);
+            producer.send(record);
+        }
+        producer.flush();
+        if (commit) {
+            producer.commitTransaction();
+        } else {
+            producer.abortTransaction();
+        }
+    }
+
+    private static void consumeAndCommit(KafkaConsumer<String, String> consumer, int records) {
+        int[] count = {0};
+        Wait.until(records + " records", () -> (count[0] += consumer.poll(Duration.ofMillis(100)).count()) >= records);
+        consumer.commitSync();
+    }
+
+    /** Returns the committed records by partition, from the group's offsets or else from the start. */
+    private static List<String> read(String bootstrap, String group, String topic) {
+        try (var consumer = consumer(bootstrap, group)) {
+            List<TopicPartition> partitions = consumer.partitionsFor(topic).stream()
+                    .map(each -> new TopicPartition(topic, each.partition())).toList();
+            assertThat(partitions).isNotEmpty();
+            consumer.assign(partitions);
+            Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
+            List<ConsumerRecord<String, String>> records = new ArrayList<>();
+            Wait.until("the end of " + topic, () -> {
+                consumer.poll(Duration.ofMillis(10)).forEach(records::add);
+                return partitions.stream().allMatch(partition -> consumer.position(partition) >= ends.get(partition));
+            });
+            return records.stream().sorted((a, b) -> a.partition() - b.partition()).map(record -> record.partition() + " " + record.timestamp() + " "
+                    + record.key() + " " + (record.serializedValueSize() > 100 ? record.value().hashCode() : record.value()) + " "
+                    + List.of(record.headers().toArray())).toList();
+        }
+    }
+
+    private static KafkaConsumer<String, String> consumer(String bootstrap, String group) {
+        Map<String, Object> config = new HashMap<>(Map.of("bootstrap.servers", bootstrap, "isolation.level", "read_committed",
+                "auto.offset.reset", "earliest", "enable.auto.commit", false, "allow.auto.create.topics", false, "fetch.max.wait.ms", 10));
+        if (group != null) {
+            config.put("group.id", group);
+        }
+        return new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer());
+    }
+
+    private static KafkaProducer<String, String> producer(Map<String, Object> more) {
+        Map<String, Object> config = new HashMap<>(more);
+        config.put("bootstrap.servers", kafka.bootstrap());
+        config.put("transaction.timeout.ms", 600_000);
+        return new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
+    }
+}

@@ -1,0 +1,107 @@
+package org.milena.sql.engine.flink;
+
+import java.io.File;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import org.apache.flink.configuration.Configuration;
+import org.apache.flink.configuration.PipelineOptions;
+import org.apache.flink.streaming.api.datastream.DataStream;
+import org.apache.flink.types.Row;
+import org.apache.flink.util.CloseableIterator;
+import org.milena.sql.engine.protocol.EngineException;
+import org.milena.sql.engine.protocol.ErrorCode;
+import org.milena.sql.engine.protocol.Settings;
+import org.milena.sql.engine.protocol.Threads;
+
+/** A session cluster that the operator runs and secures. Each job carries the jars that Flink's distribution does not have. */
+final class ExternalFlink implements FlinkCluster {
+    private static final Logger LOG = System.getLogger(ExternalFlink.class.getName());
+    private static final Pattern IN_DISTRIBUTION = Pattern.compile(
+            "(flink-(?!sql-connector-kafka)|frocksdbjni|kryo|reflectasm|objenesis|minlog|icu4j|slf4j|javassist|async-profiler|snakeyaml).*");
+
+    private final Settings settings;
+    private final Configuration options;
+    private final FlinkRest rest;
+
+    ExternalFlink(Settings settings) {
+        this.settings = settings;
+        options = Configuration.fromMap(settings.flink());
+        options.setString("execution.target", "remote");
+        options.setString("rest.address", settings.flinkUrl().getHost());
+        options.setString("rest.port", Integer.toString(settings.flinkUrl().getPort()));
+        options.setString("security.ssl.rest.enabled", Boolean.toString(settings.flinkUrl().getScheme().equals("https")));
+        if (!options.contains(PipelineOptions.JARS)) {
+            options.set(PipelineOptions.JARS, jobJars(System.getProperty("java.class.path")));
+        }
+        rest = new FlinkRest(settings.flinkUrl(), options);
+    }
+
+    static List<String> jobJars(String classPath) {
+        return Arrays.stream(classPath.split(File.pathSeparator)).map(File::new)
+                .filter(jar -> jar.getName().endsWith(".jar") && !IN_DISTRIBUTION.matcher(jar.getName()).matches())
+                .map(jar -> jar.getAbsoluteFile().toURI().toString()).toList();
+    }
+
+    /** Checks the connection first, because Flink's client retries for a minute before it reports an unreachable cluster. */
+    @Override
+    public Configuration clientOptions() {
+        rest.get("/overview");
+        return new Configuration(options);
+    }
+
+    @Override
+    public FlinkRest rest() {
+        return rest;
+    }
+
+    @Override
+    public boolean mayHaveJobs() {
+        return true;
+    }
+
+    @Override
+    public Path scratchDirectory() {
+        return settings.checkpointDirectory().resolve("~interactive");
+    }
+
+    @Override
+    public RowJob collect(DataStream<Row> rows, String jobName, Consumer<Row> consumer) throws Exception {
+        CloseableIterator<Row> iterator = rows.collectAsync();
+        String id = rows.getExecutionEnvironment().executeAsync(jobName).getJobID().toHexString();
+        FutureTask<Void> delivery = new FutureTask<>(() -> iterator.forEachRemaining(consumer), null);
+        Threads.daemon("milena-sql-collect", delivery).start();
+        return new RowJob() {
+            @Override
+            public String id() {
+                return id;
+            }
+
+            @Override
+            public void drain() throws InterruptedException {
+                try {
+                    delivery.get();
+                } catch (ExecutionException e) {
+                    LOG.log(Level.WARNING, "The results of job " + id + " cannot be fetched from Flink", e.getCause());
+                    throw new EngineException(ErrorCode.UNAVAILABLE, "The results cannot be fetched from Flink. Run the query again.", e);
+                }
+            }
+
+            @Override
+            public void close() {
+                delivery.cancel(true);
+            }
+        };
+    }
+
+    @Override
+    public void close() {
+        // Persistent queries keep running. The next engine replaces their jobs when it starts them.
+    }
+}

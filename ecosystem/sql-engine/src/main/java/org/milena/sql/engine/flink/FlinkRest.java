@@ -1,0 +1,134 @@
+package org.milena.sql.engine.flink;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import org.apache.flink.configuration.Configuration;
+import org.apache.flink.runtime.net.SSLUtils;
+import org.milena.sql.engine.protocol.EngineException;
+import org.milena.sql.engine.protocol.ErrorCode;
+import org.milena.sql.engine.protocol.Json;
+
+/**
+ * Observes and stops jobs through Flink's REST API. Every method throws an {@link EngineException}: NOT_FOUND for a job that Flink does not know, and
+ * UNAVAILABLE for any other problem. Flink's own client is not used for this, because it hides an unreachable cluster behind long retries.
+ */
+public final class FlinkRest {
+    private static final Set<String> TERMINAL = Set.of("FINISHED", "FAILED", "CANCELED");
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration STOP_TIMEOUT = Duration.ofMinutes(4);
+    private static final long POLL_MS = 100;
+
+    private final URI url;
+    private final HttpClient http;
+
+    FlinkRest(URI url, Configuration options) {
+        this.url = url;
+        HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).proxy(HttpClient.Builder.NO_PROXY)
+                .connectTimeout(Duration.ofSeconds(30));
+        if (url.getScheme().equals("https")) {
+            try {
+                builder.sslContext(SSLUtils.createRestSSLContext(options, true));
+            } catch (Exception e) {
+                throw new EngineException(ErrorCode.BAD_REQUEST, "Flink's security.ssl.rest options are not usable: " + e.getMessage(), e);
+            }
+        }
+        http = builder.build();
+    }
+
+    public static boolean isTerminal(String state) {
+        return TERMINAL.contains(state);
+    }
+
+    /** Returns the name of the job's {@code JobStatus}. */
+    public String state(String job) {
+        return get("/jobs/" + job + "/status").path("status").asText();
+    }
+
+    /** Returns the names of the jobs that have not ended, by job id. */
+    public Map<String, String> activeJobs() {
+        Map<String, String> names = new LinkedHashMap<>();
+        for (JsonNode job : get("/jobs/overview").path("jobs")) {
+            if (!isTerminal(job.path("state").asText())) {
+                names.put(job.path("jid").asText(), job.path("name").asText());
+            }
+        }
+        return names;
+    }
+
+    /** Cancels a job and waits until it has ended. A job that is unknown or has ended already is no error. */
+    public void cancel(String job) {
+        try {
+            if (!isTerminal(state(job))) {
+                // Flink responds with 409 if the job has ended meanwhile.
+                send("PATCH", "/jobs/" + job + "?mode=cancel", "{}", 409);
+                await("cancel job " + job, () -> isTerminal(state(job)));
+            }
+        } catch (EngineException e) {
+            if (e.code() != ErrorCode.NOT_FOUND) {
+                throw e;
+            }
+        }
+    }
+
+    /** Takes a savepoint, commits its output and ends the job. Returns false if that failed, in which case the job may still run. */
+    public boolean stopWithSavepoint(String job, Path directory) {
+        String body = Json.MAPPER.createObjectNode().put("drain", false).put("formatType", "NATIVE")
+                .put("targetDirectory", directory.toUri().toString()).toString();
+        String operation = "/jobs/" + job + "/savepoints/" + send("POST", "/jobs/" + job + "/stop", body, 0).path("request-id").asText();
+        await("take a savepoint of job " + job, () -> get(operation).at("/status/id").asText().equals("COMPLETED"));
+        return get(operation).at("/operation/location").isTextual();
+    }
+
+    JsonNode get(String path) {
+        return send("GET", path, null, 0);
+    }
+
+    private void await(String goal, BooleanSupplier done) {
+        long deadline = System.nanoTime() + STOP_TIMEOUT.toNanos();
+        while (!done.getAsBoolean()) {
+            if (System.nanoTime() - deadline > 0) {
+                throw new EngineException(ErrorCode.UNAVAILABLE, "Flink did not " + goal + " within " + STOP_TIMEOUT.toMinutes() + " minutes.");
+            }
+            try {
+                Thread.sleep(POLL_MS);
+            } catch (InterruptedException e) {
+                throw interrupted(e);
+            }
+        }
+    }
+
+    private JsonNode send(String method, String path, String body, int toleratedStatus) {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(url + path)).timeout(REQUEST_TIMEOUT).header("Content-Type", "application/json")
+                .method(method, body == null ? HttpRequest.BodyPublishers.noBody() : HttpRequest.BodyPublishers.ofString(body)).build();
+        try {
+            HttpResponse<byte[]> response = http.send(request, HttpResponse.BodyHandlers.ofByteArray());
+            int status = response.statusCode();
+            if (status == 404 && path.matches("/jobs/[0-9a-f]{32}.*")) {
+                throw new EngineException(ErrorCode.NOT_FOUND, "Flink at " + url + " no longer knows the job.");
+            }
+            if (status / 100 != 2 && status != toleratedStatus) {
+                throw new EngineException(ErrorCode.UNAVAILABLE, "Flink at " + url + " responded to " + path + " with HTTP status " + status + ".");
+            }
+            return Json.MAPPER.readTree(response.body());
+        } catch (IOException e) {
+            throw new EngineException(ErrorCode.UNAVAILABLE, "Flink at " + url + " cannot be reached (" + e + ").", e);
+        } catch (InterruptedException e) {
+            throw interrupted(e);
+        }
+    }
+
+    private static EngineException interrupted(InterruptedException e) {
+        Thread.currentThread().interrupt();
+        return new EngineException(ErrorCode.UNAVAILABLE, "The SQL engine is shutting down.", e);
+    }
+}

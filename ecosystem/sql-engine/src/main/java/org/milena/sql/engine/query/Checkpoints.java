@@ -1,0 +1,123 @@
+package org.milena.sql.engine.query;
+
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.flink.util.FileUtils;
+import org.milena.sql.engine.protocol.EngineException;
+import org.milena.sql.engine.protocol.ErrorCode;
+
+/**
+ * The checkpoint directory of one persistent query. All runs of the query write into it, and checkpoint ids keep rising across them. Beside Flink's
+ * checkpoints and savepoints it has empty marker files for what Flink does not record.
+ */
+final class Checkpoints {
+    /** A complete checkpoint or savepoint. */
+    record Snapshot(long id, Path directory) {
+    }
+
+    /** The facts that marker files record. */
+    enum Marker {
+        /** The query was started with this directory. */
+        STARTED("started"),
+        /** The query has completed a checkpoint, so it may have committed output. */
+        CHECKPOINTED("checkpointed"),
+        /** The query has reached the end of its input. Flink deletes its checkpoints then. */
+        FINISHED("finished");
+
+        private final String file;
+
+        Marker(String file) {
+            this.file = file;
+        }
+    }
+
+    private static final String METADATA = "_metadata";
+
+    private final Path directory;
+
+    Checkpoints(Path root, String query) {
+        this.directory = root.resolve(query);
+    }
+
+    Path directory() {
+        return directory;
+    }
+
+    boolean has(Marker marker) {
+        return Files.exists(directory.resolve(marker.file));
+    }
+
+    void set(Marker marker) {
+        touch(directory.resolve(marker.file));
+    }
+
+    /** Records that the snapshot's transactions need no check: they are committed, or the user has accepted their loss. */
+    void settle(Snapshot snapshot) {
+        touch(directory.resolve("settled-" + snapshot.id()));
+    }
+
+    boolean isSettled(Snapshot snapshot) {
+        return Files.exists(directory.resolve("settled-" + snapshot.id()));
+    }
+
+    /** Returns the snapshot with the highest id. No job of the query may be running. */
+    Optional<Snapshot> latest() {
+        if (!Files.isDirectory(directory)) {
+            return Optional.empty();
+        }
+        try (Stream<Path> files = Files.find(directory, 3, (file, attributes) -> file.getFileName().toString().equals(METADATA))) {
+            return files.map(Checkpoints::read).max(Comparator.comparingLong(Snapshot::id));
+        } catch (IOException | UncheckedIOException e) {
+            throw unusable(directory, e);
+        }
+    }
+
+    void delete() {
+        deleteTree(directory);
+    }
+
+    static void deleteTree(Path directory) {
+        try {
+            FileUtils.deleteDirectory(directory.toFile());
+        } catch (IOException e) {
+            throw unusable(directory, e);
+        }
+    }
+
+    /** The file starts with a magic number, a version and the id. A damaged file is an error: resuming from an older one would repeat output. */
+    private static Snapshot read(Path metadata) {
+        try (DataInputStream in = new DataInputStream(Files.newInputStream(metadata))) {
+            if (in.readInt() != org.apache.flink.runtime.checkpoint.Checkpoints.HEADER_MAGIC_NUMBER) {
+                throw new IOException("not a checkpoint");
+            }
+            in.readInt();
+            return new Snapshot(in.readLong(), metadata.getParent());
+        } catch (IOException e) {
+            throw new EngineException(ErrorCode.NO_CHECKPOINT, "The checkpoint " + metadata + " cannot be read (" + e + "). Restore the file, or "
+                    + "drop the query and create it again.", e);
+        }
+    }
+
+    private void touch(Path marker) {
+        try {
+            Files.createDirectories(directory);
+            try (FileChannel file = FileChannel.open(marker, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+                file.force(true);
+            }
+        } catch (IOException e) {
+            throw unusable(directory, e);
+        }
+    }
+
+    private static EngineException unusable(Path directory, Exception e) {
+        return new EngineException(ErrorCode.UNAVAILABLE, "The checkpoint directory " + directory + " cannot be used (" + e + ").", e);
+    }
+}

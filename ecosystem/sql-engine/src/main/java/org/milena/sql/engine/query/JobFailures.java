@@ -1,0 +1,87 @@
+package org.milena.sql.engine.query;
+
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.milena.sql.engine.catalog.TableProblem;
+import org.milena.sql.engine.flink.JobReport;
+import org.milena.sql.engine.format.RegistryFailure;
+import org.milena.sql.engine.protocol.EngineException;
+import org.milena.sql.engine.protocol.ErrorCode;
+import org.milena.sql.engine.protocol.Settings;
+
+/** Finds the cause in the stack trace of a job's failure, which is all that Flink's REST API reports, and decides whether a restart can help. */
+final class JobFailures {
+    /** How often a job may fail with one cause, and no checkpoint in between, before its query is stopped. */
+    enum Retry { NEVER, A_FEW_TIMES, FOREVER }
+
+    /** A failure's error for the user, and what to do about it. */
+    record Diagnosis(EngineException error, Retry retry) {
+    }
+
+    private record Cause(String className, String message) {
+        String simpleName() {
+            return className.substring(className.lastIndexOf('.') + 1);
+        }
+    }
+
+    private static final int MAX_MESSAGE_LENGTH = 1000;
+    private static final Pattern CAUSE = Pattern.compile(
+            "(?m)(?:\\A|^Caused by: )(?:org\\.apache\\.flink\\.util\\.SerializedThrowable: )?([\\w.$]+)(?:: (.*))?$");
+    private static final Pattern CODED = Pattern.compile("\\[([A-Z_]+)] (.*)");
+    private static final Pattern TEMPORARY = Pattern.compile(".*(Timeout|Disconnect|Network|NotLeader|NotEnoughReplicas|Coordinator|Connect|Socket"
+            + "|Unavailable|NotAvailable|NoResourceAvailable|RemoteTransport|RecipientUnreachable|Checkpoint|ClosedChannel).*");
+
+    private JobFailures() {
+    }
+
+    static Diagnosis diagnose(String stackTrace) {
+        List<Cause> causes = CAUSE.matcher(stackTrace).results().map(m -> new Cause(m.group(1), m.group(2) == null ? "" : m.group(2))).toList();
+        if (causes.isEmpty()) {
+            return diagnosis(ErrorCode.QUERY_FAILED, "The query failed: " + stackTrace.lines().findFirst().orElse(""), Retry.A_FEW_TIMES);
+        }
+        Cause root = causes.get(causes.size() - 1);
+        for (Cause cause : causes) {
+            Matcher coded = CODED.matcher(cause.message());
+            if (cause.className().equals(EngineException.class.getName()) && coded.matches()) {
+                ErrorCode code = ErrorCode.valueOf(coded.group(1));
+                return diagnosis(code, coded.group(2), code == ErrorCode.UNAVAILABLE ? Retry.FOREVER : Retry.NEVER);
+            } else if (cause.simpleName().endsWith("AuthorizationException") || cause.simpleName().endsWith("AuthenticationException")) {
+                return diagnosis(ErrorCode.FORBIDDEN, "The broker refused the query's author: " + cause.message(), Retry.A_FEW_TIMES);
+            } else if (cause.simpleName().equals("OffsetOutOfRangeException")) {
+                return diagnosis(ErrorCode.QUERY_FAILED, "Records that the query had not read yet were deleted from a topic. Drop the query and "
+                        + "create it again. " + cause.message(), Retry.NEVER);
+            } else if (cause.className().equals(RegistryFailure.class.getName())) {
+                return diagnosis(ErrorCode.UNAVAILABLE, cause.message(), Retry.FOREVER);
+            } else if (cause.className().equals(TableProblem.class.getName())) {
+                return diagnosis(ErrorCode.QUERY_FAILED, cause.message(), Retry.NEVER);
+            }
+        }
+        String detail = root.message().isEmpty() ? root.simpleName() : root.message() + " (" + root.simpleName() + ")";
+        // Flink reports a lost TaskManager and expired checkpoints with its two most general exceptions.
+        if (TEMPORARY.matcher(root.simpleName()).matches() || root.message().matches(".*(TaskManager|TaskExecutor|[Cc]heckpoint).*")) {
+            return diagnosis(ErrorCode.UNAVAILABLE, "The broker or Flink was not available: " + detail, Retry.FOREVER);
+        }
+        return diagnosis(ErrorCode.QUERY_FAILED, "The query failed: " + detail, Retry.A_FEW_TIMES);
+    }
+
+    /** Returns the error of a job that failed, or that was cancelled directly on Flink. */
+    static EngineException ofEndedJob(JobReport.Incident incident) {
+        return incident == null ? new EngineException(ErrorCode.QUERY_FAILED, "The query's job was cancelled on Flink.")
+                : diagnose(incident.stackTrace()).error();
+    }
+
+    /** Throws if the checkpoint, which may be null, exceeds the limit on a query's state. */
+    static void checkStateSize(JobReport.Checkpoint checkpoint, Settings settings) {
+        if (checkpoint != null && checkpoint.stateBytes() > settings.maxStateBytes()) {
+            throw new EngineException(ErrorCode.LIMIT, "The query's state of " + checkpoint.stateBytes() + " bytes exceeds the limit of "
+                    + settings.maxStateBytes() + " bytes. Use a window or an interval join, let state expire with the hint STATE_TTL, or raise the "
+                    + "limit and resume the query.");
+        }
+    }
+
+    private static Diagnosis diagnosis(ErrorCode code, String message, Retry retry) {
+        String text = message.length() <= MAX_MESSAGE_LENGTH ? message : message.substring(0, MAX_MESSAGE_LENGTH) + "...";
+        return new Diagnosis(new EngineException(code, text), retry);
+    }
+}

@@ -1,0 +1,81 @@
+package org.milena.sql.engine.query;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.apache.flink.table.data.RowData;
+import org.apache.flink.table.data.conversion.DataStructureConverter;
+import org.apache.flink.table.data.conversion.DataStructureConverters;
+import org.apache.flink.table.types.DataType;
+import org.apache.flink.table.types.logical.LogicalType;
+import org.apache.flink.types.Row;
+import org.milena.sql.engine.format.Values;
+import org.milena.sql.engine.protocol.EngineException;
+import org.milena.sql.engine.protocol.ErrorCode;
+import org.milena.sql.engine.protocol.Json;
+import org.milena.sql.engine.statement.SortKey;
+
+/** Converts Flink's rows to JSON, and orders them. It is not thread-safe. */
+final class RowCodec {
+    /** A row that shares nothing with Flink's reused objects: all its columns, those as JSON text, and the values of its sort keys. */
+    record Encoded(ArrayNode values, String json, Object[] sortValues) {
+    }
+
+    private final DataStructureConverter<Object, Object> converter;
+    private final List<LogicalType> types;
+    private final List<RowData.FieldGetter> getters;
+    private final List<Integer> projection;
+    private final List<SortKey> order;
+
+    RowCodec(DataType rowType, List<Integer> projection, List<SortKey> order) {
+        this.converter = DataStructureConverters.getConverter(rowType);
+        this.converter.open(RowCodec.class.getClassLoader());
+        this.types = rowType.getLogicalType().getChildren();
+        this.getters = IntStream.range(0, types.size()).mapToObj(i -> RowData.createFieldGetter(types.get(i).copy(true), i)).toList();
+        this.projection = projection;
+        this.order = order;
+        for (SortKey key : order) {
+            if (!types.get(key.column()).getChildren().isEmpty()) {
+                throw new EngineException(ErrorCode.INVALID_STATEMENT, "ORDER BY cannot sort by the type " + types.get(key.column()) + ".");
+            }
+        }
+    }
+
+    Encoded encode(Row row) {
+        RowData internal = (RowData) converter.toInternal(row);
+        ArrayNode values = Json.MAPPER.createArrayNode();
+        for (int i = 0; i < types.size(); i++) {
+            Object value = getters.get(i).getFieldOrNull(internal);
+            values.add(value == null ? values.nullNode() : Json.MAPPER.<JsonNode>valueToTree(Values.toJson(value, types.get(i))));
+        }
+        Object[] sortValues = order.stream().map(key -> getters.get(key.column()).getFieldOrNull(internal))
+                .map(value -> value instanceof byte[] bytes ? bytes.clone() : value).toArray();
+        return new Encoded(values, values.toString(), sortValues);
+    }
+
+    /** Returns the columns that the statement selects. */
+    List<JsonNode> project(Encoded row) {
+        return projection.stream().map(row.values()::get).toList();
+    }
+
+    int compare(Encoded left, Encoded right) {
+        int result = 0;
+        for (int i = 0; i < order.size() && result == 0; i++) {
+            Object a = left.sortValues()[i];
+            Object b = right.sortValues()[i];
+            if (a == null || b == null) {
+                result = a == b ? 0 : (a == null) == order.get(i).nullsFirst() ? -1 : 1;
+            } else {
+                result = order.get(i).descending() ? compareValues(b, a) : compareValues(a, b);
+            }
+        }
+        return result;
+    }
+
+    @SuppressWarnings("unchecked")
+    private static int compareValues(Object a, Object b) {
+        return a instanceof byte[] bytes ? Arrays.compareUnsigned(bytes, (byte[]) b) : ((Comparable<Object>) a).compareTo(b);
+    }
+}

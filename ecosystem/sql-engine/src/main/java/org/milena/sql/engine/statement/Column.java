@@ -1,0 +1,17 @@
+package org.milena.sql.engine.statement;
+
+import java.util.List;
+import org.apache.flink.table.catalog.ResolvedSchema;
+import org.apache.flink.table.types.logical.LogicalType;
+import org.milena.sql.engine.format.ColumnTypes;
+
+/** A column of a result, with its type as it is written in SQL. */
+public record Column(String name, String type) {
+    public static Column of(String name, LogicalType type) {
+        return new Column(name, ColumnTypes.name(type));
+    }
+
+    static List<Column> of(ResolvedSchema schema) {
+        return schema.getColumns().stream().map(column -> of(column.getName(), column.getDataType().getLogicalType())).toList();
+    }
+}

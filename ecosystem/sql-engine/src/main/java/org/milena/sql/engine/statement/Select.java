@@ -1,0 +1,21 @@
+package org.milena.sql.engine.statement;
+
+import java.util.List;
+import org.apache.flink.streaming.api.datastream.DataStream;
+import org.apache.flink.table.types.DataType;
+import org.apache.flink.types.Row;
+
+/**
+ * A planned SELECT.
+ *
+ * @param rows the changelog that Flink produces
+ * @param rowType the type of those rows
+ * @param updating whether a row can be changed or deleted later
+ * @param columns the columns of the result
+ * @param projection for each column of the result its index in a row
+ * @param order the ORDER BY that remains to be applied to the rows
+ * @param limit the statement's LIMIT, or -1
+ */
+public record Select(DataStream<Row> rows, DataType rowType, boolean updating, List<Column> columns, List<Integer> projection, List<SortKey> order,
+        long limit) {
+}

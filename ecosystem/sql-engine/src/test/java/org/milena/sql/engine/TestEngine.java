@@ -1,0 +1,158 @@
+package org.milena.sql.engine;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Predicate;
+import org.milena.sql.engine.protocol.Json;
+import org.milena.sql.engine.protocol.Operation;
+import org.milena.sql.engine.protocol.Session;
+import org.milena.testing.Wait;
+
+/** Calls an engine as the server does. Errors are thrown as {@code EngineException}. */
+public final class TestEngine implements AutoCloseable {
+    /** A persistent query, with what is needed to start it again. */
+    public record Query(String id, Session session, String plan, Map<String, ?> options) {
+    }
+
+    private static TestEngine shared;
+
+    private final Operation engine;
+    private final AutoCloseable closer;
+    private final Path directory;
+
+    /** Configures the engine. The settings override those for tests: frequent checkpoints, and no timeout for fetching. */
+    TestEngine(Operation engine, AutoCloseable closer, Path directory, Map<String, ?> settings) {
+        this.engine = engine;
+        this.closer = closer;
+        this.directory = directory;
+        Map<String, Object> all = new HashMap<>(Map.of("workDirectory", directory.toString(), "checkpointIntervalMs", 200, "fetchTimeoutMs",
+                600_000));
+        all.putAll(settings);
+        call("configure", Map.of("settings", all));
+    }
+
+    /** Returns the engine that all tests of this JVM share. A test drops its queries, and does not close the engine. */
+    public static synchronized TestEngine shared() {
+        if (shared == null) {
+            try {
+                shared = start(Files.createTempDirectory(Files.createDirectories(Path.of("target")), "engine"), Map.of("maxInteractive", 10));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        return shared;
+    }
+
+    /** Starts an engine of its own in this JVM. */
+    public static TestEngine start(Path directory, Map<String, ?> settings) {
+        Engine engine = new Engine(run -> { });
+        return new TestEngine(engine, engine, directory, settings);
+    }
+
+    /** Returns a session without a login. The registry's URL may be null. */
+    public static Session session(String bootstrapServers, String registryUrl) {
+        return new Session(Map.of("bootstrap.servers", bootstrapServers),
+                registryUrl == null ? null : new Session.Registry(registryUrl, null, null, null), null, null);
+    }
+
+    public Path checkpointDirectory(Query query) {
+        return directory.resolve("checkpoints").resolve(query.id());
+    }
+
+    public JsonNode call(String operation, Map<String, ?> members) {
+        ObjectNode request = Json.MAPPER.valueToTree(members);
+        try {
+            return Json.MAPPER.valueToTree(engine.call(request.put("op", operation)));
+        } catch (RuntimeException e) {
+            throw e;
+        } catch (Exception e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** Returns the final rows of a SELECT over what the topics hold now. */
+    public List<List<JsonNode>> select(Session session, String statement) {
+        return select(session, statement, Map.of());
+    }
+
+    public List<List<JsonNode>> select(Session session, String statement, Map<String, ?> options) {
+        String query = call("query", Map.of("session", session, "statement", statement, "options", options)).get("query").asText();
+        List<List<JsonNode>> rows = new ArrayList<>();
+        JsonNode page;
+        do {
+            page = call("fetch", Map.of("query", query));
+            page.get("rows").forEach(row -> rows.add(row.get("values").valueStream().toList()));
+        } while (!page.get("done").asBoolean());
+        if (page.get("truncated").asBoolean()) {
+            throw new AssertionError("The result was truncated after " + rows.size() + " rows");
+        }
+        return rows;
+    }
+
+    /** Compiles and starts a persistent query. */
+    public Query persist(Session session, String statement) {
+        return persist(session, statement, Map.of());
+    }
+
+    public Query persist(Session session, String statement, Map<String, ?> options) {
+        String plan = call("compile", Map.of("session", session, "statement", statement, "options", options)).get("plan").asText();
+        Query query = new Query(UUID.randomUUID().toString(), session, plan, options);
+        start(query, false, false);
+        return query;
+    }
+
+    public void start(Query query, boolean resume, boolean acceptLoss) {
+        call("start", Map.of("query", query.id(), "session", query.session(), "plan", query.plan(), "options", query.options(), "resume", resume,
+                "acceptLoss", acceptLoss));
+    }
+
+    public void pause(Query query) {
+        call("pause", Map.of("query", query.id()));
+    }
+
+    public void stop(Query query) {
+        call("stop", Map.of("query", query.id()));
+    }
+
+    public void drop(Query query) {
+        call("drop", Map.of("query", query.id(), "session", query.session()));
+    }
+
+    /** Returns a missing node for a query that was paused, stopped or dropped. */
+    public JsonNode status(Query query) {
+        return call("status", Map.of()).get("queries").path(query.id());
+    }
+
+    /** Waits for a status. It fails at once if the query ends in another one. */
+    public JsonNode awaitStatus(Query query, Predicate<JsonNode> wanted) {
+        Wait.until("query " + query.id() + " has the wanted status or has failed",
+                () -> wanted.test(status(query)) || status(query).path("state").asText().equals("FAILED"));
+        JsonNode status = status(query);
+        if (status.path("state").asText().equals("FAILED") && !wanted.test(status)) {
+            throw new AssertionError("The query has failed: " + status);
+        }
+        return status;
+    }
+
+    public JsonNode awaitState(Query query, String state) {
+        return awaitStatus(query, status -> status.path("state").asText().equals(state));
+    }
+
+    @Override
+    public void close() {
+        try {
+            closer.close();
+        } catch (Exception e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}

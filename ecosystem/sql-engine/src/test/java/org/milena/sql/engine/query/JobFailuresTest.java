@@ -1,0 +1,40 @@
+package org.milena.sql.engine.query;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import org.apache.flink.util.ExceptionUtils;
+import org.apache.flink.util.SerializedThrowable;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.junit.jupiter.api.Test;
+import org.milena.sql.engine.protocol.EngineException;
+import org.milena.sql.engine.protocol.ErrorCode;
+import org.milena.sql.engine.query.JobFailures.Retry;
+
+/** Which failures of a job end its query. */
+class JobFailuresTest {
+    @Test
+    void keepsTheCodeOfAnEngineError() {
+        assertDiagnosis(new EngineException(ErrorCode.OUTPUT_LOST, "Lost."), ErrorCode.OUTPUT_LOST, "Lost.", Retry.NEVER);
+    }
+
+    @Test
+    void waitsForABrokerIndefinitely() {
+        assertDiagnosis(new TimeoutException("No metadata"), ErrorCode.UNAVAILABLE, "No metadata", Retry.FOREVER);
+    }
+
+    @Test
+    void givesUpOnARevokedRightAndOnAnErrorInAnExpression() {
+        assertDiagnosis(new TopicAuthorizationException("Not authorized: orders"), ErrorCode.FORBIDDEN, "orders", Retry.A_FEW_TIMES);
+        assertDiagnosis(new ArithmeticException("/ by zero"), ErrorCode.QUERY_FAILED, "/ by zero", Retry.A_FEW_TIMES);
+    }
+
+    private static void assertDiagnosis(Exception cause, ErrorCode code, String message, Retry retry) {
+        Throwable wrapped = new SerializedThrowable(new IOException("The task failed", cause));
+        JobFailures.Diagnosis diagnosis = JobFailures.diagnose(ExceptionUtils.stringifyException(wrapped));
+        assertThat(diagnosis.error().code()).isEqualTo(code);
+        assertThat(diagnosis.error()).hasMessageContaining(message);
+        assertThat(diagnosis.retry()).isEqualTo(retry);
+    }
+}

@@ -1,0 +1,129 @@
+package org.milena.sql.engine.statement;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.milena.sql.engine.TestEngine;
+import org.milena.sql.engine.TestTopics;
+import org.milena.sql.engine.protocol.EngineException;
+import org.milena.sql.engine.protocol.ErrorCode;
+import org.milena.sql.engine.protocol.Position;
+
+/** The allow lists, and the messages and positions of errors. No job runs. */
+class StatementsTest {
+    private static TestTopics topics;
+
+    @BeforeAll
+    static void start(@TempDir Path directory) throws Exception {
+        topics = new TestTopics(directory);
+        topics.create("orders", 1);
+        topics.sendOrders("orders", 0, 3);
+    }
+
+    @AfterAll
+    static void stop() {
+        topics.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+            ADD JAR 'a.jar'                                                  | ADD        | cannot start with ADD
+            CREATE FUNCTION f AS 'a.B'                                       | CREATE     | cannot start with CREATE FUNCTION
+            CREATE TEMPORARY TABLE t AS SELECT 1                             | CREATE     | cannot start with CREATE TEMPORARY
+            CREATE TABLE t (a INT) WITH ('connector' = 'filesystem')         | CREATE     | Every topic is a table already
+            CREATE STREAM s AS SELECT 1                                      | STREAM     | ksqlDB
+            SET 'a' = 'b'                                                    | SET        | cannot start with SET
+            DROP TABLE orders                                                | DROP       | cannot start with DROP
+            COMPILE PLAN 'p.json' FOR INSERT INTO orders SELECT 1            | COMPILE    | cannot start with COMPILE
+            INSERT OVERWRITE orders SELECT 1                                 | INSERT     | cannot start with INSERT OVERWRITE
+            SELECT 1; SELECT 2                                               | ;          | one statement at a time
+            SELECT * FROM orders /*+ OPTIONS('topic' = 'other') */           | OPTIONS    | hint OPTIONS
+            SELECT /*+ STATE_TTL('o' = '1d'), `options`('a' = 'b') */ 1      | `options`  | hint OPTIONS
+            SELECT CAST(id AS RAW /* x */ ('a.B', 'AA==')) FROM orders       | RAW        | names a Java class
+            SELECT CAST(NULL AS STRUCTURED<'a.B', x INT>)                    | STRUCTURED | names a Java class
+            SELECT `object_of`('a.B', 'x', 1)                                | `object_of`| function OBJECT_OF
+            SELECT PRINT('a', id) FROM orders                                | PRINT      | function PRINT
+            SELECT * FROM ML_PREDICT(TABLE orders, MODEL m, DESCRIPTOR(id))  | ML_PREDICT | function ML_PREDICT
+            """)
+    void refusesWhatIsNotOnTheLists(String statement, String marked, String message) {
+        assertError(statement, ErrorCode.NOT_ALLOWED, marked, message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+            SELECT price FROM orders                                          | price     | There is no column price.
+            SELECT ID FROM orders                                             | ID        | Did you mean id?
+            SELECT * FROM missing                                             | missing   | There is no table missing
+            SELECT customer, amount FROM orders GROUP BY customer             | amount    | amount must be in GROUP BY
+            SELECT nothing(id) FROM orders                                    | nothing(id) | There is no function nothing
+            SELECT id FROM orders a, orders b                                 | id        | More than one table
+            SELECT * FROM orders WHERE                                        | WHERE     | incomplete
+            SELECT * FROM page-views                                          | -         | backticks
+            SELECT "id" FROM orders                                           | "         | Double quotes
+            SELECT 'a FROM orders                                             | '         | no closing quote
+            SELECT * FROM orders EMIT CHANGES                                 | EMIT      | ksqlDB
+            SELECT COUNT(*) FROM orders WINDOW TUMBLING (SIZE 1 MINUTE)       | WINDOW    | TUMBLE(TABLE
+            CREATE TABLE t AS SELECT price FROM orders                        | price     | There is no column price.
+            INSERT INTO orders SELECT price FROM orders                       | price     | There is no column price.
+            """)
+    void explainsAnErrorAtItsPosition(String statement, String marked, String message) {
+        assertError(statement, ErrorCode.INVALID_STATEMENT, marked, message);
+    }
+
+    @Test
+    void countsLinesAndColumnsThroughComments() {
+        assertThat(error("-- first\r\nSELECT /* a\n b */ id,\n\tprice FROM orders;").position()).isEqualTo(new Position(4, 2, 4, 6));
+    }
+
+    @Test
+    void acceptsListedWordsInTextAndComments() {
+        JsonNode result = check("SELECT UPPER('RAW(; /*+ OPTIONS') AS `a;b`, id FROM orders -- PRINT(\n WHERE id IN (1, 2);");
+        assertThat(result.get("kind").asText()).isEqualTo("SELECT");
+        assertThat(result.get("columns").findValuesAsText("name")).containsExactly("a;b", "id");
+        assertThat(result.get("sources").toString()).isEqualTo("[\"orders\"]");
+    }
+
+    @Test
+    void checkingCreatesNothing() throws Exception {
+        JsonNode result = check("CREATE TABLE large WITH ('value.format' = 'json') AS SELECT id FROM orders WHERE amount > 3");
+        assertThat(result.get("kind").asText()).isEqualTo("CREATE_TABLE_AS");
+        assertThat(result.get("sink").asText()).isEqualTo("large");
+        assertThat(topics.admin().listTopics().names().get()).doesNotContain("large");
+    }
+
+    @Test
+    void refusesAnotherConnector() {
+        assertThat(error("CREATE TABLE t WITH ('connector' = 'filesystem', 'path' = 'out') AS SELECT id FROM orders")).hasMessageMatching(
+                ".*(connector|path).*");
+    }
+
+    @Test
+    void limitsTheSizeOfAStatement() {
+        assertThat(error("SELECT 1" + " ".repeat(Planner.MAX_STATEMENT_LENGTH)).code()).isEqualTo(ErrorCode.LIMIT);
+        assertThat(error("SELECT " + "(".repeat(30_000) + "1" + ")".repeat(30_000))).hasMessageContaining("nested too deeply");
+    }
+
+    private static void assertError(String statement, ErrorCode code, String marked, String message) {
+        EngineException error = error(statement);
+        assertThat(error).hasMessageContaining(message);
+        assertThat(error.code()).isEqualTo(code);
+        assertThat(statement.substring(error.position().column() - 1, error.position().endColumn())).isEqualTo(marked);
+    }
+
+    private static EngineException error(String statement) {
+        return catchThrowableOfType(EngineException.class, () -> check(statement));
+    }
+
+    private static JsonNode check(String statement) {
+        return TestEngine.shared().call("check", Map.of("session", topics.session(), "statement", statement));
+    }
+}

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.milena.web.connect.ConfigKey;
@@ -19,6 +20,7 @@ public final class FormLayout {
     private static final Pattern SECRET = Pattern.compile(
             "(?i).*(password|passwd|secret|token|credentials?|jaas\\.config|user\\.info|(api|access|private|keystore|secret)[._]?key)");
     private static final Pattern PROVIDER_REFERENCE = Pattern.compile("\\$\\{[^{}]+}");
+    private static final Pattern CONVERTER_KEY = Pattern.compile("((?:key|value|header)\\.converter)(\\..*)?");
     private static final Set<String> FIXED = Set.of(ConfigText.NAME, ConfigText.CLASS);
 
     private FormLayout() {
@@ -77,9 +79,8 @@ public final class FormLayout {
         int id = 0;
         for (ConfigKey key : keys.values()) {
             String value = config.get(key.name());
-            if (!FIXED.contains(key.name()) && (key.visible() || value != null || !key.errors().isEmpty())) {
-                String title = key.group().isBlank() ? ConnectTexts.of("form.ungrouped") : key.group();
-                (isMain(key) ? main : groups.computeIfAbsent(title, any -> new ArrayList<>())).add(field(id++, key, value));
+            if (!FIXED.contains(key.name()) && (applies(key) || value != null || !key.errors().isEmpty())) {
+                (isMain(key) ? main : groups.computeIfAbsent(title(key), any -> new ArrayList<>())).add(field(id++, key, value));
             }
         }
         for (String name : config.keySet()) {
@@ -94,9 +95,20 @@ public final class FormLayout {
         return all;
     }
 
-    /** Connect rates its rarely used keys for plugin versions as important. The keys of one transformation stay together in its group. */
+    /** A converter declares its {@code converter.type} as required, but the worker sets it. */
+    private static boolean applies(ConfigKey key) {
+        return key.visible() && !key.name().endsWith(".converter.converter.type");
+    }
+
+    private static String title(ConfigKey key) {
+        Matcher converter = CONVERTER_KEY.matcher(key.name());
+        return converter.matches() ? converter.group(1) : key.group().isBlank() ? ConnectTexts.of("form.ungrouped") : key.group();
+    }
+
+    /** The keys of a transformation or converter stay together. Kafka rates many rarely used keys for versions, TLS and SASL as important. */
     private static boolean isMain(ConfigKey key) {
-        return (key.required() || key.important()) && !key.name().matches("(transforms|predicates)\\..*|.*plugin\\.version|ssl\\..*");
+        return (key.required() || key.important()) && !CONVERTER_KEY.matcher(key.name()).matches()
+                && !key.name().matches("(transforms|predicates|ssl|sasl)\\..*|.*plugin\\.version");
     }
 
     private static Field field(int id, ConfigKey key, String value) {

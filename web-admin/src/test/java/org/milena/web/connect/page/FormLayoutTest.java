@@ -40,6 +40,14 @@ class FormLayoutTest {
     }
 
     @Test
+    void aConverterHasItsOwnGroupWithoutTheKeyThatTheWorkerSets() {
+        List<Group> groups = layout(Map.of(), key("value.converter", "CLASS", false, "Common"),
+                key("value.converter.converter.type", "STRING", true, ""), key("value.converter.url", "STRING", true, "Schemas"));
+        assertThat(groups).extracting(Group::title).containsExactly("value.converter");
+        assertThat(groups.get(0).fields()).extracting(field -> field.key().name()).containsExactly("value.converter", "value.converter.url");
+    }
+
+    @Test
     void aKeyThatIsDefinedTwiceKeepsAllItsErrors() {
         ConfigKey topics = key("topics", "LIST", false, "");
         assertThat(FormLayout.byName(List.of(topics.withErrors(List.of("a")), topics.withErrors(List.of("a", "b")))).get("topics").errors())

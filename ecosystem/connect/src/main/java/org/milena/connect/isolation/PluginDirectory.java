@@ -1,13 +1,19 @@
 package org.milena.connect.isolation;
 
+import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
+import java.net.URI;
 import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.zip.ZipException;
+import java.util.zip.ZipFile;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.runtime.isolation.ClassLoaderFactory;
 import org.apache.kafka.connect.runtime.isolation.LoaderSwap;
@@ -88,6 +94,20 @@ public final class PluginDirectory implements AutoCloseable {
         }
     }
 
+    /** A class loader skips a damaged jar in silence, such as an incomplete download. */
+    private static void openJars(URL[] urls) throws IOException {
+        for (URL url : urls) {
+            Path file = Path.of(URI.create(url.toString()));
+            if (Files.isRegularFile(file)) {
+                try {
+                    new ZipFile(file.toFile()).close();
+                } catch (ZipException e) {
+                    throw new IOException(file.getFileName() + " is damaged (" + e.getMessage() + ")", e);
+                }
+            }
+        }
+    }
+
     private void report(PluginClassLoader loader, String what, Throwable cause) {
         String problem = "The plugin " + loader.location() + " " + what + ": " + cause + ". Repair or remove it, then restart the worker.";
         LOG.error(problem, cause);
@@ -100,8 +120,9 @@ public final class PluginDirectory implements AutoCloseable {
         public PluginClassLoader newPluginClassLoader(URL location, URL[] urls, ClassLoader parent) {
             var loader = new ReleasablePluginClassLoader(location, urls, new ServerHidingClassLoader(parent, WAR));
             try {
+                openJars(urls);
                 probe(loader);
-            } catch (ServiceConfigurationError | RuntimeException e) {
+            } catch (ServiceConfigurationError | IOException | RuntimeException e) {
                 report(loader, "was not loaded", e);
                 loader.release();
                 loader = new ReleasablePluginClassLoader(location, new URL[0], loader.getParent());

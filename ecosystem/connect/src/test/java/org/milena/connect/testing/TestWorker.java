@@ -18,6 +18,8 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import org.eclipse.jetty.ee10.servlet.FilterHolder;
 import org.eclipse.jetty.ee10.servlet.ServletContextHandler;
 import org.eclipse.jetty.ee10.servlet.ServletHolder;
@@ -25,6 +27,9 @@ import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
 import org.glassfish.jersey.server.ResourceConfig;
 import org.glassfish.jersey.servlet.ServletContainer;
+import org.milena.broker.api.operation.Caller;
+import org.milena.broker.api.operation.Caller.Origin;
+import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.connect.runtime.WorkerExtension;
 import org.milena.connect.runtime.WorkerState;
 import org.milena.connect.runtime.WorkerSupervisor;
@@ -78,10 +83,31 @@ public final class TestWorker implements AutoCloseable {
     public static TestWorker on(String bootstrapServers, Path dataDirectory, Map<String, String> settings) {
         Map<String, String> all = new HashMap<>(Map.of("bootstrap.servers", bootstrapServers, "admin.user", "admin",
             "admin.password", "test-password-1"));
+        // Milena reserves the usual names for the service's login.
+        all.putAll(Map.of("worker.group.id", "workers", "worker.config.storage.topic", "workers-configs",
+            "worker.offset.storage.topic", "workers-offsets", "worker.status.storage.topic", "workers-status"));
         all.putAll(settings);
         ServiceSettings parsed = ServiceSettings.of(ServiceKind.CONNECT, all, dataDirectory);
         ServiceOperations operations = ServiceOperations.of(parsed);
         return new TestWorker(parsed, operations, Extensions.of(parsed, operations));
+    }
+
+    /** Starts a worker as the WAR does beside a broker: with service logins and Milena's users. Requests come from the administrator. */
+    public static TestWorker beside(EmbeddedBroker broker, Path dataDirectory, Map<String, String> settings) {
+        return beside(broker::services, dataDirectory, settings).as(newAdministratorLogin(broker));
+    }
+
+    /** @param broker returns null while there is none */
+    public static TestWorker beside(Supplier<BiFunction<String, Map<String, Object>, Map<String, Object>>> broker, Path dataDirectory,
+                                    Map<String, String> settings) {
+        ServiceSettings parsed = ServiceSettings.of(ServiceKind.CONNECT, settings, dataDirectory);
+        ServiceOperations operations = ServiceOperations.of(parsed, broker);
+        return new TestWorker(parsed, operations, Extensions.of(parsed, operations));
+    }
+
+    /** Gives the broker's administrator a new password, and returns the header for it. */
+    public static String newAdministratorLogin(EmbeddedBroker broker) {
+        return basic("anna", broker.broker().access().users().generatePassword(new Caller("anna", Origin.CONSOLE, null), "anna", null));
     }
 
     public static String basic(String user, String password) {

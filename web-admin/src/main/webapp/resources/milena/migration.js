@@ -8,7 +8,7 @@ document.addEventListener('DOMContentLoaded', function () {
     const protocol = document.getElementById('securityProtocol');
     if (!protocol) return;
     document.getElementById('sasl').hidden = !protocol.value.startsWith('SASL');
-    document.getElementById('tls').hidden = !protocol.value.endsWith('SSL') && !document.getElementById('registryUrl').value.trim().startsWith('https:');
+    document.getElementById('tls').hidden = !protocol.value.endsWith('SSL');
   }
 
   form.addEventListener('input', showSecurity);

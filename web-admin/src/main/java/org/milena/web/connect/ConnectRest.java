@@ -4,6 +4,7 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonValue;
 import java.time.Duration;
+import java.util.regex.Pattern;
 import org.milena.broker.api.operation.OperationException;
 import org.milena.web.service.Service;
 import org.milena.web.service.ServiceClient;
@@ -16,6 +17,9 @@ public class ConnectRest {
 
     /** Longer than the 90 seconds after which Connect gives up on a request itself. */
     private static final Duration LONG_TIMEOUT = Duration.ofMinutes(2);
+    private static final long RETRY_MS = 250;
+    private static final Pattern REBALANCING = Pattern.compile(
+            "Cannot complete request (momentarily|because of a conflicting operation)|Request cannot be completed because a rebalance");
     private static final int NO_KAFKA_ERROR = -1;
 
     @Inject
@@ -41,17 +45,39 @@ public class ConnectRest {
     }
 
     private JsonValue call(String method, String path, JsonValue body, Duration timeout) {
-        ServiceResponse response;
-        try {
-            response = client.send(Service.CONNECT, method, path, body == null ? null : body.toString(), timeout);
-        } catch (ServiceUnavailableException e) {
-            throw failure(0, e.getMessage());
+        long deadline = System.nanoTime() + timeout.toNanos();
+        ServiceResponse response = attempt(method, path, body, timeout);
+        while (isRebalancing(response) && System.nanoTime() - deadline < 0 && pause()) {
+            response = attempt(method, path, body, timeout);
         }
         if (!response.isSuccess()) {
             throw failure(response.status(), response.error());
         }
         return response.body().isEmpty() ? JsonValue.EMPTY_JSON_OBJECT
-                : response.json().orElseThrow(() -> failure(response.status(), ConnectTexts.of("response.invalid")));
+                : response.json().orElseThrow(() -> failure(0, ConnectTexts.of("response.invalid")));
+    }
+
+    private ServiceResponse attempt(String method, String path, JsonValue body, Duration timeout) {
+        try {
+            return client.send(Service.CONNECT, method, path, body == null ? null : body.toString(), timeout);
+        } catch (ServiceUnavailableException e) {
+            throw failure(0, e.getMessage());
+        }
+    }
+
+    /** Every change of a connector starts a rebalance, during which Connect refuses requests without applying them. */
+    static boolean isRebalancing(ServiceResponse response) {
+        return (response.status() == 409 || response.status() == 500) && REBALANCING.matcher(response.error()).lookingAt();
+    }
+
+    private static boolean pause() {
+        try {
+            Thread.sleep(RETRY_MS);
+            return true;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
     }
 
     private static OperationException failure(int status, String message) {

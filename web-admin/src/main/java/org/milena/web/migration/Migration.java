@@ -37,17 +37,28 @@ public record Migration(String name, String bootstrapServers, String state, Stri
     }
 
     static Migration of(JsonObject json) {
-        List<Topic> topics = Fields.objects(json, "topics").stream()
-                .map(each -> new Topic(Fields.text(each, "name"), Fields.count(each, "partitions"), Fields.count(each, "lag")))
+        List<Topic> topics = Fields.objects(json, "topics").stream().map(Migration::topic)
                 .sorted(Comparator.comparingLong(Topic::lag).reversed().thenComparing(Topic::name)).toList();
         List<Group> groups = Fields.objects(json, "groups").stream().map(each -> new Group(Fields.text(each, "name"), Fields.text(each, "state"),
                 Fields.count(each, "sourceLag"), each.getBoolean("canSwitch", false), Fields.text(each, "reason")))
                 .sorted(Comparator.comparing(Group::canSwitch).thenComparing(Group::name)).toList();
+        long lag = topics.stream().anyMatch(topic -> topic.lag() >= 0) ? Fields.count(json, "lag") : -1;
         JsonObject copy = Fields.object(json, "schemas");
         Schemas schemas = copy.isEmpty() ? null : new Schemas(Fields.count(copy, "copied"), Fields.count(copy, "total"), Fields.text(copy, "error"));
         return new Migration(Fields.text(json, "name"), Fields.text(json, "bootstrapServers"), Fields.text(json, "state"), Fields.text(json, "error"),
-                Fields.count(json, "lag"), Fields.strings(json, "connectors"), topics, groups, schemas,
+                lag, Fields.strings(json, "connectors"), topics, groups, schemas,
                 Fields.strings(json, "warnings"), Fields.strings(json, "blockers"));
+    }
+
+    /** A topic without partitions was not measured, because the source is unreachable or the migration is complete. Its lag is not 0. */
+    private static Topic topic(JsonObject json) {
+        long partitions = Fields.count(json, "partitions");
+        return new Topic(Fields.text(json, "name"), partitions > 0 ? partitions : -1, partitions > 0 ? Fields.count(json, "lag") : -1);
+    }
+
+    /** Whether the source was compared with Milena, so that the lag and the groups are known. */
+    public boolean isMeasured() {
+        return lag >= 0;
     }
 
     public boolean isCompleted() {

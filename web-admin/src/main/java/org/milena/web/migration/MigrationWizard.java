@@ -22,7 +22,7 @@ public class MigrationWizard implements Serializable {
 
     private static final long serialVersionUID = 1L;
     private static final List<String> FIELDS = List.of("bootstrapServers", "securityProtocol", "saslMechanism", "username", "trustedCertificates",
-            "registryUrl", "registryUsername");
+            "clientCertificate", "registryUrl", "registryUsername");
 
     @Inject
     private transient Migrations migrations;
@@ -55,12 +55,13 @@ public class MigrationWizard implements Serializable {
         source.clear();
         FIELDS.forEach(field -> source.put(field, form.getOrDefault("source:" + field, "").strip()));
         readPassword(form, previous, "password", "username");
+        readPassword(form, previous, "clientKey", "clientCertificate");
         readPassword(form, previous, "registryPassword", "registryUsername");
         if (!source.get("securityProtocol").startsWith("SASL")) {
             source.keySet().removeAll(List.of("saslMechanism", "username", "password"));
         }
-        if (!source.get("securityProtocol").endsWith("SSL") && !source.get("registryUrl").startsWith("https:")) {
-            source.remove("trustedCertificates");
+        if (!source.get("securityProtocol").endsWith("SSL")) {
+            source.keySet().removeAll(List.of("trustedCertificates", "clientCertificate", "clientKey"));
         }
         source.values().removeIf(String::isEmpty);
         inventory = migrations.inspect(source);
@@ -73,7 +74,7 @@ public class MigrationWizard implements Serializable {
         schemas = inventory.hasSchemas();
     }
 
-    /** A page never contains a password, so an empty field keeps the one that was entered for the same user. */
+    /** No page contains a secret, so an empty field keeps the one that was entered for the same user or certificate. */
     private void readPassword(Map<String, String> form, Map<String, String> previous, String field, String user) {
         String typed = form.getOrDefault("source:" + field, "");
         source.put(field, typed.isEmpty() && source.get(user).equals(previous.get(user)) ? previous.getOrDefault(field, "") : typed);

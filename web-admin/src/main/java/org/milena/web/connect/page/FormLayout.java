@@ -17,8 +17,9 @@ import org.milena.web.connect.ConnectTexts;
 public final class FormLayout {
 
     /** Plugins often declare a secret as a string, and nested client configs have no definition at all. */
-    private static final Pattern SECRET = Pattern.compile(
-            "(?i).*(password|passwd|secret|token|credentials?|jaas\\.config|user\\.info|(api|access|private|keystore|secret)[._]?key)");
+    private static final Pattern SECRET = Pattern.compile("(?i).*(password|passwd|pwd|passphrase|secret|token|credentials?([._-]?json)?"
+            + "|jaas\\.config|user\\.info|authorization|keyfile|connection[._-]?string"
+            + "|(private|api|access|secret|account|keystore|sas|encryption|license)[._-]?key)");
     private static final Pattern PROVIDER_REFERENCE = Pattern.compile("\\$\\{[^{}]+}");
     private static final Pattern CONVERTER_KEY = Pattern.compile("((?:key|value|header)\\.converter)(\\..*)?");
     private static final Set<String> FIXED = Set.of(ConfigText.NAME, ConfigText.CLASS);

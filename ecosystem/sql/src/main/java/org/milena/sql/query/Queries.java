@@ -44,11 +44,11 @@ public final class Queries {
     }
 
     /** @param checked the result of the engine's {@code check} */
-    ObjectNode create(Caller caller, String address, Statement statement, JsonNode checked) {
+    ObjectNode create(Caller caller, Statement statement, JsonNode checked) {
         String sink = checked.path("sink").asText();
         StoreState before = store.latest();
         String name = statement.name() != null ? statement.name() : defaultName(before, sink, statement);
-        return access.audited(AuditEntry.of(caller.grant(), "CreateQuery", name, address).withChange(null, statement.sql()), () -> {
+        return access.audited(AuditEntry.of(caller, "CreateQuery", name).withChange(null, statement.sql()), () -> {
             String deadLetters = statement.onError() != OnError.DEAD_LETTER ? null
                     : statement.deadLetterTopic() != null ? statement.deadLetterTopic() : name + "-dlq";
             ObjectNode options = statement.options().put("live", true).put("deadLetterTopic", deadLetters);
@@ -130,8 +130,8 @@ public final class Queries {
         return describe(caller, store.current(), name);
     }
 
-    public ObjectNode pause(Caller caller, String address, String name) {
-        return change(caller, address, "PauseQuery", name, query -> {
+    public ObjectNode pause(Caller caller, String name) {
+        return change(caller, "PauseQuery", name, query -> {
             if (query.isAtRest() && query.status().state() != State.PAUSED) {
                 throw new SqlException(Code.CONFLICT, "The query " + name + " is not running, so it cannot be paused.");
             }
@@ -140,8 +140,8 @@ public final class Queries {
     }
 
     /** @param acceptLoss resumes a query even if output of an expired transaction is lost */
-    public ObjectNode resume(Caller caller, String address, String name, boolean acceptLoss) {
-        return change(caller, address, acceptLoss ? "ResumeQueryAcceptingLoss" : "ResumeQuery", name, query -> {
+    public ObjectNode resume(Caller caller, String name, boolean acceptLoss) {
+        return change(caller, acceptLoss ? "ResumeQueryAcceptingLoss" : "ResumeQuery", name, query -> {
             if (query.isAtRest() && query.status().state() == State.FINISHED) {
                 throw new SqlException(Code.CONFLICT, "The query " + name + " has finished and has nothing more to do.");
             }
@@ -156,16 +156,16 @@ public final class Queries {
         });
     }
 
-    public void drop(Caller caller, String address, String name) {
-        change(caller, address, "DropQuery", name, query -> store.drop(query.id()));
+    public void drop(Caller caller, String name) {
+        change(caller, "DropQuery", name, query -> store.drop(query.id()));
     }
 
     private StoreState setTarget(StoredQuery query, boolean paused, boolean acceptLoss) {
         return store.setTarget(query.id(), new Target(paused, acceptLoss, System.currentTimeMillis()));
     }
 
-    private <T> T change(Caller caller, String address, String action, String name, Function<StoredQuery, T> change) {
-        return access.audited(AuditEntry.of(caller.grant(), action, name, address), () -> {
+    private <T> T change(Caller caller, String action, String name, Function<StoredQuery, T> change) {
+        return access.audited(AuditEntry.of(caller, action, name), () -> {
             StoredQuery query = find(caller, store.latest(), name);
             if (!owns(caller, query)) {
                 throw new SqlException(Code.FORBIDDEN, "Only the query's author " + query.definition().author()

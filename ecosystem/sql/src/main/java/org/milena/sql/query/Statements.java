@@ -34,12 +34,12 @@ public final class Statements {
         return Json.object().put("kind", "valid").put("persistent", isPersistent(checked)).set("columns", checked.get("columns"));
     }
 
-    public ObjectNode run(Caller caller, String address, Statement statement) {
+    public ObjectNode run(Caller caller, Statement statement) {
         ObjectNode request = request(caller, statement);
         if (!PLAIN_SELECT.matcher(statement.sql()).lookingAt()) {
             JsonNode checked = engine.call("check", request);
             if (isPersistent(checked)) {
-                return Json.object().put("kind", "query").set("query", queries.create(caller, address, statement, checked));
+                return Json.object().put("kind", "query").set("query", queries.create(caller, statement, checked));
             }
         }
         return results.start(caller, request.put("limit", statement.limit()));

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.apache.kafka.common.acl.AclOperation;
 import org.milena.service.AuditEntry;
 import org.milena.service.Caller;
@@ -20,6 +21,7 @@ import org.milena.sql.store.QueryStore;
 /** Topics as tables: their columns, the users' corrections of them, and look-ups by key. */
 public final class Tables {
 
+    private static final Pattern INTERNAL = Pattern.compile("__.*|_milena-.*|_schemas");
     private static final int MAX_CORRECTIONS = 500;
     private static final int MAX_CORRECTION_BYTES = 16 << 10;
 
@@ -35,9 +37,10 @@ public final class Tables {
         this.settings = settings;
     }
 
+    /** Does not start the engine. */
     public ObjectNode list(Caller caller) {
         Access.require(caller, Caller.QUERY, "run SQL statements");
-        List<String> names = Json.strings(engine.call("tables", access.request(caller.grant(), null, Map.of())).path("tables"));
+        List<String> names = store.topicNames().stream().filter(name -> !INTERNAL.matcher(name).matches()).toList();
         Set<String> readable = access.allowedTopics(caller.grant(), AclOperation.READ, names);
         return Json.items(names.stream().filter(readable::contains).sorted().map(name -> Json.object().put("name", name)).toList());
     }
@@ -70,9 +73,9 @@ public final class Tables {
      *
      * @param correction null removes it, also after the topic has been deleted
      */
-    public ObjectNode correct(Caller caller, String address, String topic, JsonNode correction) {
+    public ObjectNode correct(Caller caller, String topic, JsonNode correction) {
         Map<String, JsonNode> stored = store.latest().corrections();
-        AuditEntry entry = AuditEntry.of(caller.grant(), "AlterTableColumns", topic, address).withChange(text(stored.get(topic)), text(correction));
+        AuditEntry entry = AuditEntry.of(caller, "AlterTableColumns", topic).withChange(text(stored.get(topic)), text(correction));
         return access.audited(entry, () -> {
             access.requireTopics(caller.grant(), AclOperation.ALTER_CONFIGS, List.of(topic));
             if (correction == null) {

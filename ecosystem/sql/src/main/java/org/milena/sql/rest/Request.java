@@ -7,11 +7,10 @@ import org.milena.service.Caller;
 /**
  * An authenticated HTTP request.
  *
- * @param address   the client's IP address
  * @param path      the decoded path below {@code /api/v1}, with a leading slash
  * @param streaming whether the client accepts {@code application/x-ndjson}
  */
-public record Request(Caller caller, String address, String method, String path, Map<String, List<String>> parameters, byte[] body,
+public record Request(Caller caller, String method, String path, Map<String, List<String>> parameters, byte[] body,
                       boolean streaming) {
 
     public static final int MAX_BODY_BYTES = 256 << 10;

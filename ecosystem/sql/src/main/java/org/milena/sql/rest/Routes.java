@@ -64,8 +64,8 @@ public final class Routes {
         get("/tables", (request, none) -> limited(planning, () -> tables.list(request.caller())));
         get("/tables/{}", (request, topic) -> limited(planning, () -> tables.describe(request.caller(), topic)));
         plain("PUT", "/tables/{}", (request, topic) -> ok(limited(planning,
-                () -> tables.correct(request.caller(), request.address(), topic, Input.correction(request)))));
-        plain("DELETE", "/tables/{}", (request, topic) -> done(() -> tables.correct(request.caller(), request.address(), topic, null)));
+                () -> tables.correct(request.caller(), topic, Input.correction(request)))));
+        plain("DELETE", "/tables/{}", (request, topic) -> done(() -> tables.correct(request.caller(), topic, null)));
         add("GET", "/tables/{}/row", (request, topic) -> ok(limited(lookups,
                 () -> tables.lookUp(request.caller(), topic, Input.anyParameters(request)))));
         plain("POST", "/statements", (request, none) -> limited(planning, () -> statement(request)));
@@ -77,9 +77,9 @@ public final class Routes {
         plain("DELETE", "/results/{}", (request, id) -> done(() -> results.cancel(request.caller(), id)));
         get("/queries", (request, none) -> queries.list(request.caller()));
         get("/queries/{}", (request, name) -> queries.get(request.caller(), name));
-        plain("DELETE", "/queries/{}", (request, name) -> done(() -> queries.drop(request.caller(), request.address(), name)));
-        plain("POST", "/queries/{}/pause", (request, name) -> ok(queries.pause(request.caller(), request.address(), name)));
-        add("POST", "/queries/{}/resume", (request, name) -> ok(queries.resume(request.caller(), request.address(), name,
+        plain("DELETE", "/queries/{}", (request, name) -> done(() -> queries.drop(request.caller(), name)));
+        plain("POST", "/queries/{}/pause", (request, name) -> ok(queries.pause(request.caller(), name)));
+        add("POST", "/queries/{}/resume", (request, name) -> ok(queries.resume(request.caller(), name,
                 Input.flag(Input.parameters(request, "acceptLoss"), "acceptLoss"))));
     }
 
@@ -143,7 +143,7 @@ public final class Routes {
         if (Input.flag(body, "dryRun")) {
             return ok(statements.check(request.caller(), statement));
         }
-        ObjectNode started = statements.run(request.caller(), request.address(), statement);
+        ObjectNode started = statements.run(request.caller(), statement);
         if (started.has("query")) {
             return Response.json(CREATED, started);
         }

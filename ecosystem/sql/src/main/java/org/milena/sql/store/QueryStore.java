@@ -7,6 +7,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -112,6 +113,11 @@ public final class QueryStore implements AutoCloseable {
     /** Creates the topic if necessary. Call it before a step that should not happen unless its result can be stored. */
     public void prepare() {
         writable();
+    }
+
+    /** The names of all topics of the cluster, whatever a user may see. */
+    public Set<String> topicNames() {
+        return translated(() -> connected().clients().topicNames());
     }
 
     private StoreState read(IsolationLevel isolation) {

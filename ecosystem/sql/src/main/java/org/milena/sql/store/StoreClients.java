@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import org.apache.kafka.clients.admin.Admin;
@@ -86,6 +87,10 @@ final class StoreClients implements AutoCloseable {
         if (!"compact".equals(policy)) {
             throw new KafkaException("The topic " + TOPIC + " has cleanup.policy=" + policy + ", which would delete queries. Set it to compact.");
         }
+    }
+
+    Set<String> topicNames() {
+        return await(admin.listTopics().names());
     }
 
     long endOffset(IsolationLevel isolation) {

@@ -37,7 +37,6 @@ import org.milena.sql.rest.Response;
 public final class SqlDeployment implements ServletContextListener {
 
     private static final Logger LOG = System.getLogger(SqlDeployment.class.getName());
-    private static final String API = "/api/v1/*";
 
     private final Deque<AutoCloseable> resources = new ArrayDeque<>();
     private volatile ServiceOperations operations;
@@ -47,8 +46,8 @@ public final class SqlDeployment implements ServletContextListener {
     @Override
     public void contextInitialized(ServletContextEvent event) {
         ServletContext war = event.getServletContext();
-        war.addFilter("login", new LoginFilter(this::operations)).addMappingForUrlPatterns(null, false, API);
-        war.addServlet("sql", new SqlServlet(this::handle)).addMapping(API);
+        war.addFilter("login", new LoginFilter(this::operations)).addMappingForUrlPatterns(null, false, "/*");
+        war.addServlet("sql", new SqlServlet(this::handle)).addMapping("/api/v1/*");
         try {
             start(war);
         } catch (ConfigException | NamingException e) {

@@ -57,7 +57,7 @@ final class SqlServlet extends HttpServlet {
         if (body.length > Request.MAX_BODY_BYTES) {
             throw new SqlException(Code.TOO_LARGE, "The body of a request may have at most " + Request.MAX_BODY_BYTES / 1024 + " KB.");
         }
-        return new Request(LoginFilter.caller(request), request.getRemoteAddr(), request.getMethod(),
+        return new Request(LoginFilter.caller(request), request.getMethod(),
                 Objects.requireNonNullElse(request.getPathInfo(), "/"), parameters(request.getQueryString()), body,
                 Objects.requireNonNullElse(request.getHeader("Accept"), "").contains(Response.NDJSON));
     }

@@ -1,0 +1,163 @@
+package org.milena.sql.engine.lookup;
+
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.apache.flink.util.FileUtils;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.milena.sql.engine.protocol.EngineException;
+import org.milena.sql.engine.protocol.ErrorCode;
+import org.rocksdb.BlockBasedTableConfig;
+import org.rocksdb.InfoLogLevel;
+import org.rocksdb.LRUCache;
+import org.rocksdb.NativeLibraryLoader;
+import org.rocksdb.Options;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+import org.rocksdb.WriteBatch;
+import org.rocksdb.WriteOptions;
+
+/**
+ * The last record of each key and partition of one topic, in RocksDB, with about 12 MB of native memory. A key is in several partitions after the
+ * topic has been expanded; the record with the latest timestamp then counts, which is why tombstones are stored too. Thread-safe.
+ */
+final class RecordStore implements AutoCloseable {
+    /** A stored record. The value of a tombstone is null. */
+    record Entry(int partition, long offset, long timestamp, byte[] key, byte[] value) {
+    }
+
+    private static final long BUFFER_BYTES = 4 << 20;
+    private static final int OPEN_FILES = 64;
+
+    private final Path directory;
+    private final LRUCache cache;
+    private final Options options;
+    private final WriteOptions withoutLog;
+    private final RocksDB db;
+    private boolean closed;
+
+    RecordStore(Path directory) {
+        this.directory = directory;
+        try {
+            loadLibrary(Files.createDirectories(directory).getParent());
+        } catch (IOException e) {
+            throw failure(e);
+        }
+        cache = new LRUCache(BUFFER_BYTES, 0);
+        options = new Options().setCreateIfMissing(true).setWriteBufferSize(BUFFER_BYTES).setMaxWriteBufferNumber(2).setMaxOpenFiles(OPEN_FILES)
+                .setTargetFileSizeBase(4 * BUFFER_BYTES).setMaxBytesForLevelBase(8 * BUFFER_BYTES).setAvoidFlushDuringShutdown(true)
+                .setInfoLogLevel(InfoLogLevel.WARN_LEVEL).setTableFormatConfig(new BlockBasedTableConfig().setBlockCache(cache));
+        withoutLog = new WriteOptions().setDisableWAL(true);
+        try {
+            db = RocksDB.open(options, directory.toString());
+        } catch (RocksDBException e) {
+            close();
+            throw failure(e);
+        }
+    }
+
+    /** The loader does nothing if Flink's state backend has already loaded the library. */
+    private static void loadLibrary(Path directory) throws IOException {
+        NativeLibraryLoader.getInstance().loadLibrary(directory.toString());
+        RocksDB.loadLibrary();
+    }
+
+    /** @param records each with its canonical key, in the order of their offsets */
+    synchronized void put(List<Map.Entry<byte[], ConsumerRecord<byte[], byte[]>>> records) {
+        requireOpen();
+        try (WriteBatch batch = new WriteBatch()) {
+            for (Map.Entry<byte[], ConsumerRecord<byte[], byte[]>> entry : records) {
+                batch.put(storedKey(entry.getKey(), entry.getValue().partition()), encode(entry.getValue()));
+            }
+            db.write(withoutLog, batch);
+        } catch (RocksDBException e) {
+            throw failure(e);
+        }
+    }
+
+    /** The latest of the key's records that the filter accepts. */
+    synchronized Optional<Entry> get(byte[] canonicalKey, Predicate<Entry> filter) {
+        requireOpen();
+        byte[] first = storedKey(canonicalKey, 0);
+        int prefix = first.length - Integer.BYTES;
+        Entry latest = null;
+        try (RocksIterator entries = db.newIterator()) {
+            for (entries.seek(first); entries.isValid(); entries.next()) {
+                byte[] key = entries.key();
+                if (key.length != first.length || !Arrays.equals(key, 0, prefix, first, 0, prefix)) {
+                    break;
+                }
+                Entry entry = decode(ByteBuffer.wrap(key).getInt(prefix), entries.value());
+                if (filter.test(entry) && (latest == null || entry.timestamp() >= latest.timestamp())) {
+                    latest = entry;
+                }
+            }
+            entries.status();
+        } catch (RocksDBException e) {
+            throw failure(e);
+        }
+        return Optional.ofNullable(latest);
+    }
+
+    synchronized long sizeBytes() {
+        try {
+            return closed ? 0 : db.getLongProperty("rocksdb.total-sst-files-size") + db.getLongProperty("rocksdb.cur-size-all-mem-tables");
+        } catch (RocksDBException e) {
+            throw failure(e);
+        }
+    }
+
+    private static byte[] storedKey(byte[] canonicalKey, int partition) {
+        return ByteBuffer.allocate(2 * Integer.BYTES + canonicalKey.length).putInt(canonicalKey.length).put(canonicalKey).putInt(partition).array();
+    }
+
+    private static byte[] encode(ConsumerRecord<byte[], byte[]> record) {
+        byte[] value = record.value() == null ? new byte[0] : record.value();
+        return ByteBuffer.allocate(2 * Long.BYTES + 2 * Integer.BYTES + record.key().length + value.length)
+                .putLong(record.offset()).putLong(record.timestamp()).putInt(record.key().length).put(record.key())
+                .putInt(record.value() == null ? -1 : value.length).put(value).array();
+    }
+
+    private static Entry decode(int partition, byte[] bytes) {
+        ByteBuffer buffer = ByteBuffer.wrap(bytes);
+        return new Entry(partition, buffer.getLong(), buffer.getLong(), sized(buffer), sized(buffer));
+    }
+
+    private static byte[] sized(ByteBuffer buffer) {
+        int length = buffer.getInt();
+        if (length < 0) {
+            return null;
+        }
+        byte[] bytes = new byte[length];
+        buffer.get(bytes);
+        return bytes;
+    }
+
+    private void requireOpen() {
+        if (closed) {
+            throw new EngineException(ErrorCode.UNAVAILABLE, "The look-up index is being replaced. Try again.");
+        }
+    }
+
+    private static EngineException failure(Exception cause) {
+        return new EngineException(ErrorCode.UNAVAILABLE, "The look-up index cannot use the server's disk: " + cause.getMessage(), cause);
+    }
+
+    /** Deletes the files. */
+    @Override
+    public synchronized void close() {
+        closed = true;
+        try (cache; options; withoutLog; db) {
+            System.getLogger(RecordStore.class.getName()).log(Level.DEBUG, "Closing the look-up index in " + directory);
+        }
+        FileUtils.deleteDirectoryQuietly(directory.toFile());
+    }
+}

@@ -45,6 +45,9 @@ class ConnectRedeployIT {
                 assertThat(connect.pluginSees("org.postgresql.Driver")).isTrue();
                 server.undeploy(ConnectOnServer.WAR_NAME);
                 assertStopped(server, plugins);
+                if (round == ROUNDS - 1) {
+                    assertReleased(server);
+                }
                 connect.deploy();
             }
             connect.assertCopies("lines", "last round");
@@ -53,7 +56,6 @@ class ConnectRedeployIT {
             server.undeploy(AppServer.EAR_NAME);
             server.undeploy(ConnectOnServer.WAR_NAME);
             assertStopped(server, plugins);
-            assertReleased(server);
         }
     }
 

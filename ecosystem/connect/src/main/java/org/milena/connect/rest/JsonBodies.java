@@ -3,6 +3,7 @@ package org.milena.connect.rest;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.exc.PropertyBindingException;
+import jakarta.annotation.Priority;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.connect.runtime.rest.errors.ConnectRestException;
 
 /** Reads and writes JSON with the WAR's Jackson, whatever the server would use. A missing or malformed body is a bad request. */
+@Priority(0)
 @Consumes(MediaType.APPLICATION_JSON)
 @Produces(MediaType.APPLICATION_JSON)
 public final class JsonBodies implements MessageBodyReader<Object>, MessageBodyWriter<Object> {

@@ -11,6 +11,7 @@ public class ConnectApplication extends Application {
     /** For Jersey, which Payara uses: no JSON provider of the server, and no WADL. */
     private static final Map<String, Object> PROPERTIES = Map.of(
         "jersey.config.server.disableAutoDiscovery", true,
+        "jersey.config.jsonFeature", "JsonBodies",
         "jersey.config.server.wadl.disableWadl", true);
 
     /** Deprecated in favour of CDI, but Kafka's resources are no beans. */

@@ -7,6 +7,8 @@ import java.util.function.Function;
 import org.milena.sql.engine.catalog.TopicTable;
 import org.milena.sql.engine.catalog.Topics;
 import org.milena.sql.engine.flink.FlinkCluster;
+import org.milena.sql.engine.lease.Lease;
+import org.milena.sql.engine.lookup.Lookups;
 import org.milena.sql.engine.protocol.EngineException;
 import org.milena.sql.engine.protocol.ErrorCode;
 import org.milena.sql.engine.protocol.Json;
@@ -41,6 +43,8 @@ final class Operations implements Operation, AutoCloseable {
     private final Planner planner;
     private final InteractiveQueries interactive;
     private final PersistentQueries persistent;
+    private final Lookups lookups;
+    private final Lease lease = new Lease();
 
     Operations(Settings settings) {
         this.settings = settings;
@@ -48,6 +52,7 @@ final class Operations implements Operation, AutoCloseable {
         planner = new Planner(settings);
         interactive = new InteractiveQueries(settings, cluster);
         persistent = new PersistentQueries(settings, cluster, planner);
+        lookups = new Lookups(settings.runDirectory().resolve("lookups"));
     }
 
     @Override
@@ -63,6 +68,7 @@ final class Operations implements Operation, AutoCloseable {
                     QueryOptions.of(request), request.path("limit").asInt(settings.maxRows()));
             case "fetch" -> interactive.fetch(query(request), request.path("max").asInt(DEFAULT_PAGE_ROWS),
                     request.path("waitMs").asLong(DEFAULT_WAIT_MS));
+            case "lookup" -> lookups.lookup(request);
             case "status" -> Map.of("queries", persistent.status());
             default -> {
                 command(operation, request);
@@ -76,6 +82,7 @@ final class Operations implements Operation, AutoCloseable {
             case "cancel" -> interactive.cancel(query(request));
             case "start" -> persistent.start(new PersistentQueries.Start(query(request), Session.of(request), Json.text(request, "plan"),
                     QueryOptions.of(request), request.path("resume").asBoolean(), request.path("acceptLoss").asBoolean()));
+            case "lease" -> lease.renew(request.path("ms").asLong());
             case "pause" -> persistent.pause(query(request));
             case "stop" -> persistent.stop(query(request));
             case "drop" -> persistent.drop(query(request), request.hasNonNull("session") ? Session.of(request) : null);
@@ -106,6 +113,7 @@ final class Operations implements Operation, AutoCloseable {
 
     @Override
     public void close() {
+        lookups.close();
         interactive.close();
         persistent.close();
         cluster.close();

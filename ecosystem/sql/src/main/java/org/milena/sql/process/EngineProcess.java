@@ -16,6 +16,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -43,6 +44,7 @@ public final class EngineProcess implements AutoCloseable {
     private final BlockingQueue<byte[]> requests = new ArrayBlockingQueue<>(QUEUED_REQUESTS);
     private final Map<Long, CompletableFuture<JsonNode>> calls = new ConcurrentHashMap<>();
     private final AtomicLong ids = new AtomicLong();
+    private final CountDownLatch logEnded = new CountDownLatch(1);
     private final List<Thread> pipes;
     private volatile long lastResponseNanos = System.nanoTime();
     private volatile String lastWords;
@@ -180,6 +182,8 @@ public final class EngineProcess implements AutoCloseable {
             }
         } catch (IOException e) {
             LOG.log(Level.DEBUG, "The SQL engine's log is closed", e);
+        } finally {
+            logEnded.countDown();
         }
     }
 
@@ -219,6 +223,7 @@ public final class EngineProcess implements AutoCloseable {
                 process.toHandle().destroyForcibly();
                 process.waitFor(EXIT_SECONDS, TimeUnit.SECONDS);
             }
+            logEnded.await(EXIT_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             process.toHandle().destroyForcibly();
             Thread.currentThread().interrupt();

@@ -161,7 +161,9 @@ final class QueryJob {
         status = status.withFigures(figures);
         State state = State.valueOf(job.path("state").asText());
         SqlException failure = job.hasNonNull("failure") ? SqlException.ofEngine(job.get("failure")) : null;
-        if (state == State.FAILED) {
+        if (state == State.FAILED && failure != null && failure.code() == Code.UNAVAILABLE) {
+            lost(failure.getMessage());
+        } else if (state == State.FAILED) {
             fail(failure != null ? failure : new SqlException(Code.QUERY_FAILED, "The query's job has ended. Resume the query to restart it."));
         } else if (state == State.RESTARTING && failure != null) {
             change(state, failure.getMessage(), job.path("restarts").asInt() < ATTEMPTS_BEFORE_ALERT ? null : "The query restarts repeatedly.");

@@ -4,6 +4,9 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,6 +35,14 @@ final class Input {
             throw invalid("The body is not valid JSON: " + (e instanceof JsonProcessingException json ? json.getOriginalMessage() : e.getMessage()));
         }
         return object(body, "The body", members);
+    }
+
+    static String text(Request request) {
+        try {
+            return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(request.body())).toString().replaceFirst("^\uFEFF", "");
+        } catch (CharacterCodingException e) {
+            throw invalid("The body is not valid UTF-8.");
+        }
     }
 
     private static ObjectNode object(JsonNode node, String what, String... members) {

@@ -8,10 +8,11 @@ import org.milena.service.Caller;
  * An authenticated HTTP request.
  *
  * @param path      the decoded path below {@code /api/v1}, with a leading slash
+ * @param sqlBody   whether the body is {@code application/sql}
  * @param streaming whether the client accepts {@code application/x-ndjson}
  */
 public record Request(Caller caller, String method, String path, Map<String, List<String>> parameters, byte[] body,
-                      boolean streaming) {
+                      boolean sqlBody, boolean streaming) {
 
     public static final int MAX_BODY_BYTES = 256 << 10;
 }

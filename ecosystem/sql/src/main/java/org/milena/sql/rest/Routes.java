@@ -138,7 +138,8 @@ public final class Routes {
     }
 
     private Response statement(Request request) {
-        ObjectNode body = Input.body(request, "sql", "live", "from", "limit", "name", "onError", "deadLetterTopic", "dryRun");
+        ObjectNode body = request.sqlBody() ? Json.object().put("sql", Input.text(request))
+                : Input.body(request, "sql", "live", "from", "limit", "name", "onError", "deadLetterTopic", "dryRun");
         Statement statement = Input.statement(body, status.settings().maxResultRows());
         if (Input.flag(body, "dryRun")) {
             return ok(statements.check(request.caller(), statement));

@@ -59,6 +59,7 @@ final class SqlServlet extends HttpServlet {
         }
         return new Request(LoginFilter.caller(request), request.getMethod(),
                 Objects.requireNonNullElse(request.getPathInfo(), "/"), parameters(request.getQueryString()), body,
+                Objects.requireNonNullElse(request.getContentType(), "").startsWith("application/sql"),
                 Objects.requireNonNullElse(request.getHeader("Accept"), "").contains(Response.NDJSON));
     }
 

@@ -1,6 +1,7 @@
 package org.milena.service;
 
 import java.io.IOException;
+import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -8,8 +9,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.apache.kafka.common.config.ConfigException;
 
 /**
@@ -21,11 +27,16 @@ public final class ServiceSettings {
 
     private static final String FILE = "milena.properties";
     private static final String DATA_DIR = "milena.data.dir";
+    /** The keys of both services, of which only some are read in each mode. */
+    private static final Set<String> SHARED_KEYS = Set.of("advertised.url", "url", "listener", "milena.url", "milena.token", "bootstrap.servers",
+            "registry.url", "registry.user", "registry.password", "admin.user", "admin.password");
 
     private final ServiceKind kind;
     private final SettingSource server;
     private final Map<String, String> file;
     private final Path dataDirectory;
+    private final Set<String> readKeys = ConcurrentHashMap.newKeySet();
+    private final Set<String> readPrefixes = new CopyOnWriteArraySet<>(Set.of("client."));
 
     private ServiceSettings(ServiceKind kind, SettingSource server, Map<String, String> file, Path dataDirectory) {
         this.kind = kind;
@@ -81,6 +92,7 @@ public final class ServiceSettings {
     }
 
     public Optional<String> find(String key) {
+        readKeys.add(key);
         return findFull(fullKey(key));
     }
 
@@ -133,16 +145,31 @@ public final class ServiceSettings {
      * variable, each underscore stands for a dot.
      */
     public Map<String, String> withPrefix(String prefix) {
-        String start = fullKey(prefix);
+        readPrefixes.add(prefix);
         Map<String, String> found = new TreeMap<>();
-        for (Iterable<String> names : List.of(server.names(), file.keySet())) {
-            for (String name : names) {
-                String key = name.startsWith("MILENA_") ? name.toLowerCase(Locale.ROOT).replace('_', '.') : name;
-                if (key.startsWith(start) && key.length() > start.length()) {
-                    findFull(key).ifPresent(value -> found.put(key.substring(start.length()), value));
-                }
-            }
-        }
+        keys().filter(key -> key.startsWith(prefix) && key.length() > prefix.length())
+                .forEach(key -> find(key).ifPresent(value -> found.put(key.substring(prefix.length()), value)));
         return found;
+    }
+
+    /** Logs a warning that names the settings that are set but have not been read, such as misspelled ones. Call it after reading all settings. */
+    public void warnAboutUnknown() {
+        List<String> unknown = unknown();
+        if (!unknown.isEmpty()) {
+            System.getLogger(ServiceSettings.class.getName()).log(Level.WARNING,
+                    "Ignoring {0}: milena-{1} has no such setting. Check the spelling against the manual.", String.join(", ", unknown), kind.id());
+        }
+    }
+
+    List<String> unknown() {
+        return keys().filter(key -> !SHARED_KEYS.contains(key) && !readKeys.contains(key) && readPrefixes.stream().noneMatch(key::startsWith))
+                .map(this::fullKey).distinct().sorted().toList();
+    }
+
+    /** The keys that are set, without the service's prefix. */
+    private Stream<String> keys() {
+        return Stream.concat(StreamSupport.stream(server.names().spliterator(), false), file.keySet().stream())
+                .map(name -> name.startsWith("MILENA_") ? name.toLowerCase(Locale.ROOT).replace('_', '.') : name)
+                .filter(name -> name.startsWith(kind.settingPrefix())).map(name -> name.substring(kind.settingPrefix().length()));
     }
 }

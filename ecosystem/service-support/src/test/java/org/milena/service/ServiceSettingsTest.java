@@ -56,6 +56,14 @@ class ServiceSettingsTest {
     }
 
     @Test
+    void settingsThatNothingReadsAreNamed() {
+        ServiceSettings settings = settings(Map.of("max.queries", "1", "max.querys", "1", "flink.config.a", "1", "url", "u", "client.a", "1"));
+        settings.find("max.queries");
+        settings.withPrefix("flink.config.");
+        assertThat(settings.unknown()).containsExactly("milena.sql.max.querys");
+    }
+
+    @Test
     void contradictingSettingsAreRefusedWithoutShowingSecrets() {
         assertThatThrownBy(() -> ServiceOperations.of(settings(Map.of("bootstrap.servers", "127.0.0.1:1", "milena.url", "http://127.0.0.1:1"))))
                 .hasMessageContaining("Only one of");

@@ -5,15 +5,35 @@ window.MilenaSqlInput = function (area, mirror, list, catalog, text) {
   const MAX_TABLES_IN_STATEMENT = 8;
   const KEYWORDS = ('SELECT FROM WHERE GROUP HAVING ORDER LIMIT DISTINCT JOIN LEFT RIGHT FULL OUTER INNER CROSS UNION CREATE TABLE INSERT INTO WITH CASE WHEN ' +
     'THEN ELSE BETWEEN LIKE NULL CAST INTERVAL SECOND MINUTE HOUR TUMBLE SESSION DESCRIPTOR PARTITION OVER ROW_NUMBER SYSTEM_TIME COUNT COALESCE ' +
-    'PRIMARY ENFORCED UNNEST DESCRIBE EXPLAIN SHOW TABLES window_start window_end window_time').split(' ');
-  // The reserved words that are likely as names. The dialect accepts them only in backticks.
-  const RESERVED = new Set(('all and any array as at avg begin between by call case cast check close column comment condition count create current ' +
-    'cursor cycle date day days default delete desc distinct element else empty end event exists external false filter first floor for from full function global ' +
-    'group groups hour hours identity in index inner insert interval into is join key language large last left level like limit local map match max member ' +
-    'merge method min minute minutes model models module modules month months new no not null of offset old on one open or order out over parameter partition ' +
-    'pattern per percent period position power precision range rank raw ref release result return returns right row rows scope search second seconds ' +
-    'select session set show start static string sum system table tables then time timestamp to trigger true union unique unknown update ' +
-    'use user value values view views watermark week weeks when where window with year years').split(' '));
+    'PRIMARY ENFORCED UNNEST window_start window_end window_time').split(' ');
+  // The words that Flink 2.2 accepts as names only in backticks.
+  const RESERVED = new Set(`
+    abs all allocate allow alter and any are array array_concat_agg array_max_cardinality as asensitive asymmetric at atomic authorization avg begin
+    begin_frame begin_partition between bigint binary bit blob boolean both buckets by bytes call called cardinality cascaded case cast catalogs
+    ceil ceiling char char_length character character_length check classifier clob close coalesce collate collect column comment commit condition
+    connect constraint contains contains_substr continuous convert corr corresponding count covar_pop covar_samp create cross cube cume_dist current
+    current_catalog current_date current_default_transform_group current_path current_role current_row current_schema current_time current_timestamp
+    current_transform_group_for_type current_user cursor cycle databases date date_trunc datetime datetime_trunc day deallocate dec decimal declare
+    default define delete dense_rank deref describe deterministic disallow disconnect distinct distributed distribution dot double drop dynamic each
+    element else empty end end_frame end_partition equals escape every except exec execute exists exp explain extend extended external extract false
+    fetch filter first_value float floor for foreign frame_row free freshness friday from full function functions fusion get global grant group
+    group_concat grouping groups hash having hold hour identity ilike import in include indicator initial inner inout insensitive insert int integer
+    intersect intersection interval into is join json_array json_arrayagg json_exists json_object json_objectagg json_query json_scope json_value
+    lag language large last_value lateral lead leading left like like_regex limit ln local localtime localtimestamp lower match match_number
+    match_recognize matches materialized max measures member merge method min minus minute mod models modifies modify module modules monday month
+    multiset national natural nchar nclob new next no none normalize not nth_value ntile null nullif numeric occurrences_regex octet_length of
+    offset old omit on one only open or order ordinal out outer over overlaps overlay parameter partition pattern per percent percent_rank
+    percentile_cont percentile_disc period permute pivot portion position position_regex power precedes precision prepare prev primary procedure
+    procedures qualify quarters range rank raw reads real recursive ref references referencing refresh refresh_mode regr_avgx regr_avgy regr_count
+    regr_intercept regr_r2 regr_slope regr_sxx regr_sxy regr_syy release rename reset result resume return returns revoke right rlike rollback
+    rollup row row_number rows running safe_cast safe_offset safe_ordinal saturday savepoint scala scope scroll search second seek select sensitive
+    separator session_user set show similar skip smallint some specific specifictype sql sqlexception sqlstate sqlwarning sqrt start statement
+    static stddev_pop stddev_samp stream string string_agg structured submultiset subset substring substring_regex succeeds sum sunday suspend
+    symmetric system system_time system_user table tables tablesample then thursday time time_diff time_trunc timestamp timestamp_diff timestamp_ltz
+    timestamp_trunc timezone_hour timezone_minute tinyint to trailing translate translate_regex translation treat trigger trim trim_array true
+    truncate try_cast tuesday uescape union unique unknown unnest unpivot update upper upsert use user using value value_of values var_pop var_samp
+    varbinary varchar variant varying versioning views watermark watermarks wednesday weeks when whenever where width_bucket window with within
+    without year`.trim().split(/\s+/));
   const NAME = '`(?:[^`]|``)*`|[\\p{L}_$][\\p{L}\\p{N}_$]*';
   const SOURCE = new RegExp('\\b(?:from|join|table|into)\\s+(' + NAME + ')(?=(?:\\s+as)?\\s+(' + NAME + ')|)', 'giu');
   const TOKEN = /'(?:[^']|'')*(?:'|$)|--.*|\/\*[^]*?(?:\*\/|$)|`(?:[^`\n]|``)*`?|[\p{L}\p{N}_$]+/gu;
@@ -62,7 +82,7 @@ window.MilenaSqlInput = function (area, mirror, list, catalog, text) {
       const name = unquote(qualifier[1]);
       return columnsOf(sources().filter(source => source.alias === name || source.table === name).map(source => source.table), forced);
     }
-    if (/\b(?:from|join|table|into|describe)\s+$/i.test(word.lead.slice(-300))) {
+    if (/\b(?:from|join|table|into)\s+$/i.test(word.lead.slice(-300))) {
       return /\bcreate\s+table\s+$/i.test(word.lead.slice(-300)) ? [] : tables;
     }
     return word.token || forced ? [...columnsOf(sources().map(source => source.table), forced), ...keywords] : [];

@@ -87,7 +87,7 @@ public final class SqlPages {
                     .containsExactlyInAnyOrder("\ufeff\"customer\",\"total\"", "\"Ada\",\"37\"", "\"'" + HOSTILE + "\",\"9007199254740993\"");
             console.looksRight(page);
             Assertions.assertThat(page.request().post(console.url() + "/sql-editor/statement",
-                    RequestOptions.create().setForm(FormData.create().set("sql", "SHOW TABLES"))).status()).as("without the token").isEqualTo(403);
+                    RequestOptions.create().setForm(FormData.create().set("sql", "SELECT 1"))).status()).as("without the token").isEqualTo(403);
 
             correctsAColumn(console, page, topic);
             Assertions.assertThat(scriptErrors).isEmpty();

@@ -1,0 +1,24 @@
+package org.milena.connect.security;
+
+import java.util.Map;
+import java.util.Optional;
+import org.milena.service.Caller;
+
+/** The user whose rights a connector has. Its grant is stored in the connector's config, where the REST API neither shows nor accepts it. */
+public final class Creator {
+
+    static final String KEY = "milena.creator";
+
+    private Creator() {
+    }
+
+    /** Empty if there is no such connector, or if its config was written to the config topic by something else than this deployment. */
+    static Optional<String> grant(Map<String, String> storedConfig) {
+        return Optional.ofNullable(storedConfig.get(KEY));
+    }
+
+    /** The user's name. */
+    public static Optional<String> of(Map<String, String> storedConfig) {
+        return grant(storedConfig).map(Caller::nameOf);
+    }
+}

@@ -18,9 +18,10 @@ public final class ConnectSecurity implements WorkerExtension {
 
     private final ServiceOperations operations;
     private final AllowedSources sources;
-    /** Both belong to the worker that is starting. */
+    /** These belong to the worker that is starting. */
     private Map<String, String> workerConfig;
     private ConfigPolicy policy;
+    private CreatorTransformer creators;
 
     public ConnectSecurity(ServiceSettings settings, ServiceOperations operations) {
         this.operations = operations;
@@ -36,12 +37,13 @@ public final class ConnectSecurity implements WorkerExtension {
     @Override
     public WorkerConfigTransformer configTransformer(Worker worker, WorkerConfigTransformer transformer) {
         policy = new ConfigPolicy(sources, transformer);
-        return new CreatorTransformer(worker, transformer, policy, new CreatorLogins(operations), workerConfig);
+        creators = new CreatorTransformer(worker, transformer, policy, new CreatorLogins(operations), workerConfig);
+        return creators;
     }
 
     @Override
     public Herder herder(Herder herder) {
-        return GuardedHerder.of(herder, policy, operations);
+        return GuardedHerder.of(herder, policy, creators, operations);
     }
 
     @Override

@@ -37,12 +37,15 @@ final class CreatorLogins {
 
     /** @throws ConnectException with the cause and the remedy, which becomes the trace of the failed connector or task */
     ClientAccess of(String grant, String connector) {
+        Cached known = cache.get(new Key(grant, connector));
+        return known != null && System.nanoTime() - known.atNanos() < FRESH.toNanos() ? known.access() : refresh(grant, connector);
+    }
+
+    /** Like {@link #of}, but always calls the broker. */
+    ClientAccess refresh(String grant, String connector) {
         Key key = new Key(grant, connector);
         Cached known = cache.get(key);
         long start = System.nanoTime();
-        if (known != null && start - known.atNanos() < FRESH.toNanos()) {
-            return known.access();
-        }
         while (true) {
             try {
                 return remember(key, operations.client(grant, connector));

@@ -2,11 +2,13 @@ package org.milena.connect.security;
 
 import java.util.HashMap;
 import java.util.Map;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.runtime.ConnectorConfig;
 import org.apache.kafka.connect.runtime.TaskConfig;
 import org.apache.kafka.connect.runtime.Worker;
 import org.apache.kafka.connect.runtime.WorkerConfigTransformer;
+import org.apache.kafka.connect.runtime.rest.errors.BadRequestException;
 
 /**
  * Turns a stored connector or task config into the one that runs: it resolves the placeholders, applies the {@link ConfigPolicy} to the result, and
@@ -25,6 +27,20 @@ final class CreatorTransformer extends WorkerConfigTransformer {
         this.policy = policy;
         this.logins = logins;
         this.workerConfig = Map.copyOf(workerConfig);
+    }
+
+    /**
+     * Kafka leaves a connector in the state RESTARTING, with the cause only in the log, if its config fails here during a restart.
+     *
+     * @throws BadRequestException with the reason why the connector would not start
+     */
+    void requireStartable(String connector, Map<String, String> stored) {
+        try {
+            Creator.grant(stored).ifPresent(grant -> logins.refresh(grant, connector));
+            transform(connector, stored);
+        } catch (KafkaException e) {
+            throw new BadRequestException("The connector cannot start. " + e.getMessage());
+        }
     }
 
     /** @param connector null when the herder compares an earlier config with the current one */

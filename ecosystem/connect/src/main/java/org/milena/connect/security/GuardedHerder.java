@@ -44,23 +44,25 @@ final class GuardedHerder implements InvocationHandler {
             "restartConnectorAndTasks", "stopConnector", "pauseConnector", "resumeConnector", "alterConnectorOffsets", "resetConnectorOffsets");
     private static final Set<String> READS = Set.of("connectorInfo", "connectorConfig", "taskConfigs", "connectorStatus", "taskStatus",
             "connectorOffsets");
-    private static final Secrets BY_NAME_ONLY = new Secrets(Set.of());
+    private static final Secrets OF_UNKNOWN_PLUGIN = Secrets.ofUnknownPlugin();
 
     private final Herder herder;
     private final ConfigPolicy policy;
+    private final CreatorTransformer creators;
     private final ConfigChanges changes;
     /** By the names of the connector classes that exist. */
     private final Map<String, Secrets> secrets = new ConcurrentHashMap<>();
 
-    private GuardedHerder(Herder herder, ConfigPolicy policy, ServiceOperations operations) {
+    private GuardedHerder(Herder herder, ConfigPolicy policy, CreatorTransformer creators, ServiceOperations operations) {
         this.herder = herder;
         this.policy = policy;
+        this.creators = creators;
         this.changes = new ConfigChanges(policy, operations);
     }
 
-    static Herder of(Herder herder, ConfigPolicy policy, ServiceOperations operations) {
+    static Herder of(Herder herder, ConfigPolicy policy, CreatorTransformer creators, ServiceOperations operations) {
         return (Herder) Proxy.newProxyInstance(GuardedHerder.class.getClassLoader(), new Class<?>[] {Herder.class},
-                new GuardedHerder(herder, policy, operations));
+                new GuardedHerder(herder, policy, creators, operations));
     }
 
     @Override
@@ -77,6 +79,9 @@ final class GuardedHerder implements InvocationHandler {
         Map<String, String> stored = stored(connector);
         if (CHANGES.contains(name)) {
             ConfigChanges.requireMayChange(manager().caller(), connector, stored);
+        }
+        if (name.startsWith("restart") && !stored.isEmpty()) {
+            creators.requireStartable(connector, stored);
         }
         Redaction redaction = redaction(stored);
         return redacted(method, arguments.clone(), redaction, result -> redact(result, redaction));
@@ -185,15 +190,15 @@ final class GuardedHerder implements InvocationHandler {
     private Secrets secretsOf(Map<String, String> config) {
         String type = config.get(ConnectorConfig.CONNECTOR_CLASS_CONFIG);
         try {
-            return type == null ? BY_NAME_ONLY : secrets.computeIfAbsent(type, this::declaredBy);
+            return type == null ? OF_UNKNOWN_PLUGIN : secrets.computeIfAbsent(type, this::declaredBy);
         } catch (RuntimeException | LinkageError missingOrBroken) {
-            return BY_NAME_ONLY;
+            return OF_UNKNOWN_PLUGIN;
         }
     }
 
     private Secrets declaredBy(String type) {
         return new Secrets(herder.connectorPluginConfig(type).stream().filter(key -> key.type().equals(ConfigDef.Type.PASSWORD.name()))
-                .map(ConfigKeyInfo::name).collect(Collectors.toUnmodifiableSet()));
+                .map(ConfigKeyInfo::name).collect(Collectors.toUnmodifiableSet())::contains);
     }
 
     @SuppressWarnings("unchecked")

@@ -6,17 +6,19 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.kafka.connect.runtime.SinkConnectorConfig;
 
 /**
  * Masks the secrets of one kind of connector. A secret is the value of a config that the plugin declares as a password or whose name says so, or a
  * password within another value, such as a JDBC URL. A placeholder for a config provider is none.
  *
- * @param passwordKeys the configs that the plugin declares with the type PASSWORD
+ * @param isPassword whether the plugin declares a config with the type PASSWORD
  */
-record Secrets(Set<String> passwordKeys) {
+record Secrets(Predicate<String> isPassword) {
 
     static final String MASK = "********";
 
@@ -32,8 +34,14 @@ record Secrets(Set<String> passwordKeys) {
             + "|(?:password|passwd|pwd|secret|token|api[_-]?key)=(?:\"([^\"]++)\"|'([^']++)'|(\\{[^}]{1,512}+})|([^&;\\s\"']++))"
             + "|authorization: ?(?:basic|bearer) ([\\w.~+/=-]++)");
 
+    /** For a plugin that this worker lacks or cannot load: any of its own configs may be a password. */
+    static Secrets ofUnknownPlugin() {
+        Set<String> ofConnect = SinkConnectorConfig.configDef().names();
+        return new Secrets(key -> !ofConnect.contains(key));
+    }
+
     boolean isSecret(String key) {
-        return passwordKeys.contains(key) || SECRET_KEY.matcher(key).find();
+        return isPassword.test(key) || SECRET_KEY.matcher(key).find();
     }
 
     /** Without the configs that Milena has added. */

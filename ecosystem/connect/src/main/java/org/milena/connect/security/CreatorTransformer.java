@@ -21,7 +21,8 @@ final class CreatorTransformer extends WorkerConfigTransformer {
     private final CreatorLogins logins;
     private final Map<String, String> workerConfig;
 
-    CreatorTransformer(Worker worker, WorkerConfigTransformer providers, ConfigPolicy policy, CreatorLogins logins, Map<String, String> workerConfig) {
+    CreatorTransformer(Worker worker, WorkerConfigTransformer providers, ConfigPolicy policy, CreatorLogins logins,
+                       Map<String, String> workerConfig) {
         super(worker, Map.of());
         this.providers = providers;
         this.policy = policy;

@@ -1,0 +1,200 @@
+package org.milena.connect.security;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.milena.broker.api.access.AuditTrail;
+import org.milena.broker.api.access.Role;
+import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.connect.testing.TestWorker;
+import org.milena.connect.testing.TestWorker.Reply;
+import org.milena.testing.Wait;
+
+/** Two workers behind the users of a broker, through the REST API. Each test has connectors and users of its own. */
+class ConnectSecurityTest {
+
+    @TempDir
+    static Path dir;
+
+    private static EmbeddedBroker broker;
+    private static SecuredWorker cluster;
+    private static TestWorker leader;
+    private static TestWorker follower;
+    private static String admin;
+    private static Path secrets;
+
+    @BeforeAll
+    static void start() throws Exception {
+        secrets = Files.createDirectory(dir.resolve("secrets"));
+        broker = EmbeddedBroker.start(dir.resolve("broker"));
+        cluster = new SecuredWorker(broker, dir, Map.of("allowed.directories", secrets.toString(), "worker.offset.flush.interval.ms", "100",
+                "worker.heartbeat.interval.ms", "200"));
+        admin = cluster.login("root", Role.ADMINISTRATOR);
+        leader = cluster.start();
+        follower = cluster.start();
+    }
+
+    @AfterAll
+    static void stop() {
+        follower.close();
+        leader.close();
+        broker.close();
+    }
+
+    private static Map<String, String> source(String topic, String... more) throws Exception {
+        Path file = Files.writeString(dir.resolve(topic + ".in"), "first line\n");
+        return with(Map.of("connector.class", "FileStreamSource", "file", file.toString(), "topic", topic), more);
+    }
+
+    private static Map<String, String> sink(String topic, String... more) {
+        return with(Map.of("connector.class", "FileStreamSink", "file", dir.resolve(topic + ".out").toString(), "topics", topic), more);
+    }
+
+    private static Map<String, String> with(Map<String, String> config, String... more) {
+        Map<String, String> all = new HashMap<>(config);
+        for (int i = 0; i < more.length; i += 2) {
+            all.put(more[i], more[i + 1]);
+        }
+        return all;
+    }
+
+    /** Repeats a request that a rebalance refuses. */
+    private static Reply send(TestWorker worker, String method, String path, Object body) {
+        return Wait.forValue(method + " " + path, () -> worker.send(method, path, body), reply -> reply.status() != 409 && reply.status() != 500);
+    }
+
+    private static Map<String, String> stored(String connector) {
+        return leader.supervisor().require().storedConfig(connector);
+    }
+
+    @Test
+    void aConnectorHasItsCreatorsRightsEvenAfterAnAdministratorsChange() throws Exception {
+        follower.as(cluster.manager("shop", "shop."));
+        follower.put("shop-in", source("shop.orders"));
+        follower.put("shop-out", sink("shop.orders"));
+        Path out = dir.resolve("shop.orders.out");
+        Wait.until("the record has passed", () -> Files.exists(out) && Files.readString(out).equals("first line\n"));
+        assertThat(send(follower, "GET", "/connectors/shop-in/offsets", null).text()).contains("\"position\":11");
+
+        follower.put("payroll-in", source("payroll", "milena.creator", broker.broker().access().serviceLogins().grantOf("root").orElseThrow() + ""));
+        follower.as(admin).put("payroll-in", source("payroll", "batch.size", "5"));
+        assertThat(follower.awaitTasks("payroll-in", "FAILED").toString()).contains("TopicAuthorizationException");
+        assertThat(Creator.of(stored("payroll-in"))).hasValue("shop");
+    }
+
+    @Test
+    void aConnectorFailsWithoutItsCreatorUntilAnAdministratorTakesItOver() {
+        leader.as(cluster.manager("leaver")).put("orphan", sink("orphans"));
+        leader.as(admin).awaitTasks("orphan", "RUNNING");
+        cluster.users().delete(SecuredWorker.ANNA, "leaver");
+        leader.awaitTasks("orphan", "FAILED");
+        assertThat(leader.send("POST", "/connectors/orphan/tasks/0/restart", null).text()).contains("400", "leaver, has been deleted");
+
+        leader.put("orphan", sink("orphans"));
+        assertThat(Creator.of(stored("orphan"))).hasValue("root");
+        leader.awaitTasks("orphan", "RUNNING");
+    }
+
+    @Test
+    void changesNeedTheRightAndTheConnectorAndAreAuditedOnce() {
+        String operator = cluster.login("olga", Role.OPERATOR);
+        Map<String, String> config = sink("audited", "database.password", "first-secret");
+        assertThat(follower.as(operator).send("PUT", "/connectors/audited/config", config).text()).contains("403", "service:connect");
+        follower.as(admin).put("audited", config);
+        follower.put("audited", with(config, "database.password", "second-secret", "tasks.max", "1"));
+        follower.awaitTasks("audited", "RUNNING");
+
+        for (String login : List.of(operator, cluster.manager("mia"))) {
+            follower.as(login);
+            assertThat(follower.get("/connectors/audited/status").status()).isEqualTo(200);
+            for (String request : List.of("PUT /pause", "PUT /stop", "POST /restart", "POST /restart?includeTasks=true", "POST /tasks/0/restart",
+                    "DELETE /offsets", "PUT /topics/reset", "PUT /fence", "DELETE ", "DELETE ;x=y/")) {
+                assertThat(follower.send(request.split(" ", 2)[0], "/connectors/audited" + request.split(" ", 2)[1], null).status()).as(request)
+                        .isEqualTo(403);
+            }
+            assertThat(follower.send("PATCH", "/connectors/audited/config", Map.of("topics", "other")).status()).isEqualTo(403);
+            assertThat(follower.send("POST", "/milena/worker/restart", null).status()).isEqualTo(403);
+        }
+        assertThat(follower.as(operator).send("PUT", "/connector-plugins/FileStreamSink/config/validate", config).status()).isEqualTo(403);
+        assertThat(follower.as(cluster.login("app", Role.NONE)).get("/connectors").status()).isEqualTo(403);
+        assertThat(follower.as(null).get("/connectors").status()).isEqualTo(401);
+        assertThat(follower.get("/health").status()).isNotIn(401, 403);
+
+        List<AuditTrail.Entry> audit = cluster.audit("audited");
+        assertThat(audit.toString()).doesNotContain("-secret");
+        assertThat(audit).filteredOn(entry -> entry.operation().equals("CreateConnector") && entry.result().equals("done")).singleElement()
+                .satisfies(entry -> assertThat(entry.after()).contains("(creator)=root", "database.password=********", "topics=audited"));
+        assertThat(audit).anyMatch(entry -> "database.password=********, tasks.max=1".equals(entry.after()));
+        assertThat(audit).filteredOn(entry -> entry.operation().equals("PauseConnector")).extracting(entry -> entry.user() + " " + entry.result())
+                .containsExactly("mia DENIED", "olga DENIED");
+    }
+
+    @Test
+    void secretsAreMaskedEverywhereAndSurviveARoundTrip() {
+        String url = "jdbc:postgresql://db/shop?user=shop&password=url-secret";
+        Map<String, String> config = sink("masked", "database.password", "key-secret", "connection.url", url, "file",
+                dir.resolve("missing/key-secret/out").toString());
+        follower.as(admin).put("masked", config);
+        assertThat(follower.awaitTasks("masked", "FAILED").toString()).contains("missing/********/out").doesNotContain("key-secret");
+        assertThat(follower.get("/connectors/masked/tasks/0/status").text()).doesNotContain("key-secret");
+
+        follower.put("masked", with(config, "file", dir.resolve("masked.out").toString()));
+        follower.awaitTasks("masked", "RUNNING");
+        for (String path : List.of("/masked", "/masked/config", "/masked/tasks", "?expand=info")) {
+            assertThat(send(follower, "GET", "/connectors" + path, null).text()).as(path).contains("user=shop&password=********")
+                    .doesNotContain("-secret", "milena.creator", "milena.added", "ScramLoginModule", ".override.");
+        }
+
+        JsonNode shown = send(follower, "GET", "/connectors/masked/config", null).json();
+        assertThat(send(follower, "PUT", "/connectors/masked/config", shown).json().path("config")).isEqualTo(shown);
+        assertThat(send(follower, "PATCH", "/connectors/masked/config", Map.of("database.password", "********")).status()).isEqualTo(200);
+        assertThat(stored("masked")).containsEntry("database.password", "key-secret").containsEntry("connection.url", url);
+        assertThat(send(follower, "PUT", "/connector-plugins/FileStreamSink/config/validate", shown).json().path("error_count").asInt(-1)).isZero();
+
+        Reply edited = send(follower, "PATCH", "/connectors/masked/config", Map.of("connection.url", "jdbc:postgresql://other/?password=********"));
+        assertThat(edited.text()).contains("400", "connection.url", "Enter the secret itself");
+        assertThat(leader.as(admin).send("POST", "/connectors", Map.of("name", "untyped", "config", Map.of("password", "key-secret"))).text())
+                .contains("400", "no connector type").doesNotContain("key-secret");
+    }
+
+    @Test
+    void providersReadOnlyTheListedDirectoriesAndTheirValuesStayHidden() throws Exception {
+        Path listed = Files.writeString(secrets.resolve("db.properties"), "topic=provided\nsize=size-secret\n"
+                + "jaas=com.sun.security.auth.module.Krb5LoginModule required;\n");
+        Path unlisted = Files.writeString(dir.resolve("other.properties"), "topic=provided\n");
+        leader.as(admin).put("provided", with(source("provided"), "topic", "${file:" + listed + ":topic}"));
+        Wait.until("the topic is written", () -> broker.broker().metadata().image().topic("provided") != null);
+        assertThat(send(leader, "GET", "/connectors/provided/tasks", null).text()).contains("${file:");
+
+        for (Object path : List.of(unlisted, secrets.resolve("../other.properties"))) {
+            assertThat(leader.send("PATCH", "/connectors/provided/config", Map.of("topic", "${file:" + path + ":topic}")).text())
+                    .contains("400", "milena.connect.allowed.directories");
+        }
+        Map<String, String> invalid = source("provided", "name", "new", "batch.size", "${file:" + listed + ":size}",
+                "producer.override.sasl.jaas.config", "${file:" + listed + ":jaas}");
+        Reply validation = leader.send("PUT", "/connector-plugins/FileStreamSource/config/validate", invalid);
+        assertThat(validation.text()).doesNotContain("size-secret");
+        assertThat(validation.json().findValues("errors").toString()).contains("batch.size", "exactly one of Kafka's PlainLoginModule");
+        invalid.remove("producer.override.sasl.jaas.config");
+        assertThat(send(leader, "PUT", "/connectors/new/config", invalid).text()).contains("400", "batch.size").doesNotContain("size-secret");
+    }
+
+    @Test
+    void aValueThatAProviderChangesLaterIsCheckedAtTheNextStart() throws Exception {
+        Path file = Files.writeString(secrets.resolve("mechanism"), "PLAIN");
+        leader.as(admin).put("changed", sink("changed", "source.cluster.sasl.mechanism", "${directory:" + secrets + ":mechanism}"));
+        leader.awaitTasks("changed", "RUNNING");
+        Files.writeString(file, "GSSAPI");
+        assertThat(leader.send("POST", "/connectors/changed/restart?includeTasks=true", null).text()).contains("400", "The mechanism must be");
+        assertThat(send(leader, "DELETE", "/connectors/changed", null).status()).isEqualTo(204);
+    }
+}

@@ -3,6 +3,7 @@ package org.milena.connect.web;
 import java.util.List;
 import org.milena.connect.migration.MigrationExtension;
 import org.milena.connect.runtime.WorkerExtension;
+import org.milena.connect.security.ConnectSecurity;
 import org.milena.service.ServiceOperations;
 import org.milena.service.ServiceSettings;
 
@@ -13,6 +14,6 @@ public final class Extensions {
 
     /** In the order in which they are applied. */
     public static List<WorkerExtension> of(ServiceSettings settings, ServiceOperations operations) {
-        return List.of(new MigrationExtension(operations));
+        return List.of(new ConnectSecurity(settings, operations), new MigrationExtension(operations));
     }
 }

@@ -6,6 +6,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.utils.Time;
@@ -121,9 +122,9 @@ public final class RunningWorker {
         return herder.isReady();
     }
 
-    /** Stops connectors and tasks and leaves the group. Without a broker that would never end, so it is cut short after {@code grace}. */
-    void stop(Duration grace) {
-        WorkerThreads.stop(plugins, grace, herder::stop, () -> topicAdmin.close(Duration.ZERO));
+    /** Stops connectors and tasks and leaves the group. Without a broker that would never end, so it is cut short then, or after {@code grace}. */
+    void stop(Duration grace, BooleanSupplier brokerIsGone) {
+        WorkerThreads.stop(plugins, grace, brokerIsGone, herder::stop, () -> topicAdmin.close(Duration.ZERO), herder::stopEachService);
     }
 
     static void quietly(String what, Runnable stop) {

@@ -70,9 +70,15 @@ final class SupervisedHerder extends DistributedHerder {
         try {
             super.stopServices();
         } catch (RuntimeException e) {
-            RunningWorker.quietly("status store", statusBackingStore::stop);
-            RunningWorker.quietly("config store", configBackingStore::stop);
-            RunningWorker.quietly("worker", worker::stop);
+            stopEachService();
+        }
+    }
+
+    /** May be repeated. A store whose reader has not ended yet throws if the thread is interrupted, and leaves its clients open. */
+    void stopEachService() {
+        for (Runnable stop : List.<Runnable>of(statusBackingStore::stop, configBackingStore::stop, worker::stop)) {
+            Thread.interrupted();
+            RunningWorker.quietly("herder's service", stop);
         }
     }
 }

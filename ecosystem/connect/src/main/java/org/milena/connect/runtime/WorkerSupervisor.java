@@ -1,6 +1,7 @@
 package org.milena.connect.runtime;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +38,8 @@ public final class WorkerSupervisor implements AutoCloseable {
     private static final long STARTING_POLL_MS = 50;
     private static final long PROBE_INTERVAL_MS = 3_000;
     private static final int PROBE_TIMEOUT_MS = 15_000;
-    private static final Duration STOP_GRACE = Duration.ofSeconds(5);
+    private static final int SLOW_PROBE_MS = 1_000;
+    private static final Duration STOP_GRACE = Duration.ofSeconds(25);
     private static final long CLOSE_TIMEOUT_MS = 120_000;
 
     private final Supplier<WorkerSetup> setups;
@@ -189,8 +191,8 @@ public final class WorkerSupervisor implements AutoCloseable {
                 }
             } catch (BrokerUnavailableException e) {
                 publish(WorkerState.waiting(e), null);
-                if (hasChanged(worker.setup())) {
-                    LOG.info("The broker's addresses or credentials have changed. The Connect worker restarts.");
+                if (isWanted() && hasChanged(worker.setup())) {
+                    LOG.info("The Connect worker restarts with the broker's new addresses or credentials.");
                     return;
                 }
                 pause(FIRST_RETRY_MS);
@@ -209,7 +211,11 @@ public final class WorkerSupervisor implements AutoCloseable {
 
     private boolean hasChanged(WorkerSetup setup) {
         try {
-            return !setups.get().cluster().properties().equals(setup.cluster().properties());
+            Map<String, String> before = new HashMap<>(setup.cluster().properties());
+            Map<String, String> now = new HashMap<>(setups.get().cluster().properties());
+            // One known broker is enough to find the others.
+            return Collections.disjoint(List.of(before.remove("bootstrap.servers").split(",")), List.of(now.remove("bootstrap.servers").split(",")))
+                || !before.equals(now);
         } catch (BrokerUnavailableException e) {
             return false;
         }
@@ -220,7 +226,10 @@ public final class WorkerSupervisor implements AutoCloseable {
         var id = admin.describeCluster(new DescribeClusterOptions().timeoutMs(PROBE_TIMEOUT_MS)).clusterId();
         id.whenComplete((value, error) -> wakeUp.release());
         while (!id.isDone() && isWanted()) {
-            pause(PROBE_TIMEOUT_MS);
+            pause(SLOW_PROBE_MS);
+            if (!id.isDone() && hasChanged(setup)) {
+                throw new BrokerUnavailableException("The broker's addresses or credentials have changed.");
+            }
         }
         wakeUp.drainPermits();
         try {
@@ -236,13 +245,28 @@ public final class WorkerSupervisor implements AutoCloseable {
     private void stopWorker() {
         RunningWorker worker = current;
         if (worker != null) {
-            boolean connected = state.phase() != Phase.WAITING;
+            boolean waiting = state.phase() == Phase.WAITING;
             if (state.phase() == Phase.RUNNING) {
                 publish(closed ? WorkerState.STOPPED : WorkerState.STARTING, null);
             }
             current = null;
             long tasks = worker.config().getLong("task.shutdown.graceful.timeout.ms");
-            worker.stop(connected ? STOP_GRACE.plusMillis(tasks) : Duration.ofSeconds(1));
+            worker.stop(STOP_GRACE.plusMillis(tasks), () -> waiting || isBrokerGone(worker));
+        }
+    }
+
+    /** As when the server shuts down and stops both deployments at once. A slow broker is not gone, nor is a cluster with other brokers. */
+    private boolean isBrokerGone(RunningWorker worker) {
+        try {
+            setups.get();
+            return false;
+        } catch (RuntimeException unavailable) {
+            try {
+                worker.admin().describeCluster(new DescribeClusterOptions().timeoutMs(SLOW_PROBE_MS)).clusterId().get();
+                return false;
+            } catch (ExecutionException | InterruptedException e) {
+                return true;
+            }
         }
     }
 

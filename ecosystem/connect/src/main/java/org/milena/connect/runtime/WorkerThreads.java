@@ -3,6 +3,7 @@ package org.milena.connect.runtime;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import org.milena.connect.isolation.PluginDirectory;
 import org.slf4j.Logger;
@@ -13,26 +14,29 @@ final class WorkerThreads {
     private static final Logger LOG = LoggerFactory.getLogger(WorkerThreads.class);
     private static final Duration FORCED = Duration.ofSeconds(20);
     private static final long PAUSE_MS = 50;
-    /** Connect's own threads. No others are interrupted: a thread of the broker may have inherited a context class loader from one of them. */
+    private static final long CHECK_EVERY_PAUSES = 20;
+    /**
+     * Connect's threads that may wait for a broker. No others are interrupted: a thread of the broker may have inherited a context class loader from
+     * one of them, and the readers of the internal topics would spin.
+     */
     private static final Pattern CONNECT = Pattern.compile("(SupervisedHerder|StartAndStopExecutor|ForwardRequestExecutor|SourceTaskOffsetCommitter"
-        + "|task-thread|connector-thread|KafkaBasedLog Work Thread |status-store-retry)-.*", Pattern.DOTALL);
+        + "|task-thread|connector-thread)-.*|milena-connect-sweep", Pattern.DOTALL);
 
     private WorkerThreads() {
     }
 
     /**
-     * Runs {@code orderly} and waits for the worker's threads. After {@code grace} it runs {@code abort}, and interrupts them until they end:
-     * each interrupt ends one wait, and makes a producer that is closing drop its unsent records. Their offsets are not committed.
+     * Runs {@code orderly} and waits for the worker's threads. After {@code grace}, or once waiting is {@code hopeless}, it runs {@code abort} and
+     * interrupts them until they end: each interrupt ends one wait, and makes a closing producer drop its unsent records, whose offsets are not
+     * committed. An interrupt can also cut a cleanup short, so {@code sweep} then repeats those of the worker.
      */
-    static void stop(PluginDirectory plugins, Duration grace, Runnable orderly, Runnable abort) {
-        Thread stopper = new Thread(orderly, "milena-connect-stop");
-        stopper.setDaemon(true);
-        stopper.start();
-        if (!await(stopper, plugins, grace, false)) {
-            LOG.warn("The Connect worker did not stop within {} s and is interrupted. Connectors resume from their committed offsets.",
-                grace.toSeconds());
+    static void stop(PluginDirectory plugins, Duration grace, BooleanSupplier hopeless, Runnable orderly, Runnable abort, Runnable sweep) {
+        Thread stopper = start("milena-connect-stop", orderly, plugins);
+        if (!await(stopper, plugins, grace, hopeless, false)) {
+            LOG.warn("The Connect worker cannot stop in an orderly way and is interrupted. Connectors resume from their committed offsets.");
             RunningWorker.quietly("admin client", abort);
-            if (!await(stopper, plugins, FORCED, true)) {
+            boolean ended = await(stopper, plugins, FORCED, () -> false, true);
+            if (!await(start("milena-connect-sweep", sweep, plugins), plugins, ended ? FORCED : Duration.ofSeconds(1), () -> false, true)) {
                 LOG.warn("The Connect threads {} do not end. They keep their plugins in memory until the server restarts.",
                     running(plugins).stream().map(Thread::getName).toList());
             }
@@ -40,10 +44,19 @@ final class WorkerThreads {
         RunningWorker.quietly("admin client", abort);
     }
 
-    private static boolean await(Thread stopper, PluginDirectory plugins, Duration limit, boolean interrupt) {
+    private static Thread start(String name, Runnable work, PluginDirectory plugins) {
+        Thread thread = new Thread(work, name);
+        thread.setDaemon(true);
+        thread.setContextClassLoader(plugins.plugins().delegatingLoader());
+        thread.start();
+        return thread;
+    }
+
+    private static boolean await(Thread stopper, PluginDirectory plugins, Duration limit, BooleanSupplier hopeless, boolean interrupt) {
+        long pauses = 0;
         long deadline = System.nanoTime() + limit.toNanos();
         for (List<Thread> threads = running(plugins); stopper.isAlive() || !threads.isEmpty(); threads = running(plugins)) {
-            if (System.nanoTime() - deadline > 0) {
+            if (System.nanoTime() - deadline > 0 || ++pauses % CHECK_EVERY_PAUSES == 0 && hopeless.getAsBoolean()) {
                 return false;
             }
             if (interrupt) {

@@ -45,6 +45,8 @@ public final class ConnectDeployment implements ServletContextListener {
             if (stopping != null) {
                 stopping.close();
             }
+        } finally {
+            JvmTraces.remove();
         }
     }
 }

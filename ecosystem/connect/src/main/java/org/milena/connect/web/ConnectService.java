@@ -69,12 +69,13 @@ public final class ConnectService implements AutoCloseable {
     /** Runs on the supervisor's thread. */
     private WorkerSetup setup() {
         URI own = url.get();
+        Map<String, String> overrides = withPluginPath(new HashMap<>(settings.withPrefix("worker.")));
         if (!registered) {
             operations.register(own, new ConnectStatus(supervisor));
+            settings.warnAboutUnknown();
             registered = true;
         }
-        Map<String, String> overrides = new HashMap<>(settings.withPrefix("worker."));
-        return new WorkerSetup(operations.client(), own, withPluginPath(overrides));
+        return new WorkerSetup(operations.client(), own, overrides);
     }
 
     private Map<String, String> withPluginPath(Map<String, String> overrides) {

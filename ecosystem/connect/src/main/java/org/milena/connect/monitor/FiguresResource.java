@@ -30,6 +30,7 @@ import org.eclipse.jetty.client.ContentResponse;
 import org.eclipse.jetty.client.HttpClient;
 import org.milena.connect.runtime.RunningWorker;
 import org.milena.connect.runtime.WorkerSupervisor;
+import org.milena.connect.security.Creator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -66,8 +67,9 @@ public final class FiguresResource {
         Set<String> others = new TreeSet<>();
         for (String name : worker.herder().connectors()) {
             connectors.withObjectProperty(name).withObjectProperty("tasks");
-            // Every sink has one of these keys. A source that has one too has no group, and so no lag.
             Map<String, String> config = worker.storedConfig(name);
+            Creator.of(config).ifPresent(creator -> connectors.withObjectProperty(name).put("creator", creator));
+            // Every sink has one of these keys. A source that has one too has no group, and so no lag.
             if (config.containsKey("topics") || config.containsKey("topics.regex")) {
                 String group = config.getOrDefault("consumer.override.group.id", SinkUtils.consumerGroupId(name));
                 lags.put(name, SinkLag.of(worker.admin(), group, TIMEOUT_MS));

@@ -34,8 +34,8 @@ public final class TestEngine implements AutoCloseable {
         this.engine = engine;
         this.closer = closer;
         this.directory = directory;
-        Map<String, Object> all = new HashMap<>(Map.of("workDirectory", directory.toString(), "checkpointIntervalMs", 200, "fetchTimeoutMs",
-                600_000));
+        Map<String, Object> all = new HashMap<>(Map.of("workDirectory", directory.toString(), "checkpointIntervalMs", 200,
+                "fetchTimeoutMs", 600_000));
         all.putAll(settings);
         call("configure", Map.of("settings", all));
     }

@@ -53,7 +53,7 @@ public final class InteractiveQueries implements AutoCloseable {
         }
         boolean hold = !options.live() && (select.updating() || !select.order().isEmpty());
         Results results = new Results(new RowCodec(select.rowType(), select.projection(), hold ? select.order() : List.of()), hold, limit,
-                settings.maxResultBytes(), hold || select.updating() ? -1 : select.limit());
+                settings.maxResultBytes(), options.live() && select.updating() ? -1 : select.limit());
         if (!permits.tryAcquire()) {
             throw new EngineException(ErrorCode.LIMIT, "The limit of " + settings.maxInteractive() + " interactive queries at a time is reached. "
                     + "Cancel one, or try again later.");
@@ -75,7 +75,7 @@ public final class InteractiveQueries implements AutoCloseable {
     }
 
     /** Returns the next rows, waiting for the first at most for the given time. */
-    public Object fetch(String id, int max, long waitMs) throws InterruptedException {
+    public Page fetch(String id, int max, long waitMs) throws InterruptedException {
         Query query = queries.get(id);
         if (query == null) {
             throw new EngineException(ErrorCode.NOT_FOUND, "The query has ended, was cancelled, or was not fetched for "
@@ -84,7 +84,7 @@ public final class InteractiveQueries implements AutoCloseable {
         Duration wait = Duration.ofMillis(Math.max(0, Math.min(waitMs, MAX_FETCH_WAIT.toMillis())));
         query.lastFetch = System.nanoTime() + wait.toNanos();
         try {
-            Results.Page page = query.results.fetch(Math.max(1, max), wait);
+            Page page = query.results.fetch(Math.max(1, max), wait);
             if (page.done()) {
                 cancel(id);
             }

@@ -31,6 +31,9 @@ final class JobFailures {
     private static final Pattern CODED = Pattern.compile("\\[([A-Z_]+)] (.*)");
     private static final Pattern TEMPORARY = Pattern.compile(".*(Timeout|Disconnect|Network|NotLeader|NotEnoughReplicas|Coordinator|Connect|Socket"
             + "|Unavailable|NotAvailable|NoResourceAvailable|RemoteTransport|RecipientUnreachable|Checkpoint|ClosedChannel).*");
+    /** For causes with a general class: a lost TaskManager, expired checkpoints, exhausted commit retries, and a broker without its DNS name. */
+    private static final Pattern TEMPORARY_MESSAGE = Pattern.compile(
+            "TaskManager|TaskExecutor|checkpoint tolerable failure|committables after \\d+ retries|No resolvable bootstrap");
 
     private JobFailures() {
     }
@@ -58,8 +61,7 @@ final class JobFailures {
             }
         }
         String detail = root.message().isEmpty() ? root.simpleName() : root.message() + " (" + root.simpleName() + ")";
-        // Flink reports a lost TaskManager and expired checkpoints with its two most general exceptions.
-        if (TEMPORARY.matcher(root.simpleName()).matches() || root.message().matches(".*(TaskManager|TaskExecutor|[Cc]heckpoint).*")) {
+        if (TEMPORARY.matcher(root.simpleName()).matches() || TEMPORARY_MESSAGE.matcher(root.message()).find()) {
             return diagnosis(ErrorCode.UNAVAILABLE, "The broker or Flink was not available: " + detail, Retry.FOREVER);
         }
         return diagnosis(ErrorCode.QUERY_FAILED, "The query failed: " + detail, Retry.A_FEW_TIMES);

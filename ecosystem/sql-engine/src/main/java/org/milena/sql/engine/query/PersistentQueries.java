@@ -45,6 +45,7 @@ public final class PersistentQueries implements AutoCloseable {
     private static final Logger LOG = System.getLogger(PersistentQueries.class.getName());
     private static final Pattern ID = Pattern.compile("(?!\\.+$)[A-Za-z0-9_.-]{1,200}");
     private static final String JOB_NAME = "milena-query-";
+    private static final String SOURCE_IN_PLAN = "stream-exec-table-source-scan";
     private static final long POLL_MS = 1000;
 
     /** A query that runs, has ended by itself, or is being operated on. The lock guards the monitor. */
@@ -147,6 +148,11 @@ public final class PersistentQueries implements AutoCloseable {
         if (snapshot == null && checkpoints.has(Marker.CHECKPOINTED)) {
             throw new EngineException(ErrorCode.NO_CHECKPOINT, "The query's last checkpoint is missing from " + checkpoints.directory()
                     + ". Starting over would write its results twice. Restore the directory, or drop the query and create it again.");
+        }
+        if (snapshot == null && request.resume() && !request.plan().contains(SOURCE_IN_PLAN)) {
+            // Such a job can finish, which deletes its checkpoints, before the monitor has seen any.
+            throw new EngineException(ErrorCode.NO_CHECKPOINT, "The statement was interrupted, and has written either all of its rows or none. Check "
+                    + "the topic, drop this query, and run the statement again if the rows are missing.");
         }
         if (snapshot != null && request.acceptLoss()) {
             LOG.log(Level.WARNING, "Query " + query + " resumes without checking that the output of checkpoint " + snapshot.id() + " is committed");

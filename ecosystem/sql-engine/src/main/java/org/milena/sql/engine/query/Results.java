@@ -1,18 +1,14 @@
 package org.milena.sql.engine.query;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.apache.flink.types.Row;
 import org.apache.flink.types.RowKind;
 import org.milena.sql.engine.protocol.EngineException;
-import org.milena.sql.engine.protocol.ErrorCode;
 
 /**
  * The rows of an interactive query between its job and its caller. Rows are passed on as they arrive, unless the query is bounded and either updates
@@ -20,31 +16,19 @@ import org.milena.sql.engine.protocol.ErrorCode;
  * whole result is limited in rows and bytes. The class is thread-safe.
  */
 final class Results {
-    /** One row of a response. */
-    record Change(String op, List<JsonNode> values) {
+    private record Released(RowKind kind, RowCodec.Encoded row) {
     }
 
-    /** The response to a fetch. {@code truncated} means that a limit ended the result before the query did. */
-    record Page(List<Change> rows, boolean done, boolean truncated) {
-    }
-
-    private static final class Held {
-        private final RowCodec.Encoded row;
-        private int copies;
-
-        Held(RowCodec.Encoded row) {
-            this.row = row;
-        }
-    }
+    /** Rows that are held beyond the limit take the place of those that are deleted later. */
+    private static final int SPARE_ROWS = 20_000;
 
     private final RowCodec codec;
     private final int maxRows;
     private final long maxBytes;
     private final long endAfter;
-    /** The current rows by their JSON, or null if rows are passed on as they arrive. */
-    private final Map<String, Held> held;
-    private final Deque<Change> ready = new ArrayDeque<>();
-    private long heldBytes;
+    private final Deque<Released> ready = new ArrayDeque<>();
+    /** Null if rows are passed on as they arrive, and after the end. */
+    private FinalRows held;
     private long releasedRows;
     private long releasedBytes;
     private boolean complete;
@@ -54,7 +38,7 @@ final class Results {
     /** With {@code endAfter} of 0 or more, the result is complete after that many rows, even though the job runs on. */
     Results(RowCodec codec, boolean hold, int maxRows, long maxBytes, long endAfter) {
         this.codec = codec;
-        this.held = hold ? new LinkedHashMap<>() : null;
+        this.held = hold ? new FinalRows(codec, (long) maxRows + SPARE_ROWS, maxBytes) : null;
         this.maxRows = maxRows;
         this.maxBytes = maxBytes;
         this.endAfter = endAfter;
@@ -68,37 +52,20 @@ final class Results {
         RowCodec.Encoded encoded = codec.encode(row);
         if (held == null) {
             release(row.getKind(), encoded);
-            return;
+        } else {
+            held.apply(encoded, row.getKind() == RowKind.INSERT || row.getKind() == RowKind.UPDATE_AFTER);
         }
-        Held entry = held.computeIfAbsent(encoded.json(), json -> new Held(encoded));
-        heldBytes += entry.copies == 0 ? encoded.json().length() : 0;
-        entry.copies += row.getKind() == RowKind.INSERT || row.getKind() == RowKind.UPDATE_AFTER ? 1 : -1;
-        if (entry.copies == 0) {
-            held.remove(encoded.json());
-            heldBytes -= encoded.json().length();
-        }
-        if (heldBytes > maxBytes || held.size() > maxHeldRows()) {
-            fail(new EngineException(ErrorCode.LIMIT, "The result exceeds the limit of " + maxBytes + " bytes or " + maxHeldRows()
-                    + " rows before it "
-                    + "is final. Narrow it with WHERE, add ORDER BY with LIMIT, or write it to a topic with CREATE TABLE ... AS SELECT."));
-        }
-    }
-
-    /** Bounds the overhead of many small rows, which their JSON does not show. */
-    private long maxHeldRows() {
-        return Math.max(maxRows, maxBytes / 160);
     }
 
     /** Marks the end of the job's rows. */
     synchronized void finish() {
         if (held != null && !complete) {
-            List<Held> rows = new ArrayList<>(held.values());
-            rows.sort((a, b) -> codec.compare(a.row, b.row));
-            for (Held entry : rows) {
-                for (int i = 0; i < entry.copies && !complete; i++) {
-                    release(RowKind.INSERT, entry.row);
+            held.rows().forEach((row, copies) -> {
+                for (long i = 0; i < copies && !complete; i++) {
+                    release(RowKind.INSERT, row);
                 }
-            }
+            });
+            truncated |= !complete && held.isPrefix();
         }
         end();
     }
@@ -128,9 +95,10 @@ final class Results {
         if (ready.isEmpty() && failure != null) {
             throw failure;
         }
-        List<Change> rows = new ArrayList<>();
+        List<Page.Change> rows = new ArrayList<>();
         while (rows.size() < max && !ready.isEmpty()) {
-            rows.add(ready.poll());
+            Released next = ready.poll();
+            rows.add(new Page.Change(next.kind().shortString(), codec.project(next.row())));
         }
         boolean done = complete && failure == null && ready.isEmpty();
         return new Page(rows, done, done && truncated);
@@ -142,7 +110,7 @@ final class Results {
             truncated = true;
             complete = true;
         } else {
-            ready.add(new Change(kind.shortString(), codec.project(row)));
+            ready.add(new Released(kind, row));
             complete = ++releasedRows == endAfter;
         }
         notifyAll();
@@ -150,9 +118,7 @@ final class Results {
 
     private void end() {
         complete = true;
-        if (held != null) {
-            held.clear();
-        }
+        held = null;
         notifyAll();
     }
 }

@@ -1,5 +1,6 @@
 package org.milena.sql.engine.query;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import java.util.Arrays;
@@ -19,8 +20,8 @@ import org.milena.sql.engine.statement.SortKey;
 
 /** Converts Flink's rows to JSON, and orders them. It is not thread-safe. */
 final class RowCodec {
-    /** A row that shares nothing with Flink's reused objects: all its columns, those as JSON text, and the values of its sort keys. */
-    record Encoded(ArrayNode values, String json, Object[] sortValues) {
+    /** A row that shares nothing with Flink's reused objects: all its columns as a JSON array, and the values of its sort keys. */
+    record Encoded(String json, Object[] sortValues) {
     }
 
     private final DataStructureConverter<Object, Object> converter;
@@ -52,14 +53,19 @@ final class RowCodec {
         }
         Object[] sortValues = order.stream().map(key -> getters.get(key.column()).getFieldOrNull(internal))
                 .map(value -> value instanceof byte[] bytes ? bytes.clone() : value).toArray();
-        return new Encoded(values, values.toString(), sortValues);
+        return new Encoded(values.toString(), sortValues);
     }
 
     /** Returns the columns that the statement selects. */
     List<JsonNode> project(Encoded row) {
-        return projection.stream().map(row.values()::get).toList();
+        try {
+            return projection.stream().map(Json.MAPPER.readTree(row.json())::get).toList();
+        } catch (JsonProcessingException e) {
+            throw new EngineException(ErrorCode.LIMIT, "A value of the result is too large or nested too deeply to be returned.", e);
+        }
     }
 
+    /** Orders rows by the sort keys. Ties are ordered by their text, so that only equal rows compare as equal. */
     int compare(Encoded left, Encoded right) {
         int result = 0;
         for (int i = 0; i < order.size() && result == 0; i++) {
@@ -71,7 +77,7 @@ final class RowCodec {
                 result = order.get(i).descending() ? compareValues(b, a) : compareValues(a, b);
             }
         }
-        return result;
+        return result != 0 ? result : left.json().compareTo(right.json());
     }
 
     @SuppressWarnings("unchecked")

@@ -20,6 +20,7 @@ public final class AllowList {
     private static final List<String> FUNCTIONS = readFunctions();
     /** Keywords that can precede a parenthesis and are also the names of functions in Flink's Table API. */
     private static final Set<String> KEYWORDS = Set.of("AND", "ARRAY", "AS", "BETWEEN", "DISTINCT", "IN", "LIKE", "MAP", "NOT", "OR", "OVER", "ROW");
+    private static final int MAX_DEPTH = 100;
     private static final Set<String> HINTS = Set.of("STATE_TTL");
 
     private AllowList() {
@@ -33,10 +34,14 @@ public final class AllowList {
     /** Checks a statement against the lists. {@code flinkFunctions} has the names of all functions that the planner can resolve, in upper case. */
     static void check(Tokens tokens, Set<String> flinkFunctions) {
         checkKind(tokens);
+        int depth = 0;
         for (int i = 0; i < tokens.size(); i++) {
             Token token = tokens.get(i);
             Token next = tokens.get(i + 1);
-            if (token.is(";")) {
+            depth += token.is("(") ? 1 : token.is(")") ? -1 : 0;
+            if (depth > MAX_DEPTH) {
+                throw tokens.error(ErrorCode.LIMIT, token, "The statement is nested too deeply. The limit is " + MAX_DEPTH + " parentheses.");
+            } else if (token.is(";")) {
                 throw tokens.error(ErrorCode.NOT_ALLOWED, token, "Run one statement at a time.");
             } else if (token.is("/*+")) {
                 checkHints(tokens, i + 1);

@@ -76,7 +76,9 @@ final class Calcite {
                         field(key, "nullDirection").toString().equals("FIRST")));
             }
             Object fetch = field(node, "fetch");
-            Object root = fetch == null && field(node, "offset") == null ? get(node, "getInput") : node;
+            // Flink's LIMIT without ORDER BY reads all earlier rows for each row of an updating input.
+            boolean byFlink = field(node, "offset") != null || fetch != null && !order.isEmpty();
+            Object root = byFlink ? node : get(node, "getInput");
             Supplier<String> text = query::asSummaryString;
             QueryOperation rest = (QueryOperation) query.getClass()
                     .getConstructor(query.getClass().getClassLoader().loadClass("org.apache.calcite.rel.RelNode"), Supplier.class)

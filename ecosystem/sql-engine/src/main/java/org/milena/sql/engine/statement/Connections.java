@@ -1,5 +1,6 @@
 package org.milena.sql.engine.statement;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HashMap;
@@ -36,9 +37,8 @@ public final class Connections {
     /** Returns the topics that the session's user can see. The caller closes them. */
     public static Topics topics(Session session) {
         Map<String, Correction> corrections = new HashMap<>();
-        session.corrections().forEach((topic, correction) ->
-                corrections.put(topic, Json.required(Json.MAPPER.createObjectNode().set("corrections", correction), "corrections",
-                Correction.class)));
+        JsonNode all = Json.MAPPER.valueToTree(session.corrections());
+        session.corrections().keySet().forEach(topic -> corrections.put(topic, Json.required(all, topic, Correction.class)));
         return new Topics(of(session), corrections);
     }
 }

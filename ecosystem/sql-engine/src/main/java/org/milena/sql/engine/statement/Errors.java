@@ -64,7 +64,7 @@ public final class Errors {
         for (Throwable cause : chain) {
             if (cause instanceof EngineException known) {
                 return known;
-            } else if (cause instanceof StackOverflowError) {
+            } else if (cause instanceof StackOverflowError || isParserOverflow(cause)) {
                 return new EngineException(ErrorCode.LIMIT, "The statement is nested too deeply.");
             }
         }
@@ -91,11 +91,16 @@ public final class Errors {
                 int column = Integer.parseInt(range.group(2));
                 Position position = range.group(3) == null ? new Position(line, column, line, column)
                         : new Position(line, column, Integer.parseInt(range.group(3)), Integer.parseInt(range.group(4)));
-                return new EngineException(ErrorCode.INVALID_STATEMENT, own != null ? own : plain(range.group(5)), line > 0 ? position : null,
-                        failure);
+                String message = own != null ? own : plain(range.group(5));
+                return new EngineException(ErrorCode.INVALID_STATEMENT, message, line > 0 ? position : null, failure);
             }
         }
         return new EngineException(ErrorCode.INVALID_STATEMENT, own != null ? own : withoutPosition(chain), failure);
+    }
+
+    /** The parser reports a stack overflow as an error without a message, on which Flink fails in turn. */
+    private static boolean isParserOverflow(Throwable failure) {
+        return failure instanceof NullPointerException && String.valueOf(failure.getMessage()).contains("SqlParseException.getMessage()");
     }
 
     /** Compares simple names, because Kafka's exceptions exist twice: in kafka-clients and relocated in Flink's connector. */

@@ -156,7 +156,7 @@ public final class Planner {
         QueryOperation query = (QueryOperation) parsed.operation();
         List<Column> columns = Column.of(query.getResolvedSchema());
         Calcite.Sorted sorted = Calcite.takeApart(query);
-        if (options.live() && !sorted.order().isEmpty()) {
+        if (options.live()) {
             // A live result is a changelog, which has no order. Flink decides whether it can maintain the rows.
             sorted = new Calcite.Sorted(query, List.of(), null, sorted.limit());
         }

@@ -74,8 +74,8 @@ class EmbeddedFlinkTest {
         Set<String> addresses = new HashSet<>();
         for (Path table : Stream.of("tcp", "tcp6").map(Path.of("/proc/self/net")::resolve).filter(Files::exists).toList()) {
             Files.readAllLines(table).stream().map(line -> line.strip().split("\\s+"))
-                    .filter(fields -> fields[3].equals("0A") && own.contains("socket:[" + fields[9] + "]")).forEach(fields ->
-                    addresses.add(fields[1]));
+                    .filter(fields -> fields[3].equals("0A") && own.contains("socket:[" + fields[9] + "]"))
+                    .forEach(fields -> addresses.add(fields[1]));
         }
         return addresses;
     }

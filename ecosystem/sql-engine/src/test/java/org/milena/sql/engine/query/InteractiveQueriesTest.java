@@ -40,6 +40,11 @@ class InteractiveQueriesTest {
     }
 
     @Test
+    void appliesALimitToTheFinalRows() {
+        assertThat(select("SELECT COUNT(*) FROM orders GROUP BY customer LIMIT 2")).isEqualTo("[[10], [10]]");
+    }
+
+    @Test
     void sortsByAColumnThatIsNotSelected() {
         assertThat(select("SELECT id FROM orders ORDER BY amount DESC, id LIMIT 3 OFFSET 2")).isEqualTo("[[20], [27], [5]]");
     }

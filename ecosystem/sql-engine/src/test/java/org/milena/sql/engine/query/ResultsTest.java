@@ -32,14 +32,14 @@ class ResultsTest {
         Results results = results(false, 1, 1000, -1);
         results.add(Row.of("a"));
         results.finish();
-        assertThat(fetch(results)).extracting(Results.Page::done, Results.Page::truncated).containsExactly(true, false);
+        assertThat(fetch(results)).extracting(Page::done, Page::truncated).containsExactly(true, false);
     }
 
     @Test
     void endsAtTheStatementsLimitWhileTheJobRuns() throws Exception {
         Results results = results(false, 10, 1000, 1);
         results.add(Row.of("a"));
-        assertThat(fetch(results)).extracting(Results.Page::done, Results.Page::truncated).containsExactly(true, false);
+        assertThat(fetch(results)).extracting(Page::done, Page::truncated).containsExactly(true, false);
     }
 
     @Test
@@ -47,16 +47,24 @@ class ResultsTest {
         Results results = results(false, 10, 20, -1);
         results.add(Row.of("a"));
         results.add(Row.of("b".repeat(20)));
-        Results.Page page = fetch(results);
+        Page page = fetch(results);
         assertThat(page.rows()).hasSize(1);
         assertThat(page.truncated()).isTrue();
     }
 
     @Test
-    void failsInsteadOfReturningRowsThatAreNotFinal() {
-        Results results = results(true, 10, 20, -1);
-        results.add(Row.of("b".repeat(20)));
-        assertThatThrownBy(() -> fetch(results)).hasMessageContaining("limit of 20 bytes");
+    void keepsAnExactPrefixOfAResultThatIsTooLargeToHold() throws Exception {
+        // Each row has five bytes, so three fit.
+        Results results = results(true, 10, 15, -1, new SortKey(0, false, true));
+        for (String value : new String[] {"e", "b", "d", "a", "c"}) {
+            results.add(Row.of(value));
+        }
+        results.add(Row.ofKind(RowKind.DELETE, "b"));
+        results.add(Row.of("f"));
+        results.finish();
+        Page page = fetch(results);
+        assertThat(page.rows()).map(row -> row.values().get(0).textValue()).containsExactly("a", "c");
+        assertThat(page.truncated()).isTrue();
     }
 
     @Test
@@ -73,7 +81,7 @@ class ResultsTest {
                 endAfter);
     }
 
-    private static Results.Page fetch(Results results) throws InterruptedException {
+    private static Page fetch(Results results) throws InterruptedException {
         return results.fetch(100, Duration.ZERO);
     }
 }

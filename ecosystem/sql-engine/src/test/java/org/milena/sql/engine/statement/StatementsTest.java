@@ -94,10 +94,10 @@ class StatementsTest {
 
     @Test
     void checkingCreatesNothing() throws Exception {
-        JsonNode result = check("CREATE TABLE large WITH ('value.format' = 'json') AS SELECT id FROM orders WHERE amount > 3");
+        JsonNode result = check("CREATE TABLE costly WITH ('value.format' = 'json') AS SELECT id FROM orders WHERE amount > 3");
         assertThat(result.get("kind").asText()).isEqualTo("CREATE_TABLE_AS");
-        assertThat(result.get("sink").asText()).isEqualTo("large");
-        assertThat(topics.admin().listTopics().names().get()).doesNotContain("large");
+        assertThat(result.get("sink").asText()).isEqualTo("costly");
+        assertThat(topics.admin().listTopics().names().get()).doesNotContain("costly");
     }
 
     @Test

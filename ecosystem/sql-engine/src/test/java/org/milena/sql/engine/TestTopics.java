@@ -36,6 +36,10 @@ public final class TestTopics implements AutoCloseable {
         return TestEngine.session(broker.bootstrap(), null);
     }
 
+    public EmbeddedBroker broker() {
+        return broker;
+    }
+
     public Admin admin() {
         return admin;
     }

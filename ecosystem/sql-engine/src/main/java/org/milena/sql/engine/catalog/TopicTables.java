@@ -29,6 +29,7 @@ public final class TopicTables {
     }
 
     /** Prepares an environment to plan a statement. */
+    @SuppressWarnings("deprecation") // The replacement takes options, which would have to hold the login.
     public static TopicTables install(TableEnvironment environment, Topics topics, JobSettings settings) {
         TopicTables tables = new TopicTables(environment, topics, settings);
         configure(environment, tables.factory);

@@ -1,0 +1,65 @@
+package org.milena.sql.engine.catalog;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import org.milena.broker.api.operation.Caller;
+import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.registry.Registry;
+import org.milena.registry.rest.RegistryApi;
+import org.milena.registry.rest.Request;
+import org.milena.registry.rest.Response;
+import org.milena.sql.engine.format.RegistryClient;
+import org.milena.testing.Wait;
+
+/** Serves an embedded broker's schema registry over HTTP. Every request is the administrator's. */
+public final class TestRegistry implements AutoCloseable {
+
+    private static final Caller ADMINISTRATOR = new Caller("anna", Caller.Origin.REST, "127.0.0.1");
+
+    private final RegistryApi api;
+    private final HttpServer server;
+    private volatile int failure;
+
+    public TestRegistry(EmbeddedBroker broker) {
+        api = new RegistryApi(new Registry(broker.broker().schemaStorage(), Wait.TIMEOUT, 1L << 30));
+        try {
+            server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        server.createContext("/", this::handle);
+        server.start();
+    }
+
+    private void handle(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            Response response = failure != 0 ? new Response(failure, new byte[] {'?'}) : api.handle(new Request(ADMINISTRATOR,
+                    exchange.getRequestMethod(), exchange.getRequestURI().getRawPath(), exchange.getRequestURI().getRawQuery(),
+                    exchange.getRequestHeaders().getFirst("Content-Type"), exchange.getRequestBody()));
+            exchange.sendResponseHeaders(response.status(), response.body().length);
+            exchange.getResponseBody().write(response.body());
+        }
+    }
+
+    /** Makes every request fail with this HTTP status, or none with 0. */
+    public void failWith(int status) {
+        failure = status;
+    }
+
+    public String url() {
+        return "http://127.0.0.1:" + server.getAddress().getPort();
+    }
+
+    public RegistryClient client() {
+        return new RegistryClient(url(), null, null);
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+    }
+}

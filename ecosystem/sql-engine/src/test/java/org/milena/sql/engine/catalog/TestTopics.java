@@ -1,0 +1,141 @@
+package org.milena.sql.engine.catalog;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.avro.Schema;
+import org.apache.avro.generic.GenericDatumReader;
+import org.apache.avro.generic.GenericRecord;
+import org.apache.avro.io.DecoderFactory;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.records.content.RegisteredSchema;
+import org.milena.records.schema.InvalidPayloadException;
+import org.milena.records.schema.SchemaModels;
+import org.milena.records.schema.SchemaType;
+import org.milena.sql.engine.format.RegistryClient;
+import org.milena.testing.Wait;
+
+/** Creates, writes and reads the topics of a test. In JSON and schemas, single quotes stand for double ones. */
+public final class TestTopics implements AutoCloseable {
+
+    private final TestRegistry registry;
+    private final Connection connection;
+    private final Admin admin;
+    private final Producer<byte[], byte[]> producer;
+    private final Map<Integer, RegistryClient.Registered> schemas = new ConcurrentHashMap<>();
+
+    public TestTopics(EmbeddedBroker broker) {
+        this(broker, broker.bootstrap());
+    }
+
+    public TestTopics(EmbeddedBroker registryBroker, String bootstrapServers) {
+        registry = new TestRegistry(registryBroker);
+        connection = new Connection(Map.of("bootstrap.servers", bootstrapServers), registry.url(), null);
+        admin = Topics.admin(connection);
+        producer = producer(Map.of("linger.ms", "0"));
+    }
+
+    public Connection connection() {
+        return connection;
+    }
+
+    public TestRegistry registry() {
+        return registry;
+    }
+
+    public Admin admin() {
+        return admin;
+    }
+
+    public Producer<byte[], byte[]> producer(Map<String, String> configs) {
+        Properties properties = connection.properties();
+        properties.putAll(configs);
+        return new KafkaProducer<>(properties, new ByteArraySerializer(), new ByteArraySerializer());
+    }
+
+    public void create(String topic, int partitions, boolean compacted) {
+        Topics.await(admin.createTopics(List.of(new NewTopic(topic, partitions, (short) -1)
+                .configs(Map.of("cleanup.policy", compacted ? "compact" : "delete")))).all());
+    }
+
+    public int register(String subject, SchemaType type, String schema) {
+        return registry.client().register(subject, type, schema.replace('\'', '"'));
+    }
+
+    public static byte[] bytes(String text) {
+        return text == null ? null : text.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Encodes JSON in Confluent's wire format. */
+    public byte[] encode(int schemaId, String json) {
+        try {
+            return new RegisteredSchema(schemaId, schema(schemaId).parsed()).encode(json.replace('\'', '"'), null);
+        } catch (InvalidPayloadException e) {
+            throw new IllegalArgumentException(e);
+        }
+    }
+
+    private RegistryClient.Registered schema(int id) {
+        return schemas.computeIfAbsent(id, any -> registry.client().schema(id).orElseThrow());
+    }
+
+    /** Decodes Confluent's wire format with Avro's own reader. */
+    public GenericRecord avro(byte[] content) {
+        Schema schema = SchemaModels.avro(schema(ByteBuffer.wrap(content).getInt(1)).parsed());
+        try {
+            return new GenericDatumReader<GenericRecord>(schema).read(null, DecoderFactory.get().binaryDecoder(content, 5, content.length - 5, null));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    public void send(String topic, String key, String value) {
+        send(new ProducerRecord<>(topic, bytes(key), bytes(value)));
+    }
+
+    public void send(ProducerRecord<byte[], byte[]> record) {
+        var result = producer.send(record);
+        Wait.forValue("the record is written", result::get, metadata -> true);
+    }
+
+    /** Returns the committed records, in order within each partition. */
+    public List<ConsumerRecord<byte[], byte[]>> read(String topic) {
+        try (Consumer<byte[], byte[]> consumer = RecentRecords.consumer(connection)) {
+            consumer.assign(consumer.partitionsFor(topic).stream().map(info -> new TopicPartition(topic, info.partition())).toList());
+            Map<TopicPartition, Long> ends = new HashMap<>(consumer.endOffsets(consumer.assignment()));
+            List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
+            Wait.until(topic + " is read to its end", () -> {
+                ends.entrySet().removeIf(end -> consumer.position(end.getKey()) >= end.getValue());
+                if (!ends.isEmpty()) {
+                    consumer.poll(Duration.ofMillis(100)).forEach(records::add);
+                }
+                return ends.isEmpty();
+            });
+            return records;
+        }
+    }
+
+    @Override
+    public void close() {
+        producer.close(Duration.ZERO);
+        admin.close(Duration.ZERO);
+        registry.close();
+    }
+}

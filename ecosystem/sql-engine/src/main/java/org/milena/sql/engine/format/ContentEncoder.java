@@ -19,6 +19,8 @@ public final class ContentEncoder {
     private final List<RowData.FieldGetter> getters;
     /** Null for a format without a schema. */
     private final Registered schema;
+    /** Null unless the schema is Avro and was generated for these columns. */
+    private final AvroRowWriter generatedAvro;
 
     /** @throws RegistryFailure if the schema cannot be fetched or registered */
     public ContentEncoder(Encoding encoding, RowType row, String subject, RegistryClient registry) {
@@ -26,6 +28,7 @@ public final class ContentEncoder {
         List<Integer> positions = encoding.columns().stream().map(row::getFieldIndex).toList();
         this.types = positions.stream().map(row::getTypeAt).toList();
         this.getters = positions.stream().map(position -> RowData.createFieldGetter(row.getTypeAt(position).copy(true), position)).toList();
+        this.generatedAvro = encoding.format() == Format.AVRO && encoding.newSchema() != null ? new AvroRowWriter(types, getters) : null;
         if (encoding.format().schemaType() == null) {
             this.schema = null;
         } else {
@@ -44,7 +47,7 @@ public final class ContentEncoder {
         return switch (encoding.format()) {
             case RAW -> RawValues.write(getters.get(0).getFieldOrNull(row), types.get(0));
             case JSON -> json(row, Style.RECORD).getBytes(StandardCharsets.UTF_8);
-            case AVRO -> framed(row, Style.AVRO);
+            case AVRO -> generatedAvro == null ? framed(row, Style.AVRO) : Frame.write(schema.id(), generatedAvro.payload(row));
             case PROTOBUF -> framed(row, Style.PROTOBUF);
             case JSON_SCHEMA -> {
                 try {

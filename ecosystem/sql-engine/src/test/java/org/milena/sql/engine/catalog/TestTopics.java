@@ -39,6 +39,7 @@ public final class TestTopics implements AutoCloseable {
     private final Connection connection;
     private final Admin admin;
     private final Producer<byte[], byte[]> producer;
+    private final Consumer<byte[], byte[]> consumer;
     private final Map<Integer, RegistryClient.Registered> schemas = new ConcurrentHashMap<>();
 
     public TestTopics(EmbeddedBroker broker) {
@@ -50,6 +51,7 @@ public final class TestTopics implements AutoCloseable {
         connection = new Connection(Map.of("bootstrap.servers", bootstrapServers), registry.url(), null);
         admin = Topics.admin(connection);
         producer = producer(Map.of("linger.ms", "0"));
+        consumer = RecentRecords.consumer(connection);
     }
 
     public Connection connection() {
@@ -117,24 +119,26 @@ public final class TestTopics implements AutoCloseable {
 
     /** Returns the committed records, in order within each partition. */
     public List<ConsumerRecord<byte[], byte[]>> read(String topic) {
-        try (Consumer<byte[], byte[]> consumer = RecentRecords.consumer(connection)) {
-            consumer.assign(consumer.partitionsFor(topic).stream().map(info -> new TopicPartition(topic, info.partition())).toList());
-            Map<TopicPartition, Long> ends = new HashMap<>(consumer.endOffsets(consumer.assignment()));
-            List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
-            Wait.until(topic + " is read to its end", () -> {
-                ends.entrySet().removeIf(end -> consumer.position(end.getKey()) >= end.getValue());
-                if (!ends.isEmpty()) {
-                    consumer.poll(Duration.ofMillis(100)).forEach(records::add);
-                }
-                return ends.isEmpty();
-            });
-            return records;
-        }
+        List<TopicPartition> partitions = Wait.forValue("the partitions of " + topic, () -> consumer.partitionsFor(topic), all -> !all.isEmpty())
+                .stream().map(info -> new TopicPartition(topic, info.partition())).toList();
+        consumer.assign(partitions);
+        consumer.seekToBeginning(partitions);
+        Map<TopicPartition, Long> ends = new HashMap<>(consumer.endOffsets(partitions));
+        List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
+        Wait.until(topic + " is read to its end", () -> {
+            ends.entrySet().removeIf(end -> consumer.position(end.getKey()) >= end.getValue());
+            if (!ends.isEmpty()) {
+                consumer.poll(Duration.ofMillis(100)).forEach(records::add);
+            }
+            return ends.isEmpty();
+        });
+        return records;
     }
 
     @Override
     public void close() {
         producer.close(Duration.ZERO);
+        consumer.close();
         admin.close(Duration.ZERO);
         registry.close();
     }

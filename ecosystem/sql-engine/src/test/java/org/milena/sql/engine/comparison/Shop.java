@@ -84,7 +84,7 @@ final class Shop {
         for (int partition = 0; partition < PARTITIONS; partition++) {
             order(-1 - partition, partition, end);
             payment(-100, partition, end);
-            records.add(new ProducerRecord<>("customers", partition, end.toEpochMilli(), bytes("nobody" + partition), null));
+            records.add(new ProducerRecord<>("customers", partition, end.toEpochMilli(), bytes("nobody" + partition), (byte[]) null));
         }
     }
 

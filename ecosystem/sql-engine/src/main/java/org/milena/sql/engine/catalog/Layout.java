@@ -13,8 +13,10 @@ import org.milena.sql.engine.format.Encoding;
  *
  * @param key        null for a result without keys
  * @param timeColumn the column that watermarks are based on; null for a result
+ * @param versioned  whether a temporal join reads this upsert table
  */
-public record Layout(String topic, boolean upsert, Encoding key, Encoding value, String timeColumn, long watermarkDelayMs) implements Serializable {
+public record Layout(String topic, boolean upsert, Encoding key, Encoding value, String timeColumn, long watermarkDelayMs, boolean versioned)
+        implements Serializable {
 
     static final String CONNECTOR = "milena";
     private static final String OPTION = "layout";
@@ -29,6 +31,10 @@ public record Layout(String topic, boolean upsert, Encoding key, Encoding value,
         } catch (JsonProcessingException e) {
             throw new TableProblem("The query's plan was written by a newer release of Milena, or is damaged: " + e.getOriginalMessage());
         }
+    }
+
+    Layout asVersioned() {
+        return new Layout(topic, upsert, key, value, timeColumn, watermarkDelayMs, true);
     }
 
     Map<String, String> options() {

@@ -77,7 +77,7 @@ final class ResultTable {
         List<String> key = key(primaryKey.isEmpty() ? options.keyColumns() : primaryKey, changes, upsert);
         Format valueFormat = options.format(ResultOptions.VALUE_FORMAT).orElse(topics.registry().isConfigured() ? Format.AVRO : Format.JSON);
         Encoding keyEncoding = keyEncoding(key, valueFormat);
-        Layout layout = new Layout(topic, upsert, keyEncoding, valueEncoding(keyEncoding, valueFormat), null, 0);
+        Layout layout = new Layout(topic, upsert, keyEncoding, valueEncoding(keyEncoding, valueFormat), null, 0, false);
         // A primary key makes Flink keep state to order the changes of each key, which the query's own key does not need.
         boolean ownKey = changes.updating() && Set.copyOf(key).equals(Set.copyOf(changes.key()));
         String plan = plan(layout, upsert && !ownKey ? key : List.of());
@@ -119,7 +119,8 @@ final class ResultTable {
     private Changes changes() {
         JsonNode sink;
         try {
-            sink = new ObjectMapper().readTree(plan(new Layout(topic, true, null, null, null, 0), List.of())).findParent("dynamicTableSink");
+            sink = new ObjectMapper().readTree(plan(new Layout(topic, true, null, null, null, 0, false), List.of()))
+                    .findParent("dynamicTableSink");
         } catch (JsonProcessingException e) {
             throw new UncheckedIOException(e);
         }

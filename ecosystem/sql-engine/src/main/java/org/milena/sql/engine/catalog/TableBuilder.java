@@ -96,7 +96,8 @@ final class TableBuilder {
             timeColumn = correction.timeColumn();
             columns.put(timeColumn, asTime(columns.get(timeColumn), keyNames.contains(timeColumn) ? key : value));
         }
-        Layout layout = new Layout(topic, upsert, key.encoding(keyNames), value.encoding(List.copyOf(valueColumns.keySet())), timeColumn, delay());
+        Layout layout = new Layout(topic, upsert, key.encoding(keyNames), value.encoding(List.copyOf(valueColumns.keySet())), timeColumn, delay(),
+                false);
         return new TopicTable(layout, value.format().schemaType() == null, partitions, List.copyOf(columns.values()));
     }
 

@@ -14,10 +14,12 @@ final class TopicCatalog extends GenericInMemoryCatalog {
     static final String DATABASE = "topics";
 
     private final Topics topics;
+    private final TemporalJoins temporalJoins;
 
-    TopicCatalog(Topics topics) {
+    TopicCatalog(Topics topics, TemporalJoins temporalJoins) {
         super(NAME, DATABASE);
         this.topics = topics;
+        this.temporalJoins = temporalJoins;
     }
 
     private Optional<TopicTable> find(ObjectPath path) {
@@ -36,7 +38,8 @@ final class TopicCatalog extends GenericInMemoryCatalog {
 
     @Override
     public CatalogBaseTable getTable(ObjectPath path) throws TableNotExistException {
-        return find(path).orElseThrow(() -> new TableNotExistException(NAME, path)).toCatalogTable();
+        TopicTable table = find(path).orElseThrow(() -> new TableNotExistException(NAME, path));
+        return table.toCatalogTable(table.upsert() && temporalJoins.mayJoin(table.topic(), topics));
     }
 
     @Override

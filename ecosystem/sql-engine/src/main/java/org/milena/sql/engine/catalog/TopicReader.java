@@ -14,6 +14,7 @@ import org.apache.flink.kafka.shaded.org.apache.kafka.clients.consumer.ConsumerR
 import org.apache.flink.metrics.Counter;
 import org.apache.flink.table.data.GenericRowData;
 import org.apache.flink.table.data.RowData;
+import org.apache.flink.types.RowKind;
 import org.apache.flink.util.IOUtils;
 import org.milena.sql.engine.format.UnreadableException;
 
@@ -77,8 +78,23 @@ final class TopicReader implements SourceReader<RowData, KafkaPartitionSplit> {
             clocks.read(record.partition(), record.offset(), rows.advancesTime(record) ? time : PartitionClocks.NO_TIME, records);
         }
         if (row != null) {
+            if (row.getRowKind() == RowKind.DELETE && scan.layout().versioned()) {
+                output.collect(lastVersion(row), time);
+            }
             output.collect(row, time);
         }
+    }
+
+    /**
+     * Flink replaces a deletion with the key's previous row, including that row's time, so a temporal join would date the deletion back. This
+     * empty version of the row precedes the deletion, and gives it the tombstone's time.
+     */
+    private static RowData lastVersion(GenericRowData deletion) {
+        GenericRowData version = new GenericRowData(RowKind.UPDATE_AFTER, deletion.getArity());
+        for (int i = 0; i < deletion.getArity(); i++) {
+            version.setField(i, deletion.getField(i));
+        }
+        return version;
     }
 
     private void reject(ConsumerRecord<byte[], byte[]> record, String problem) {

@@ -69,7 +69,7 @@ public record TopicTable(Layout layout, boolean inferred, int partitions, List<C
         return new RowType(columns.stream().map(column -> new RowType.RowField(column.name(), column.type())).toList());
     }
 
-    CatalogTable toCatalogTable() {
+    CatalogTable toCatalogTable(boolean versioned) {
         Schema.Builder schema = Schema.newBuilder();
         for (Column column : columns) {
             if (column.role() == Role.METADATA) {
@@ -84,6 +84,6 @@ public record TopicTable(Layout layout, boolean inferred, int partitions, List<C
         }
         // The reader computes the watermarks itself, with the layout's delay. This only declares the time attribute.
         schema.watermark(timeColumn(), "`" + timeColumn().replace("`", "``") + "`");
-        return CatalogTable.newBuilder().schema(schema.build()).options(layout.options()).build();
+        return CatalogTable.newBuilder().schema(schema.build()).options((versioned ? layout.asVersioned() : layout).options()).build();
     }
 }

@@ -20,22 +20,27 @@ public final class TopicTables {
     private final TopicFactory factory;
     private final TopicCatalog catalog;
 
-    private TopicTables(TableEnvironment environment, Topics topics, JobSettings settings) {
+    private TopicTables(TableEnvironment environment, Topics topics, JobSettings settings, String statement) {
         this.environment = (TableEnvironmentInternal) environment;
         this.topics = topics;
         this.settings = settings;
         this.factory = new TopicFactory(topics.connection(), settings);
-        this.catalog = new TopicCatalog(topics);
+        this.catalog = new TopicCatalog(topics, new TemporalJoins(statement));
     }
 
     /** Prepares an environment to plan a statement. */
     @SuppressWarnings("deprecation") // The replacement takes options, which would have to hold the login.
-    public static TopicTables install(TableEnvironment environment, Topics topics, JobSettings settings) {
-        TopicTables tables = new TopicTables(environment, topics, settings);
+    public static TopicTables install(TableEnvironment environment, Topics topics, JobSettings settings, String statement) {
+        TopicTables tables = new TopicTables(environment, topics, settings, statement);
         configure(environment, tables.factory);
         environment.registerCatalog(TopicCatalog.NAME, tables.catalog);
         environment.useCatalog(TopicCatalog.NAME);
         return tables;
+    }
+
+    /** For a statement without a temporal join. */
+    public static TopicTables install(TableEnvironment environment, Topics topics, JobSettings settings) {
+        return install(environment, topics, settings, "");
     }
 
     /** Prepares an environment to run a compiled plan. It gets no catalog, because Flink refuses a plan whose tables have changed since. */

@@ -95,7 +95,7 @@ class ComparisonUnderFaultsTest {
 
     /** Returns when the first query has read more, so that the next fault is likely to find output that is not committed. */
     private void commitAndAwaitReading(int part) {
-        TestEngine.Query query = queries.get(Question.FILTER);
+        TestEngine.Query query = queries.get(Question.FILTERING);
         long before = engine.awaitState(query, "RUNNING").path("recordsIn").asLong();
         parts.get(part).commitTransaction();
         engine.awaitStatus(query, status -> status.path("recordsIn").asLong() != before);

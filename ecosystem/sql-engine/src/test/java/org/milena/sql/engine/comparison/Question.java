@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /** The kinds of statement, each in Flink's dialect and in PostgreSQL's. Negative ids belong to the records that close the windows. */
 enum Question {
-    FILTER("", "SELECT id, UPPER(customer) AS customer, product, amount * 2 AS doubled FROM orders WHERE amount > 50 AND customer <> 'c3'", null),
+    FILTERING("", "SELECT id, UPPER(customer) AS customer, product, amount * 2 AS doubled FROM orders WHERE amount > 50 AND customer <> 'c3'", null),
 
     REKEYING("WITH ('key.columns' = 'customer', 'cleanup.policy' = 'delete', 'partitions' = '2')",
             "SELECT customer, id, CASE WHEN amount < 100 THEN 'small' ELSE 'large' END AS kind FROM orders WHERE product IS NOT NULL", null),

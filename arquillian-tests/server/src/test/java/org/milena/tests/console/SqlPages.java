@@ -129,7 +129,9 @@ public final class SqlPages {
             page.click("#look-up");
             page.locator("#key input:not([type=hidden])").fill("Ada");
             page.click("#find");
-            Wait.until("the first checkpoint", () -> page.reload() != null && page.locator("#row td:text-is('30')").count() == 1);
+            page.waitForURL(url -> url.endsWith("=Ada"));
+            Locator total = page.locator("#row td:text-is('30')");
+            Wait.until("the first checkpoint", () -> total.count() == 1 || page.reload() != null && total.count() == 1);
             console.looksRight(page);
 
             page.navigate(console.url() + "/sql-query?name=" + totals);

@@ -19,6 +19,7 @@ import org.apache.flink.util.ExceptionUtils;
 import org.milena.sql.engine.protocol.EngineException;
 import org.milena.sql.engine.protocol.ErrorCode;
 import org.milena.sql.engine.protocol.Settings;
+import org.milena.sql.engine.protocol.Threads;
 
 /**
  * One long-lived MiniCluster in this JVM. It listens on two loopback ports, for REST and for blobs. Both accept code without a login, so both require
@@ -29,13 +30,14 @@ final class EmbeddedFlink implements FlinkCluster {
     private static final String LOOPBACK = "127.0.0.1";
     /** For the buffers of window operators, which allocate it page by page. */
     private static final int MANAGED_MIB_PER_SLOT = 32;
+    private static final long WATCH_INTERVAL_MS = 5000;
 
     private record Running(MiniCluster cluster, Configuration clientOptions, FlinkRest rest) {
     }
 
     private final Settings settings;
     private volatile Running running;
-    private boolean closed;
+    private volatile boolean closed;
 
     EmbeddedFlink(Settings settings) {
         this.settings = settings;
@@ -130,7 +132,8 @@ final class EmbeddedFlink implements FlinkCluster {
         options.put("rest.bind-port", "0");
         options.put("blob.service.ssl.enabled", "true");
         options.put("web.submit.enable", "false");
-        MiniCluster cluster = new MiniCluster(new MiniClusterConfiguration.Builder().setConfiguration(Configuration.fromMap(options))
+        LongLivedMiniCluster cluster = new LongLivedMiniCluster(new MiniClusterConfiguration.Builder()
+                .setConfiguration(Configuration.fromMap(options))
                 .setNumTaskManagers(1).setNumSlotsPerTaskManager(slots).setCommonBindAddress(LOOPBACK).build());
         try {
             cluster.start();
@@ -140,11 +143,27 @@ final class EmbeddedFlink implements FlinkCluster {
             client.setString("rest.address", LOOPBACK);
             client.setString("rest.port", Integer.toString(port));
             client.setString("state.backend.rocksdb.memory.managed", options.get("state.backend.rocksdb.memory.managed"));
+            Threads.daemon("milena-sql-flink-watchdog", () -> watch(cluster)).start();
             LOG.log(Level.INFO, "Started the embedded Flink with " + slots + " slots");
             return new Running(cluster, client, new FlinkRest(URI.create("https://" + LOOPBACK + ":" + port), client));
         } catch (Exception e) {
             cluster.closeAsync();
             throw e;
+        }
+    }
+
+    /** Ends the process if the cluster breaks. The server then starts a new one, in which the queries resume. */
+    private void watch(LongLivedMiniCluster cluster) {
+        try {
+            while (!closed) {
+                if (cluster.isBroken() && !closed) {
+                    LOG.log(Level.ERROR, "The embedded Flink has stopped after a fatal error. The SQL engine exits, and will be restarted.");
+                    Runtime.getRuntime().halt(1);
+                }
+                Thread.sleep(WATCH_INTERVAL_MS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 

@@ -15,7 +15,6 @@ public final class JobOptions {
         options.setString("parallelism.default", Integer.toString(settings.parallelism()));
         // Fixed, so that a checkpoint can be restored with another parallelism.
         options.setString("pipeline.max-parallelism", "720");
-        options.setString("pipeline.object-reuse", "true");
         options.setString("table.exec.state.ttl", settings.stateTtlMs() + " ms");
         // State is on disk, so that one large query cannot exhaust the heap that all queries share.
         options.setString("state.backend.type", "rocksdb");
@@ -25,6 +24,9 @@ public final class JobOptions {
         options.setString("restart-strategy.exponential-delay.max-backoff", "30 s");
         settings.flink().forEach(options::setString);
         options.setString("table.dynamic-table-options.enabled", "false");
+        // With both, the committer gets the writer's producer, which is how it distinguishes a new transaction from a restored one.
+        options.setString("pipeline.object-reuse", "true");
+        options.setString("pipeline.operator-chaining.enabled", "true");
         options.setString("execution.runtime-mode", "STREAMING");
         return options;
     }

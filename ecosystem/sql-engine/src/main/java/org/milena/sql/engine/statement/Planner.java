@@ -134,7 +134,7 @@ public final class Planner {
             AllowList.check(tokens, Calcite.functions(environment.getParser()));
             JobIdentity placeholder = new JobIdentity("plan", settings.transactionTimeoutMs(), -1);
             TopicTables tables = TopicTables.install(environment, topics,
-                    persistent ? jobSettings(session, options.asLive(), placeholder) : jobSettings(session, options, null));
+                    persistent ? jobSettings(session, options.asLive(), placeholder) : jobSettings(session, options, null), tokens.text());
             return step.apply(new Parsed(environment, tables, tokens, parse(environment, tokens)));
         } catch (Exception | AssertionError | StackOverflowError e) {
             throw Errors.translate(e, tokens);

@@ -163,14 +163,18 @@ final class Cluster implements AutoCloseable {
         return found;
     }
 
-    Map<String, Map<TopicPartition, OffsetAndMetadata>> committedOffsets(Collection<String> groups) {
-        Map<String, Map<TopicPartition, OffsetAndMetadata>> all = new HashMap<>();
-        if (!groups.isEmpty()) {
-            get(admin.listConsumerGroupOffsets(groups.stream().collect(Collectors.toMap(group -> group, group -> new ListConsumerGroupOffsetsSpec())))
-                    .all()).forEach((group, offsets) -> all.put(group, new HashMap<>(offsets)));
-            all.values().forEach(offsets -> offsets.values().removeIf(offset -> offset == null));
+    /** One future for each group, since the user may lack the rights on some. */
+    Map<String, KafkaFuture<Map<TopicPartition, OffsetAndMetadata>>> committedOffsets(Collection<String> groups) {
+        if (groups.isEmpty()) {
+            return Map.of();
         }
-        return all;
+        var result = admin.listConsumerGroupOffsets(groups.stream()
+                .collect(Collectors.toMap(group -> group, group -> new ListConsumerGroupOffsetsSpec())));
+        return groups.stream().collect(Collectors.toMap(group -> group, group -> result.partitionsToOffsetAndMetadata(group).thenApply(all -> {
+            Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>(all);
+            offsets.values().removeIf(offset -> offset == null);
+            return offsets;
+        })));
     }
 
     /** Returns each partition's first committed record at or after the offset. A partition without one is left out. */

@@ -110,17 +110,20 @@ public record Inspection(String clusterId, List<Topic> topics, List<Group> group
         Map<String, String> states = new TreeMap<>();
         int others = 0;
         for (GroupListing group : source.get(source.admin().listGroups(new ListGroupsOptions()).all())) {
-            if (group.protocol().equals("share")) {
+            if (List.of("share", "streams").contains(group.protocol())) {
                 others++;
             } else if (!group.protocol().equals("connect")) {
                 states.put(group.groupId(), group.groupState().orElse(GroupState.UNKNOWN).toString());
             }
         }
         if (others > 0) {
-            warnings.add("The source has " + others + " share groups. Their positions cannot be migrated.");
+            warnings.add("The source has " + others + " share or streams groups. Their positions cannot be migrated.");
         }
         var offsets = source.committedOffsets(states.keySet());
+        if (states.keySet().removeIf(group -> source.refusal(offsets.get(group)) != null)) {
+            warnings.add("Some groups are not listed, because the source does not return their offsets. Its user needs DESCRIBE on them.");
+        }
         return states.entrySet().stream().map(group -> new Group(group.getKey(), group.getValue(),
-                offsets.get(group.getKey()).keySet().stream().map(TopicPartition::topic).distinct().sorted().toList())).toList();
+                source.get(offsets.get(group.getKey())).keySet().stream().map(TopicPartition::topic).distinct().sorted().toList())).toList();
     }
 }

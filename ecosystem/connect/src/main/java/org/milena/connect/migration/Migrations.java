@@ -37,8 +37,13 @@ final class Migrations {
     /** Returns the warnings. */
     List<String> start(StartRequest request) {
         Plan plan = plan(request);
-        if (connectors.exists(plan.recordsConnector()) || connectors.exists(plan.offsetsConnector())) {
+        if (connectors.plan(plan.name()).isPresent()) {
             throw new MigrationException(MigrationException.CONFLICT, "The migration " + plan.name() + " exists already.");
+        }
+        for (String connector : List.of(plan.recordsConnector(), plan.offsetsConnector())) {
+            if (connectors.exists(connector)) {
+                throw new MigrationException(MigrationException.CONFLICT, "The connector " + connector + " exists. Delete it or use another name.");
+            }
         }
         try (Cluster source = Cluster.source(plan.source()); Cluster target = target()) {
             check(plan, source, target);

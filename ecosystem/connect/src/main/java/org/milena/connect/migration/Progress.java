@@ -61,7 +61,7 @@ record Progress(List<Status.Topic> topics, List<Status.Group> groups, Map<String
         var committed = source.committedOffsets(plan.groups());
         var synced = target.committedOffsets(plan.groups());
         for (String group : plan.groups()) {
-            OffsetTranslator.Translation translation = translator.translate(committed.get(group), synced.get(group));
+            OffsetTranslator.Translation translation = translator.translate(source.get(committed.get(group)), target.get(synced.get(group)));
             String reason = translation.rereading();
             if (hasMembers(inTarget.get(group))) {
                 reason = "It already has members in Milena, so its offsets cannot be set. Stop them.";

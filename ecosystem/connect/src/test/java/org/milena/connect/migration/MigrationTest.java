@@ -36,10 +36,11 @@ import org.milena.connect.web.Extensions;
 import org.milena.service.ServiceKind;
 import org.milena.service.ServiceOperations;
 import org.milena.service.ServiceSettings;
+import org.milena.testing.CertificateAuthority;
 import org.milena.testing.Ports;
 import org.milena.testing.Wait;
 
-/** Migrations from a real Apache Kafka with SASL, through the REST routes of a worker that has Milena's logins. */
+/** Migrations from a real Apache Kafka with mutual TLS and SASL, through the REST routes of a worker that has Milena's logins. */
 class MigrationTest {
 
     private static final String ROUTES = "/milena/migrations";
@@ -48,6 +49,7 @@ class MigrationTest {
 
     private static KafkaPeer kafka;
     private static String saslAddress;
+    private static Map<String, String> tls;
     private static EmbeddedBroker milena;
     private static TestRegistry registry;
     private static TestWorker worker;
@@ -67,9 +69,16 @@ class MigrationTest {
         kafka = new KafkaPeer(directory.resolve("kafka"));
         saslAddress = "127.0.0.1:" + Ports.reserve();
         String controller = "127.0.0.1:" + Ports.reserve();
+        CertificateAuthority authority = new CertificateAuthority();
+        var client = authority.issue("CN=mirror");
+        tls = Map.of("trustedCertificates", authority.root().getCertificatePEM(), "clientCertificate", client.getCertificatePathPEM(),
+                "clientKey", client.getPrivateKeyPEM());
+        kafka.configure(Map.of("ssl.keystore.type", "PEM", "ssl.truststore.type", "PEM", "listener.name.sasl.ssl.client.auth", "required",
+                "ssl.keystore.location", CertificateAuthority.writePemKeystore(authority.issue("CN=kafka"), directory.resolve("key.pem")).toString(),
+                "ssl.truststore.location", authority.writePemTruststore(directory.resolve("ca.pem")).toString()));
         kafka.configure(Map.of("listeners", "PLAINTEXT://" + kafka.bootstrap() + ",SASL://" + saslAddress + ",CONTROLLER://" + controller,
                 "controller.quorum.voters", "1@" + controller, "sasl.enabled.mechanisms", "PLAIN",
-                "listener.security.protocol.map", "CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT,SASL:SASL_PLAINTEXT",
+                "listener.security.protocol.map", "CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT,SASL:SASL_SSL",
                 "listener.name.sasl.plain.sasl.jaas.config", "org.apache.kafka.common.security.plain.PlainLoginModule required user_mirror="
                         + "\"p\\\\\"a\\\\\\\\ss \\\\044{env:x}\";", // escaped for JAAS, and again for the properties file
                 "log.retention.ms", "-1", "offsets.topic.num.partitions", "1")).start();
@@ -111,7 +120,7 @@ class MigrationTest {
             assertThat(found.path("schemasTopic").asBoolean()).isTrue();
             JsonNode started = ok(start("shop", List.of("orders", "prices", "clicks"), List.of("billing", LAGGING), true));
             assertThat(started.path("warnings").toString()).contains("preallocate=true of the topic orders was not copied");
-            assertThat(worker.get("/connectors/migration-shop-records").text()).doesNotContain("env:x");
+            assertThat(worker.get("/connectors/migration-shop-records").text()).doesNotContain("env:x", "PRIVATE KEY");
 
             order(shop, 300, true);
             order(shop, 400, false);
@@ -201,8 +210,9 @@ class MigrationTest {
     }
 
     private static Map<String, String> source(String password) {
-        return Map.of("bootstrapServers", saslAddress, "securityProtocol", "SASL_PLAINTEXT", "saslMechanism", "PLAIN", "username", "mirror",
-                "password", password);
+        Map<String, String> members = new HashMap<>(tls);
+        members.putAll(Map.of("bootstrapServers", saslAddress, "securityProtocol", "SASL_SSL", "username", "mirror", "password", password));
+        return members;
     }
 
     private static TestWorker.Reply start(String name, List<String> topics, List<String> groups, boolean schemas) {

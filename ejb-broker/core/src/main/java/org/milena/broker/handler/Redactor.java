@@ -8,6 +8,7 @@ import org.milena.broker.authorizer.Authorization;
 import org.milena.broker.authorizer.Operation;
 import org.milena.broker.authorizer.Principal;
 import org.milena.broker.authorizer.Resource;
+import org.milena.broker.authorizer.Service;
 
 /** Decides for a {@link ResponseFilter} what the caller may see. What is left out of a response does not count as a denial. */
 public final class Redactor {
@@ -36,6 +37,11 @@ public final class Redactor {
 
     public boolean mayDescribe(Resource resource) {
         return allows(Operation.DESCRIBE, resource);
+    }
+
+    /** For a list that a permission on the cluster opens as a whole. It still omits the services' reserved names that the caller may not describe. */
+    public boolean mayList(boolean byCluster, Resource resource) {
+        return byCluster && Service.reserving(resource.name()) == null || mayDescribe(resource);
     }
 
     public boolean mayDescribeTopic(String name) {

@@ -26,9 +26,12 @@ import org.milena.broker.metadata.MetadataImage.BrokerImage;
  */
 public record ClientProperties(Supplier<BrokerConfig> config, Supplier<MetadataImage> image, BrokerImage self, UnaryOperator<String> trust) {
 
-    /** @param listenerName null to let the broker choose */
-    Map<String, String> of(Credentials login, String listenerName) {
-        ListenerConfig listener = listenerName == null ? choose() : named(listenerName);
+    /** @param name null to let the broker choose */
+    ListenerConfig listener(String name) {
+        return name == null ? choose() : named(name);
+    }
+
+    Map<String, String> of(Credentials login, ListenerConfig listener) {
         Map<String, String> properties = new LinkedHashMap<>();
         properties.put("bootstrap.servers", Stream.concat(Stream.of(self), image.get().brokers().stream().filter(other -> other.id() != self.id()))
                 .flatMap(broker -> broker.addresses().stream()).filter(address -> address.listener().equals(listener.name()))
@@ -52,7 +55,7 @@ public record ClientProperties(Supplier<BrokerConfig> config, Supplier<MetadataI
     }
 
     /** As in Kafka, a SASL_SSL listener requests certificates only if the key is set for that listener. */
-    private static boolean requiresCertificate(ListenerConfig listener) {
+    static boolean requiresCertificate(ListenerConfig listener) {
         String key = "ssl.client.auth";
         return listener.usesTls() && "required".equalsIgnoreCase(listener.text(key))
                 && !(listener.usesSasl() && listener.decidingName(key).equals(key));

@@ -29,6 +29,7 @@ import org.milena.broker.authorizer.Principal;
 import org.milena.broker.authorizer.Resource;
 import org.milena.broker.authorizer.Service;
 import org.milena.broker.authorizer.ServiceUse;
+import org.milena.broker.config.ListenerConfig;
 import org.milena.broker.controller.TopicAdministration;
 import org.milena.broker.controller.placement.Placement;
 import org.milena.broker.handler.audit.Outcome;
@@ -107,8 +108,10 @@ public final class ServiceOperations implements BiFunction<String, Map<String, O
         ServiceLogins.Credentials login = logins.issue(new ServiceUse(service, job(arguments)), grant);
         int replicas = new Placement(topics.image(), topics.registeredBrokers(), broker -> 0)
                 .replicationFactor(clients.config().get(), "offsets.topic.replication.factor");
-        return Map.of("properties", clients.of(login, arguments.optional("listener")), "username", login.name(), "password", login.password(),
-                "replicationFactor", replicas, "clusterId", topics.image().clusterId());
+        ListenerConfig listener = clients.listener(arguments.optional("listener"));
+        return Map.of("properties", clients.of(login, listener), "username", login.name(), "password", login.password(),
+                "replicationFactor", replicas, "clusterId", topics.image().clusterId(),
+                "certificateRequired", ClientProperties.requiresCertificate(listener));
     }
 
     private static String job(Arguments arguments) {

@@ -9,14 +9,24 @@ import static org.milena.broker.service.ServiceFixture.readFirst;
 import static org.milena.broker.service.ServiceFixture.with;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
+import org.apache.kafka.clients.consumer.SubscriptionPattern;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -109,6 +119,61 @@ class ServiceLoginTest {
             Properties administrator = with(with(own, "bootstrap.servers", broker.bootstrap("SASL_PLAINTEXT")), "sasl.jaas.config",
                     "org.apache.kafka.common.security.scram.ScramLoginModule required username=anna password=\"" + password + "\";");
             assertThat(readFirst(administrator, CONFIGS)).isEqualTo("secret");
+        }
+    }
+
+    @Test
+    void anOpenBrokerKeepsReservedNamesOutOfListsSubscriptionsAndShareGroups() throws Exception {
+        try (EmbeddedBroker broker = start(Map.of()); Admin anonymous = Admin.create(broker.properties())) {
+            Properties own = new ServiceFixture(broker).client("connect");
+            createTopic(own, CONFIGS);
+            produce(own, CONFIGS, "secret");
+            readFirst(with(own, "group.id", "_milena-connect"), CONFIGS);
+            try (Admin admin = Admin.create(own)) {
+                admin.fenceProducers(List.of("_milena-connect-a-0")).all().get();
+                assertThat(admin.listGroups().all().get()).hasSize(1);
+                assertThat(admin.listTransactions().all().get()).hasSize(1);
+            }
+            produce(broker.properties(), "_mine", "ordinary");
+
+            assertThat(anonymous.listGroups().all().get()).isEmpty();
+            assertThat(anonymous.listTransactions().all().get()).isEmpty();
+            assertThat(anonymous.describeLogDirs(List.of(1)).allDescriptions().get().toString()).contains("_mine").doesNotContain(CONFIGS);
+            assertThat(anonymous.listConfigResources().all().get().toString()).contains("_mine").doesNotContain("_milena-");
+            ConfigResource group = new ConfigResource(ConfigResource.Type.GROUP, "queue");
+            assertThatThrownBy(() -> anonymous.incrementalAlterConfigs(Map.of(group, List.of(new AlterConfigOp(
+                    new ConfigEntry("errors.deadletterqueue.topic.name", CONFIGS), AlterConfigOp.OpType.SET)))).all().get())
+                    .hasMessageContaining("reserved");
+
+            try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(broker.properties("group.id", "regex", "group.protocol", "consumer"),
+                    new StringDeserializer(), new StringDeserializer())) {
+                consumer.subscribe(new SubscriptionPattern("_mi.*"));
+                Wait.until("the assignment", () -> consumer.poll(Duration.ofMillis(20)) != null && !consumer.assignment().isEmpty());
+                assertThat(consumer.assignment()).containsExactly(new TopicPartition("_mine", 0));
+            }
+            try (KafkaShareConsumer<String, String> consumer = new KafkaShareConsumer<>(broker.properties("group.id", "queue"),
+                    new StringDeserializer(), new StringDeserializer())) {
+                consumer.subscribe(List.of(CONFIGS));
+                Wait.untilAsserted("the refusal",
+                        () -> assertThatThrownBy(() -> consumer.poll(Duration.ofMillis(20))).isInstanceOf(TopicAuthorizationException.class));
+            }
+        }
+    }
+
+    @Test
+    void aListenerThatRequiresCertificatesIsTheLastChoice() throws Exception {
+        CertificateAuthority authority = new CertificateAuthority();
+        try (EmbeddedBroker broker = start(Map.of("listeners", "SSL://127.0.0.1:0,PLAINTEXT://127.0.0.1:0", "ssl.client.auth", "required",
+                "ssl.truststore.location", authority.writePemTruststore(dir.resolve("ca.pem")).toString(), "ssl.keystore.location",
+                CertificateAuthority.writePemKeystore(authority.issue("CN=broker"), dir.resolve("broker.pem")).toString()))) {
+            ServiceFixture services = new ServiceFixture(broker);
+            assertThat(services.client("sql")).containsEntry("bootstrap.servers", broker.bootstrap("PLAINTEXT"));
+            assertThat(services.call("connect/client", "listener", "ssl")).containsEntry("certificateRequired", true);
+
+            String keystore = CertificateAuthority.writePemKeystore(authority.issue("CN=worker"), dir.resolve("worker.pem")).toString();
+            createTopic(with(with(services.client("connect", "listener", "ssl"), "ssl.keystore.type", "PEM"), "ssl.keystore.location", keystore),
+                    CONFIGS);
+            assertThat(broker.broker().metadata().image().topic(CONFIGS)).isNotNull();
         }
     }
 

@@ -8,13 +8,15 @@ import java.util.Optional;
 public record ServiceResultView(Optional<Map<String, String>> properties, Optional<String> username, Optional<String> password,
                                 Optional<Integer> replicationFactor, Optional<String> clusterId, Optional<String> name, Optional<String> role,
                                 Optional<String> grant, Optional<List<String>> rights, Optional<String> origin, Optional<String> address,
-                                Optional<List<String>> allowed, Optional<String> error, Optional<String> message, Optional<Long> retryAfterMs) {
+                                Optional<List<String>> allowed, Optional<String> error, Optional<String> message, Optional<Long> retryAfterMs,
+                                Optional<Boolean> certificateRequired) {
 
     public static ServiceResultView of(Map<String, Object> result) {
         return new ServiceResultView(member(result, "properties"), member(result, "username"), member(result, "password"),
                 member(result, "replicationFactor"), member(result, "clusterId"), member(result, "name"), member(result, "role"),
                 member(result, "grant"), member(result, "rights"), member(result, "origin"), member(result, "address"),
-                member(result, "allowed"), member(result, "error"), member(result, "message"), member(result, "retryAfterMs"));
+                member(result, "allowed"), member(result, "error"), member(result, "message"), member(result, "retryAfterMs"),
+                member(result, "certificateRequired"));
     }
 
     @SuppressWarnings("unchecked")

@@ -36,9 +36,9 @@ final class DescribeLogDirsHandler implements RequestHandler<DescribeLogDirsRequ
     }
 
     private static DescribeLogDirsResponseData filter(DescribeLogDirsResponseData response, Redactor redactor) {
-        if (!redactor.mayDescribe(Resource.CLUSTER)) {
-            response.results().forEach(dir -> dir.setTopics(redactor.describable(dir.topics(), topic -> Resource.topic(topic.name()))));
-        }
+        boolean all = redactor.mayDescribe(Resource.CLUSTER);
+        response.results().forEach(dir ->
+                dir.setTopics(dir.topics().stream().filter(topic -> redactor.mayList(all, Resource.topic(topic.name()))).toList()));
         return response;
     }
 

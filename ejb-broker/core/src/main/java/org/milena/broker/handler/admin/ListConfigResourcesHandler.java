@@ -48,11 +48,11 @@ final class ListConfigResourcesHandler implements RequestHandler<ListConfigResou
     }
 
     private static ListConfigResourcesResponseData filter(ListConfigResourcesResponseData response, Redactor redactor) {
-        return redactor.allows(Operation.DESCRIBE_CONFIGS, Resource.CLUSTER) ? response
-                : response.setConfigResources(response.configResources().stream().filter(entry -> {
-                    Resource owner = Resource.ofConfig(entry.resourceType(), entry.resourceName());
-                    return owner.equals(Resource.CLUSTER) || redactor.mayDescribe(owner);
-                }).toList());
+        boolean all = redactor.allows(Operation.DESCRIBE_CONFIGS, Resource.CLUSTER);
+        return response.setConfigResources(response.configResources().stream().filter(entry -> {
+            Resource owner = Resource.ofConfig(entry.resourceType(), entry.resourceName());
+            return owner.equals(Resource.CLUSTER) || redactor.mayList(all, owner);
+        }).toList());
     }
 
     @Override

@@ -36,8 +36,8 @@ public final class ListGroupsHandler implements RequestHandler<ListGroupsRequest
     }
 
     private static ListGroupsResponseData filter(ListGroupsResponseData response, Redactor redactor) {
-        return redactor.mayDescribe(Resource.CLUSTER) ? response
-                : response.setGroups(redactor.describable(response.groups(), group -> Resource.group(group.groupId())));
+        boolean all = redactor.mayDescribe(Resource.CLUSTER);
+        return response.setGroups(response.groups().stream().filter(group -> redactor.mayList(all, Resource.group(group.groupId()))).toList());
     }
 
     @Override

@@ -43,6 +43,8 @@ record Route(List<String> rights, String action, String resource) {
             return unaudited(MANAGE); // a validation runs the plugin's code, which may connect to a database
         } else if (first.equals("connectors")) {
             return path.size() == 1 ? new Route(MANAGE, "CreateConnector", "(new connector)") : ofConnector(method, path);
+        } else if (path.size() == 3 && first.equals("admin") && path.get(1).equals("loggers")) {
+            return new Route(ADMINISTER, "SetConnectLogLevel", path.get(2));
         }
         return path.equals(List.of("milena", "worker", "restart")) ? new Route(ADMINISTER, "RestartConnectWorker", "worker") : unaudited(ADMINISTER);
     }

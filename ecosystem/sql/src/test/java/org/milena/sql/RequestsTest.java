@@ -20,6 +20,7 @@ import org.milena.sql.rest.Response;
 /** Interactive queries, tables, look-ups and invalid requests. */
 class RequestsTest extends ServiceTestBase {
 
+    private static final String NDJSON = "application/x-ndjson";
     private static final String LIVE = "{'sql':'SELECT n FROM t','live':true,'limit':5000}";
 
     @Test
@@ -62,16 +63,26 @@ class RequestsTest extends ServiceTestBase {
     @Test
     void aStreamEndsWithItsStateAndIsCancelledWhenTheClientLeaves() throws Exception {
         TestServer server = server();
-        List<String> lines = TestServer.read(server.handle(ADMIN, "POST /statements", "{\"sql\":\"SELECT n FROM t\",\"limit\":2}", true))
+        List<String> lines = TestServer.read(server.handle(ADMIN, "POST /statements", "{\"sql\":\"SELECT n FROM t\",\"limit\":2}", NDJSON))
                 .text().lines().toList();
         assertThat(lines).hasSize(4).element(2).isEqualTo("{\"op\":\"+I\",\"values\":[1]}");
         assertThat(lines.get(3)).startsWith("{\"state\":\"limited\"");
 
-        Response live = server.handle(ADMIN, "POST /statements", LIVE.replace('\'', '"'), true);
+        Response live = server.handle(ADMIN, "POST /statements", LIVE.replace('\'', '"'), NDJSON);
         OutputStream closed = OutputStream.nullOutputStream();
         closed.close();
         assertThatThrownBy(() -> live.body().writeTo(closed)).isInstanceOf(IOException.class);
         server.awaitRequest("cancel", 1);
+    }
+
+    @Test
+    void csvIsCompleteOrAnError() throws Exception {
+        TestServer server = server();
+        assertThat(TestServer.read(server.handle(ADMIN, "POST /statements", "{\"sql\":\"SELECT n FROM t\"}", "text/csv")).text())
+                .startsWith("\"n, \"\"all\"\"\"\r\n0\r\n1\r\n").endsWith("\r\n2499\r\n").hasLineCount(2501);
+        assertThat(TestServer.read(server.handle(ADMIN, "POST /statements", "{\"sql\":\"SELECT n FROM t\",\"limit\":2}", "text/csv"))
+                .problem(429)).contains("after 2 rows");
+        TestServer.read(server.handle(ADMIN, "POST /statements", LIVE.replace('\'', '"'), "text/csv")).expect(400);
     }
 
     @Test

@@ -60,7 +60,7 @@ public final class ScriptedEngine {
             case "pause", "stop", "drop" -> jobs.remove(query);
             case "status" -> status(result.putObject("queries"));
             case "query" -> {
-                result.put("query", UUID.randomUUID().toString()).putArray("columns").addObject().put("name", "n").put("type", "INT");
+                result.put("query", UUID.randomUUID().toString()).putArray("columns").addObject().put("name", "n, \"all\"");
                 selects.put(result.get("query").asText(), request);
             }
             case "fetch" -> fetch(selects.get(query), request.get("max").asInt(), result);

@@ -81,13 +81,13 @@ final class TestServer implements AutoCloseable {
     }
 
     /** @param line the method and the path, such as {@code GET /results/1?from=0} */
-    Response handle(String user, String line, String body, boolean streaming) {
+    Response handle(String user, String line, String body, String accept) {
         String[] parts = line.split("[ ?&]");
         Map<String, List<String>> parameters = Arrays.stream(parts).skip(2).map(pair -> pair.split("="))
                 .collect(Collectors.groupingBy(pair -> pair[0], Collectors.mapping(pair -> pair[1], Collectors.toList())));
         String grant = broker.get().broker().access().serviceLogins().grantOf(user).orElseThrow().toString();
         return service.handle(new Request(operations.user(grant), parts[0], parts[1], parameters, body.getBytes(StandardCharsets.UTF_8), false,
-                streaming));
+                accept));
     }
 
     static Reply read(Response response) {
@@ -108,7 +108,7 @@ final class TestServer implements AutoCloseable {
 
     /** The body may have single quotes for double ones. */
     Reply call(String user, String line, String body) {
-        return read(handle(user, line, body.replace('\'', '"'), false));
+        return read(handle(user, line, body.replace('\'', '"'), ""));
     }
 
     Reply run(String user, String sql) {

@@ -21,7 +21,6 @@ import org.milena.sql.query.Statement.OnError;
 /** Reads the bodies and parameters of requests. Unknown members and values of the wrong type are refused, not ignored or converted. */
 final class Input {
 
-    private static final int DEFAULT_LIMIT = 1000;
     private static final Pattern NAME = Pattern.compile("(?!\\.\\.?$)[A-Za-z0-9._-]{1,249}");
 
     private Input() {
@@ -57,7 +56,7 @@ final class Input {
         return object;
     }
 
-    static Statement statement(ObjectNode body, int maxRows) {
+    static Statement statement(ObjectNode body, int defaultLimit, int maxRows) {
         String sql = text(body, "sql");
         if (sql == null || sql.isBlank()) {
             throw invalid("sql must be a statement.");
@@ -68,7 +67,7 @@ final class Input {
         }
         String onError = choice(body, "onError", Arrays.stream(OnError.values()).map(OnError::text).toList());
         return new Statement(sql, flag(body, "live"), choice(body, "from", List.of("earliest", "latest")).equals("latest"),
-                body.hasNonNull("limit") ? limit.asInt() : Math.min(DEFAULT_LIMIT, maxRows), name(body, "name"),
+                body.hasNonNull("limit") ? limit.asInt() : defaultLimit, name(body, "name"),
                 Arrays.stream(OnError.values()).filter(value -> value.text().equals(onError)).findFirst().orElseThrow(),
                 name(body, "deadLetterTopic"));
     }

@@ -9,10 +9,10 @@ import org.milena.service.Caller;
  *
  * @param path      the decoded path below {@code /api/v1}, with a leading slash
  * @param sqlBody   whether the body is {@code application/sql}
- * @param streaming whether the client accepts {@code application/x-ndjson}
+ * @param accept    the {@code Accept} header, or empty
  */
 public record Request(Caller caller, String method, String path, Map<String, List<String>> parameters, byte[] body,
-                      boolean sqlBody, boolean streaming) {
+                      boolean sqlBody, String accept) {
 
     public static final int MAX_BODY_BYTES = 256 << 10;
 }

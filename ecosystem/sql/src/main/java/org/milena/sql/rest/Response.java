@@ -9,8 +9,6 @@ import org.milena.sql.common.SqlException;
 /** An HTTP response. Both {@code contentType} and {@code body} are null if it has no content. */
 public record Response(int status, String contentType, Body body) {
 
-    public static final String NDJSON = "application/x-ndjson";
-
     static final Response NO_CONTENT = new Response(204, null, null);
 
     /** Writes the content. It must be called exactly once, because a streamed result is released by it. */

@@ -2,8 +2,6 @@ package org.milena.sql.rest;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.IOException;
-import java.io.OutputStream;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
@@ -38,6 +36,7 @@ public final class Routes {
     private static final Logger LOG = System.getLogger(Routes.class.getName());
     private static final int OK = 200;
     private static final int CREATED = 201;
+    private static final int DEFAULT_LIMIT = 1000;
     private static final int DEFAULT_WAIT_MS = 1000;
     private static final int MAX_WAIT_MS = 10_000;
 
@@ -68,7 +67,7 @@ public final class Routes {
         plain("DELETE", "/tables/{}", (request, topic) -> done(() -> tables.correct(request.caller(), topic, null)));
         add("GET", "/tables/{}/row", (request, topic) -> ok(limited(lookups,
                 () -> tables.lookUp(request.caller(), topic, Input.anyParameters(request)))));
-        plain("POST", "/statements", (request, none) -> limited(planning, () -> statement(request)));
+        plain("POST", "/statements", (request, none) -> statement(request));
         add("GET", "/results/{}", (request, id) -> {
             Map<String, String> parameters = Input.parameters(request, "from", "waitMs");
             return ok(results.page(request.caller(), id, Input.number(parameters, "from", 0, Integer.MAX_VALUE),
@@ -140,43 +139,21 @@ public final class Routes {
     private Response statement(Request request) {
         ObjectNode body = request.sqlBody() ? Json.object().put("sql", Input.text(request))
                 : Input.body(request, "sql", "live", "from", "limit", "name", "onError", "deadLetterTopic", "dryRun");
-        Statement statement = Input.statement(body, status.settings().maxResultRows());
-        if (Input.flag(body, "dryRun")) {
-            return ok(statements.check(request.caller(), statement));
+        boolean csv = request.accept().contains(WholeResult.CSV);
+        int maxRows = status.settings().maxResultRows();
+        Statement statement = Input.statement(body, csv ? maxRows : Math.min(DEFAULT_LIMIT, maxRows), maxRows);
+        if (csv && statement.live()) {
+            throw new SqlException(Code.BAD_REQUEST, "A live query has no final rows to export as CSV. Stream it as " + WholeResult.NDJSON + ".");
         }
-        ObjectNode started = statements.run(request.caller(), statement);
+        if (Input.flag(body, "dryRun")) {
+            return ok(limited(planning, () -> statements.check(request.caller(), statement)));
+        }
+        ObjectNode started = limited(planning, () -> statements.run(request.caller(), statement));
         if (started.has("query")) {
             return Response.json(CREATED, started);
         }
-        return request.streaming() ? new Response(OK, Response.NDJSON, out -> stream(request.caller(), started, out)) : ok(started);
-    }
-
-    private void stream(Caller caller, ObjectNode started, OutputStream out) throws IOException {
-        String id = started.get("id").asText();
-        try {
-            line(out, started);
-            ObjectNode page = Json.object();
-            while (!page.path("done").asBoolean()) {
-                out.flush();
-                page = results.page(caller, id, page.path("next").asInt(), DEFAULT_WAIT_MS);
-                for (JsonNode row : page.path("rows")) {
-                    line(out, row);
-                }
-                if (page.path("rows").isEmpty() && !page.path("done").asBoolean()) {
-                    out.write('\n'); // only a write reveals that the client has gone
-                }
-            }
-            line(out, page.retain("state", "message"));
-        } catch (RuntimeException e) {
-            line(out, Json.object().put("state", "failed").put("message", translate(e).getMessage()));
-        } finally {
-            results.delete(id);
-        }
-    }
-
-    private static void line(OutputStream out, JsonNode content) throws IOException {
-        out.write(Json.bytes(content));
-        out.write('\n');
+        WholeResult result = new WholeResult(results, request.caller(), started);
+        return csv ? result.asCsv() : request.accept().contains(WholeResult.NDJSON) ? result.asStream(Routes::translate) : ok(started);
     }
 
     private static <T> T limited(Semaphore permits, Supplier<T> operation) {

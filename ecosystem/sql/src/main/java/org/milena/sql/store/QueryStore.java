@@ -44,6 +44,7 @@ public final class QueryStore implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(250);
     private static final Duration RETRY = Duration.ofSeconds(1);
     private static final Duration PROBE = Duration.ofSeconds(10);
+    private static final Duration RECOVERY = Duration.ofSeconds(10);
     private static final Duration TIMEOUT = Duration.ofMillis(StoreClients.TIMEOUT_MS);
     private static final String CONNECTING = "The SQL service is connecting to the broker.";
 
@@ -166,15 +167,15 @@ public final class QueryStore implements AutoCloseable {
 
     private View connected() {
         View seen = view;
-        return seen != null ? seen : awaitView(false);
+        return seen != null ? seen : awaitView(false, problem().filter(known -> !known.equals(CONNECTING)).isPresent() ? RECOVERY : TIMEOUT);
     }
 
     private View withTopic() {
-        return awaitView(true);
+        return awaitView(true, TIMEOUT);
     }
 
-    private synchronized View awaitView(boolean withTopic) {
-        await(() -> {
+    private synchronized View awaitView(boolean withTopic, Duration timeout) {
+        await(timeout, () -> {
             boolean ready = view != null && (view.topicExists() || !withTopic);
             if (!ready && view != null && !wakeUp) {
                 wakeUp = true;
@@ -186,15 +187,15 @@ public final class QueryStore implements AutoCloseable {
     }
 
     private synchronized StoreState readTo(View loaded, long offset) {
-        await(() -> view == loaded && position >= offset || view != loaded);
+        await(TIMEOUT, () -> view != loaded || position >= offset);
         if (view != loaded) {
             throw new SqlException(Code.UNAVAILABLE, "The connection to the broker was lost. Check whether the request took effect, and try again.");
         }
         return loaded.state();
     }
 
-    private void await(BooleanSupplier condition) {
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+    private void await(Duration timeout, BooleanSupplier condition) {
+        long deadline = System.nanoTime() + timeout.toNanos();
         while (!condition.getAsBoolean()) {
             if (closed) {
                 throw SqlException.stopping();
@@ -368,6 +369,9 @@ public final class QueryStore implements AutoCloseable {
             notifyAll();
         }
         if (thread != null) {
+            if (Optional.ofNullable(view).filter(View::topicExists).isEmpty()) {
+                thread.interrupt(); // it may be waiting for a broker, and has no queries to hand over
+            }
             Threads.join(thread);
         }
     }

@@ -111,7 +111,7 @@ final class StoreClients implements AutoCloseable {
 
     /** Transactions time out soon, because an open one hides all later records from the readers. */
     KafkaProducer<String, byte[]> newFencedProducer() {
-        return producer("active", Map.of("transactional.id", ACTIVE, "transaction.timeout.ms", REQUEST_TIMEOUT_MS));
+        return producer("active", Map.of("transactional.id", ACTIVE, "transaction.timeout.ms", TIMEOUT_MS));
     }
 
     /** The producer for users' requests. */

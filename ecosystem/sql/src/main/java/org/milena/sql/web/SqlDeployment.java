@@ -63,6 +63,7 @@ public final class SqlDeployment implements ServletContextListener {
         URI url = WebAddress.advertised(source, war.getContextPath());
         operations.register(url, this::status);
         SqlSettings settings = new SqlSettings(source);
+        source.warnAboutUnknown();
         EngineJars jars = own(new EngineJars(war, settings.workDirectory().resolve("engine")));
         ThreadFactory threads = InitialContext.doLookup("java:comp/DefaultManagedThreadFactory");
         service = own(new SqlService(settings, operations, new EngineCommand(settings, jars), url, threads));

@@ -60,7 +60,7 @@ final class SqlServlet extends HttpServlet {
         return new Request(LoginFilter.caller(request), request.getMethod(),
                 Objects.requireNonNullElse(request.getPathInfo(), "/"), parameters(request.getQueryString()), body,
                 Objects.requireNonNullElse(request.getContentType(), "").startsWith("application/sql"),
-                Objects.requireNonNullElse(request.getHeader("Accept"), "").contains(Response.NDJSON));
+                Objects.requireNonNullElse(request.getHeader("Accept"), ""));
     }
 
     /** The servlet API would also parse the body as a form, and decodes with a character set that depends on the server. */

@@ -14,6 +14,8 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.milena.sql.engine.catalog.RecordDecoder;
 import org.milena.sql.engine.catalog.TopicTable;
 import org.milena.sql.engine.format.UnreadableException;
+import org.milena.sql.engine.protocol.EngineException;
+import org.milena.sql.engine.protocol.ErrorCode;
 import org.milena.sql.engine.protocol.Session;
 import org.milena.sql.engine.protocol.Threads;
 import org.milena.sql.engine.statement.Connections;
@@ -40,6 +42,10 @@ final class Follower implements AutoCloseable {
     /** Why the thread has ended, or null. */
     RuntimeException failure() {
         return failure;
+    }
+
+    boolean hasBrokersOf(Session other) {
+        return session.kafka().get("bootstrap.servers").equals(other.kafka().get("bootstrap.servers"));
     }
 
     private void run() {
@@ -80,8 +86,22 @@ final class Follower implements AutoCloseable {
                 unreadable++;
             }
         }
+        if (batch.isEmpty()) {
+            requireTopic(consumer);
+        }
         positions.replaceAll((partition, known) -> position(consumer, partition, known));
         index.add(this, batch, positions, unreadable);
+    }
+
+    /** The consumer would otherwise ask for a deleted topic until the index expires. */
+    private void requireTopic(KafkaConsumer<?, ?> consumer) {
+        try {
+            if (consumer.partitionsFor(table.topic(), POLL).isEmpty()) {
+                throw new EngineException(ErrorCode.UNAVAILABLE, "The broker does not know the topic " + table.topic() + ". Try again.");
+            }
+        } catch (TimeoutException e) {
+            return; // the brokers are unavailable, and the consumer keeps trying
+        }
     }
 
     /** The consumer's position also passes transaction markers, aborted records and gaps. */

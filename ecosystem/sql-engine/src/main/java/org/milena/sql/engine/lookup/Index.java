@@ -66,6 +66,10 @@ final class Index implements AutoCloseable {
         topic.startOffsets().forEach(positions::putIfAbsent);
         long deadline = System.nanoTime() + timeout.toNanos();
         Follower own = null;
+        if (follower != null && !follower.hasBrokersOf(session)) {
+            follower.close();
+            follower = null;
+        }
         for (long lag = lag(topic); lag > 0; lag = lag(topic)) {
             if (closed) {
                 throw new EngineException(ErrorCode.UNAVAILABLE, "The look-up index is being replaced. Try again.");

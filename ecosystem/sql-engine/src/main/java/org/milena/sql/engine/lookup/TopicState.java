@@ -14,7 +14,7 @@ import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 
-/** A topic at the time of a look-up. The end offsets are the last stable offsets, so a look-up sees everything that was committed before it. */
+/** A topic at the time of a look-up. The end offsets are the last stable offsets, so a look-up sees what a read_committed consumer could. */
 record TopicState(Uuid id, Map<TopicPartition, Long> startOffsets, Map<TopicPartition, Long> endOffsets) {
     static TopicState read(Admin admin, String topic) throws ExecutionException, InterruptedException {
         TopicDescription description = admin.describeTopics(List.of(topic)).topicNameValues().get(topic).get();

@@ -65,7 +65,7 @@ public final class Tables {
             ObjectNode members = (ObjectNode) column;
             members.put("kind", members.remove("role").asText().toLowerCase(Locale.ROOT));
         }
-        return table.put("corrected", correction != null);
+        return table.put("corrected", correction != null).set("correction", correction);
     }
 
     /**

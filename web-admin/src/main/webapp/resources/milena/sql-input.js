@@ -1,4 +1,4 @@
-// The SQL editor's text area: completion of tables, columns and keywords, and the mark at an error's position.
+// The SQL editor's text area: completion of tables, columns, keywords and functions, and the mark at an error's position.
 window.MilenaSqlInput = function (area, mirror, list, catalog, text) {
   'use strict';
   const MAX_COMPLETIONS = 10;
@@ -76,7 +76,8 @@ window.MilenaSqlInput = function (area, mirror, list, catalog, text) {
 
   function candidates(forced) {
     const tables = catalog.names().map(name => ({label: name, insert: quote(name), hint: text('table')}));
-    const keywords = KEYWORDS.map(keyword => ({label: keyword, insert: keyword, hint: text('keyword'), keyword: true}));
+    const keywords = KEYWORDS.map(keyword => ({label: keyword, insert: keyword, hint: text('keyword'), keyword: true}))
+      .concat(catalog.functions().map(name => ({label: name, insert: name, hint: text('function'), keyword: true})));
     const qualifier = word.lead.slice(-300).match(new RegExp('(' + NAME + ')\\.$', 'u'));
     if (qualifier) {
       const name = unquote(qualifier[1]);

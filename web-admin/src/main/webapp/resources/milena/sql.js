@@ -11,6 +11,7 @@ document.addEventListener('DOMContentLoaded', function () {
   const draftKey = 'milena-sql-draft:' + form.dataset.user;
   const described = new Map();
   let names = [];
+  let functions = null;
   let run = null;
   let result = null;
 
@@ -50,11 +51,18 @@ document.addEventListener('DOMContentLoaded', function () {
   function describe(name) {
     if (!described.has(name)) {
       const entry = {columns: null};
-      entry.loaded = request('GET', 'table', {name: name}).then(table => { entry.columns = table.columns; },
+      entry.loaded = request('GET', 'table', {name: name}).then(table => { entry.columns = table.columns; loadFunctions(); },
         error => { entry.columns = []; entry.error = error.detail; }).then(() => entry);
       described.set(name, entry);
     }
     return described.get(name);
+  }
+
+  // Called only when the engine is running, so that opening the editor does not start it.
+  function loadFunctions() {
+    if (functions) return;
+    functions = [];
+    request('GET', 'functions', {}).then(list => { functions = list.items.map(item => item.name); }, () => { functions = null; });
   }
 
   function columns(name, whenLoaded) {
@@ -251,7 +259,8 @@ document.addEventListener('DOMContentLoaded', function () {
     }
   }
 
-  const input = new MilenaSqlInput(area, byId('mirror'), byId('completions'), {names: () => names, columns: columns}, text);
+  const catalog = {names: () => names, columns: columns, functions: () => functions || []};
+  const input = new MilenaSqlInput(area, byId('mirror'), byId('completions'), catalog, text);
   form.addEventListener('submit', function (event) { event.preventDefault(); execute(); });
   form.addEventListener('input', adapt);
   area.addEventListener('input', () => sessionStorage.setItem(draftKey, area.value));

@@ -66,6 +66,7 @@ public class EditorServlet extends HttpServlet {
     private ServiceResponse route(HttpServletRequest request) {
         return switch (request.getMethod() + " " + request.getPathInfo()) {
             case "GET /tables" -> api.send("GET", "/tables", null, ServiceClient.SHORT_TIMEOUT);
+            case "GET /functions" -> api.send("GET", "/functions", null, SqlApi.ENGINE_TIMEOUT);
             case "GET /table" -> api.send("GET", SqlApi.tablePath(segment(request, "name")), null, SqlApi.ENGINE_TIMEOUT);
             case "GET /result" -> rows(request);
             case "POST /statement" -> api.send("POST", "/statements", statement(request), SqlApi.ENGINE_TIMEOUT);

@@ -9,7 +9,7 @@ import org.milena.web.page.Texts;
 /** A persistent query. An unknown figure is -1 or null, and a missing text is empty. */
 public record Query(String name, String sql, String author, Instant created, List<String> sources, String sink, String onError,
         String deadLetterTopic, String state, String cause, String server, long lag, double recordsIn, double recordsOut, long lateRecords,
-        long unreadableRecords, long stateBytes, Instant lastCheckpoint) {
+        long unreadableRecords, long stateBytes, Instant lastCheckpoint, boolean outputLost) {
 
     private static final List<String> STATES = List.of("starting", "running", "restarting", "pausing", "paused", "finished", "failed", "waiting");
 
@@ -18,7 +18,8 @@ public record Query(String name, String sql, String author, Instant created, Lis
                 Members.texts(json, "sources"), json.getString("sink", ""), json.getString("onError", "fail"), json.getString("deadLetterTopic", ""),
                 json.getString("state", ""), json.getString("cause", ""), json.getString("server", ""), Members.count(json, "lag"),
                 Members.number(json, "recordsInPerSecond"), Members.number(json, "recordsOutPerSecond"), Members.count(json, "lateRecords"),
-                Members.count(json, "unreadableRecords"), Members.count(json, "stateBytes"), Members.time(json, "lastCheckpoint"));
+                Members.count(json, "unreadableRecords"), Members.count(json, "stateBytes"), Members.time(json, "lastCheckpoint"),
+                json.getBoolean("outputLost", false));
     }
 
     /** The state in the user's language. */
@@ -37,10 +38,10 @@ public record Query(String name, String sql, String author, Instant created, Lis
         };
     }
 
-    /** What the user can do in this state: {@code pause}, {@code resume} or {@code none}. */
+    /** What the user can do in this state: {@code pause}, {@code resume}, {@code accept-loss} or {@code none}. */
     public String action() {
         return switch (state) {
-            case "paused", "failed" -> "resume";
+            case "paused", "failed" -> outputLost ? "accept-loss" : "resume";
             case "pausing", "finished" -> "none";
             default -> "pause";
         };

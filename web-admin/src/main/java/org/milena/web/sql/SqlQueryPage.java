@@ -29,6 +29,7 @@ public class SqlQueryPage {
     private Query query;
     private String problem = "";
     private String confirmation = "";
+    private boolean lossAccepted;
 
     public String getName() {
         return Faces.getRequestParameterMap().getOrDefault("name", "");
@@ -75,16 +76,32 @@ public class SqlQueryPage {
         this.confirmation = confirmation;
     }
 
+    public boolean isLossAccepted() {
+        return lossAccepted;
+    }
+
+    public void setLossAccepted(boolean lossAccepted) {
+        this.lossAccepted = lossAccepted;
+    }
+
     public void pause() {
-        change("pause");
+        change("pause", "");
     }
 
     public void resume() {
-        change("resume");
+        change("resume", "");
     }
 
-    private void change(String action) {
-        api.call("POST", SqlApi.queryPath(getName()) + "/" + action, null, SqlApi.ENGINE_TIMEOUT);
+    /** Resumes a query whose uncommitted output has expired. */
+    public void acceptLoss() {
+        if (!lossAccepted) {
+            throw new InputException(Texts.of("Sql", "loss.unconfirmed"));
+        }
+        change("resume", "?acceptLoss=true");
+    }
+
+    private void change(String action, String parameters) {
+        api.call("POST", SqlApi.queryPath(getName()) + "/" + action + parameters, null, SqlApi.ENGINE_TIMEOUT);
         notices.done(Texts.of("Sql", action + ".done", getName()), CurrentUrl.of("sql-query", "name", getName()));
     }
 

@@ -104,8 +104,10 @@ public final class SqlPages {
         assertThat(page.locator("[role=alert]")).containsText("MONEY");
         assertThat(type).hasValue("MONEY");
         type.fill("DECIMAL(20, 2)");
+        page.fill("[name='correct:watermarkDelayMs']", "60000");
         page.click("[id='correct:save']");
         assertThat(page.locator("#columns")).containsText("DECIMAL(20, 2)");
+        assertThat(page.locator("[name='correct:watermarkDelayMs']")).hasValue("60000");
         console.looksRight(page);
         page.click("[id='correct:reset']");
         assertThat(page.locator("#columns")).containsText("inferred from recent records");

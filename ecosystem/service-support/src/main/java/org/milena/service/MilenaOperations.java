@@ -54,6 +54,10 @@ final class MilenaOperations implements ServiceOperations {
 
     private ClientAccess access(String grant, String job) {
         Map<String, Object> result = call("client", "grant", grant, "job", job, "listener", listener);
+        if (Boolean.TRUE.equals(result.get("certificateRequired")) && overrides.keySet().stream().noneMatch(key -> key.startsWith("ssl.keystore."))) {
+            throw new BrokerUnavailableException("The broker's listener requires a client certificate. Set " + kind.settingPrefix()
+                    + "client.ssl.keystore.location with its type and password, or choose another with " + kind.settingPrefix() + "listener.");
+        }
         Map<String, String> properties = new HashMap<>();
         ((Map<?, ?>) result.get("properties")).forEach((key, value) -> properties.put((String) key, String.valueOf(value)));
         if (overrides.keySet().stream().anyMatch(key -> key.startsWith("ssl.truststore."))) {

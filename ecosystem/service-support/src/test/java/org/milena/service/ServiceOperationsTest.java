@@ -102,6 +102,17 @@ class ServiceOperationsTest {
     }
 
     @Test
+    void aListenerThatRequiresACertificateNeedsTheOperatorsKeystore() {
+        BiFunction<String, Map<String, Object>, Map<String, Object>> broker = (operation, arguments) -> Map.of("certificateRequired", true,
+                "properties", Map.of("ssl.truststore.type", "PEM", "ssl.truststore.certificates", "the broker's"), "username", "u", "password", "p",
+                "replicationFactor", 3);
+        assertThatThrownBy(ServiceOperations.of(settings(Map.of()), () -> broker)::client)
+                .hasMessageContaining("milena.sql.client.ssl.keystore.location");
+        assertThat(ServiceOperations.of(settings(Map.of("client.ssl.keystore.location", "k", "client.ssl.truststore.location", "t")), () -> broker)
+                .client().properties()).isEqualTo(Map.of("ssl.keystore.location", "k", "ssl.truststore.location", "t"));
+    }
+
+    @Test
     void apacheKafkaHasTheOperatorsPropertiesAndOneLogin() {
         ServiceOperations operations = ServiceOperations.of(settings(Map.of("bootstrap.servers", "127.0.0.1:1", "client.security.protocol", "SSL",
                 "admin.user", "하늘", "admin.password", "secret")));

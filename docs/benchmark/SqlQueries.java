@@ -171,7 +171,7 @@ public class SqlQueries {
     }
 
     static JsonNode lookUp(Broker broker, String topic, int key) throws IOException {
-        return send("lookup", Map.of("session", broker.session(), "table", topic, "key", Map.of("key", "key-" + key)));
+        return send("lookup", Map.of("session", broker.session(), "table", topic, "key", Map.of("key", "key-" + key), "maxTables", 2));
     }
 
     static JsonNode call(String operation, Map<String, ?> members) throws IOException {

@@ -57,7 +57,7 @@ class ExternalFlinkTest {
         topics.create("payments", 1);
         topics.sendOrders("payments", 0, 1);
         TestEngine.Query query;
-        try (TestEngine engine = engine(Map.of("checkpointIntervalMs", NO_CHECKPOINTS, "transactionTimeoutMs", 1000))) {
+        try (TestEngine engine = engine(Map.of("checkpointIntervalMs", NO_CHECKPOINTS, "transactionTimeoutMs", 5000))) {
             query = stopBetweenCheckpointAndCommit(engine, "payments", "lost");
         }
         awaitTransaction(query, TransactionState.COMPLETE_ABORT);

@@ -123,8 +123,8 @@ public final class Topics implements AutoCloseable {
             ConfigEntry policy = await(admin().describeConfigs(List.of(resource)).all()).get(resource).get(TopicConfig.CLEANUP_POLICY_CONFIG);
             return policy != null && policy.value() != null && policy.value().contains(TopicConfig.CLEANUP_POLICY_COMPACT);
         } catch (TopicAuthorizationException e) {
-            throw new TableProblem("You need the right DESCRIBE_CONFIGS on the topic " + topic + ", because its cleanup.policy decides whether "
-                    + "the table has every record or the latest of each key.");
+            throw new TableProblem("You need the right READ or WRITE on the topic " + topic + ". Apache Kafka also requires DESCRIBE_CONFIGS, to "
+                    + "find out whether the topic is compacted.");
         }
     }
 

@@ -13,6 +13,7 @@ import org.milena.broker.api.access.Role;
 import org.milena.broker.api.access.User;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.security.Acl;
+import org.milena.broker.api.security.AclMode;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.sql.engine.TestEngine;
 import org.milena.sql.engine.protocol.Session;
@@ -36,7 +37,7 @@ class AuthorRightsTest {
             try (Topics topics = new Topics(new Connection(session.kafka(), null, null), Map.of())) {
                 assertThat(topics.names()).containsExactly("described", "readable");
                 assertThat(topics.table("hidden")).isEmpty();
-                assertThatThrownBy(() -> topics.table("described")).isInstanceOf(TableProblem.class).hasMessageContaining("described");
+                assertThatThrownBy(() -> topics.table("described")).isInstanceOf(TableProblem.class).hasMessageContaining("READ or WRITE");
             }
             assertThatThrownBy(() -> engine.persist(session, "CREATE TABLE copied AS SELECT * FROM readable"))
                     .hasMessageContaining("You may not create the topic copied");
@@ -48,6 +49,7 @@ class AuthorRightsTest {
         broker.broker().operations().acls().create(ADMINISTRATOR, rights.entrySet().stream().map(right ->
                 Acl.allow("User:rita", right.getValue(), Acl.ResourceType.TOPIC, Acl.PatternType.LITERAL, right.getKey())).toList())
                 .toCompletableFuture().join();
+        broker.broker().operations().acls().setMode(ADMINISTRATOR, AclMode.ENFORCE).toCompletableFuture().join();
         String grant = broker.broker().access().serviceLogins().grantOf("rita").orElseThrow().toString();
         Map<String, String> properties = new HashMap<>();
         ((Map<?, ?>) broker.services().apply("sql/client", Map.of("grant", grant)).get("properties"))

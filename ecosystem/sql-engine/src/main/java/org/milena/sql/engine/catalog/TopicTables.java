@@ -38,11 +38,6 @@ public final class TopicTables {
         return tables;
     }
 
-    /** For a statement without a temporal join. */
-    public static TopicTables install(TableEnvironment environment, Topics topics, JobSettings settings) {
-        return install(environment, topics, settings, "");
-    }
-
     /** Prepares an environment to run a compiled plan. It gets no catalog, because Flink refuses a plan whose tables have changed since. */
     public static void installForPlan(TableEnvironment environment, Connection connection, JobSettings settings) {
         configure(environment, new TopicFactory(connection, settings));

@@ -38,6 +38,9 @@
         <exclusion><groupId>javax.activation</groupId><artifactId>*</artifactId></exclusion>
       </exclusions>
     </dependency>
+    <!-- The runtime brings these two only at run time. -->
+    <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-client</artifactId><version>${version.jetty}</version></dependency>
+    <dependency><groupId>org.apache.maven</groupId><artifactId>maven-artifact</artifactId><version>3.9.16</version></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>connect-json</artifactId><version>${version.kafka}</version></dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId><artifactId>connect-mirror</artifactId><version>4.3.1</version>

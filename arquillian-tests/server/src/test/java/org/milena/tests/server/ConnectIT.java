@@ -34,6 +34,9 @@ class ConnectIT {
             assertThat(connect.pluginSees(AppServer.isWildFly() ? "org.wildfly.transaction.client.ContextTransactionManager"
                 : "com.sun.enterprise.transaction.api.JavaEETransactionManager")).isFalse();
 
+            assertThat(connect.createProbe("probe")).isEqualTo(server.url() + "/milena-connect/connectors/probe");
+            connect.await("DELETE", "/connectors/probe", null, 204, 404);
+
             connect.createPipeline("connect-smoke");
             connect.assertCopies("connect-smoke", "first");
             server.await("the sink's figures", () -> connect.send("GET", "/milena/figures", null).body().contains("\"lag\""));

@@ -86,6 +86,13 @@ final class ConnectOnServer {
             "file", file(name, "out").toString(), "value.converter", TEXT), 200, 201);
     }
 
+    /** Creates a {@link ClassProbeConnector}, and returns the response's {@code Location}. */
+    String createProbe(String name) {
+        await("DELETE", "/connectors/" + name, null, 204, 404);
+        return await("PUT", "/connectors/" + name + "/config", Map.of("connector.class", "ClassProbeConnector", "probe", "java.lang.String"), 201)
+            .headers().firstValue("Location").orElseThrow();
+    }
+
     void deletePipeline(String name) {
         await("DELETE", "/connectors/" + name + "-in", null, 204, 404);
         await("DELETE", "/connectors/" + name + "-out", null, 204, 404);

@@ -1,6 +1,7 @@
 package org.milena.tests.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -8,6 +9,7 @@ import java.time.Duration;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.milena.testing.SecondTier;
+import org.milena.testing.Seeds;
 import org.milena.testing.Wait;
 import org.milena.testing.server.AppServer;
 
@@ -27,6 +29,7 @@ class ConnectRedeployIT {
 
     @Test
     void fiveRedeploymentsLeaveNothingBehind() throws Exception {
+        assumeTrue(AppServer.isWildFly() || Seeds.isLongRun(), "on Payara only with -Plong");
         try (AppServer server = AppServer.underTest("connect-redeploy")) {
             server.jvmOptions().add("-XX:SoftRefLRUPolicyMSPerMB=0"); // soft references are no leak
             server.config().put("group.initial.rebalance.delay.ms", "0");
@@ -34,7 +37,12 @@ class ConnectRedeployIT {
             ConnectOnServer connect = new ConnectOnServer(server, PASSWORD);
             Path plugins = server.data().resolve("connect/plugins");
             connect.installPlugins(plugins);
+            if (AppServer.isWildFly()) {
+                // An HTTP thread keeps its last request, and so that deployment. With a single thread, any later request replaces it.
+                server.editConfiguration("<worker name=\"default\"", "$0 task-core-threads=\"1\" task-max-threads=\"1\"");
+            }
             server.start();
+            server.get("/");
 
             connect.deploy();
             connect.await("GET", "/connectors", null, 503);
@@ -69,7 +77,7 @@ class ConnectRedeployIT {
     private static void assertReleased(AppServer server) throws IOException {
         try {
             Wait.until("the release of the class loaders", TIMEOUT,
-                () -> server.instances(PLUGIN_LOADER) == 0 && server.instances(PHASES) == 0,
+                () -> server.get("/milena/").statusCode() < 500 && server.instances(PHASES) == 0 && server.instances(PLUGIN_LOADER) == 0,
                 () -> server.instances(PLUGIN_LOADER) + " of plugins, " + server.instances(PHASES) / PHASES_PER_CLASS_LOADER + " of the WAR");
         } catch (AssertionError kept) {
             Path dump = server.directory().resolve("kept.hprof");

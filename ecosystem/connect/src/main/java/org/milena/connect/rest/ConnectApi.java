@@ -37,6 +37,7 @@ public final class ConnectApi {
         all.add(new JsonBodies(new ObjectMapper()));
         all.add(new ErrorResponses());
         all.add(new RequestLimits());
+        all.add(new LocationHeader());
         all.add(new WorkerResource(supervisor, herder));
         all.add(new ConnectorsResource(herder, config, client, TIMEOUT));
         all.add(new InternalConnectResource(herder, client, TIMEOUT));

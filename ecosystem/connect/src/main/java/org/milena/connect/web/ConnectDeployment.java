@@ -32,7 +32,7 @@ public final class ConnectDeployment implements ServletContextListener {
         ServiceSettings settings = ServiceSettings.ofThisServer(ServiceKind.CONNECT);
         ServiceOperations operations = ServiceOperations.of(settings);
         service = new ConnectService(settings, operations, () -> WebAddress.advertised(settings, contextPath), Extensions.of(settings, operations));
-        context.addFilter("login", service.loginFilter()).addMappingForUrlPatterns(EnumSet.of(DispatcherType.REQUEST), false, "/*");
+        context.addFilter("login", service.filter()).addMappingForUrlPatterns(EnumSet.of(DispatcherType.REQUEST), false, "/*");
         saslProviders = SaslProviders.install(ServiceKind.CONNECT);
         service.supervisor().start();
     }

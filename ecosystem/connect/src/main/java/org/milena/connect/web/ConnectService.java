@@ -15,6 +15,7 @@ import java.util.function.Supplier;
 import org.apache.kafka.connect.runtime.WorkerConfig;
 import org.milena.connect.monitor.ConnectStatus;
 import org.milena.connect.monitor.FiguresResource;
+import org.milena.connect.rest.ConcurrencyLimit;
 import org.milena.connect.rest.ConnectApi;
 import org.milena.connect.runtime.WorkerExtension;
 import org.milena.connect.runtime.WorkerSetup;
@@ -34,6 +35,7 @@ public final class ConnectService implements AutoCloseable {
     private final Supplier<URI> url;
     private final WorkerSupervisor supervisor;
     private final Set<Object> restSingletons;
+    private final Filter limit;
     private boolean registered;
 
     /**
@@ -44,6 +46,7 @@ public final class ConnectService implements AutoCloseable {
         this.settings = settings;
         this.operations = operations;
         this.url = url;
+        this.limit = new ConcurrencyLimit(settings.integer("max.concurrent.requests", ConcurrencyLimit.DEFAULT, 2, 10_000));
         this.supervisor = new WorkerSupervisor(this::setup, extensions);
         this.restSingletons = ConnectApi.singletons(supervisor, settings.withPrefix("worker."));
         restSingletons.add(new FiguresResource(supervisor));
@@ -57,9 +60,10 @@ public final class ConnectService implements AutoCloseable {
         return restSingletons;
     }
 
-    /** Requires a login for every route but the health check. */
-    public Filter loginFilter() {
-        return new LoginFilter(() -> operations, ConnectService::isHealthCheck);
+    /** The filter for all requests: a login for every route but the health check, and then the limit on concurrent requests. */
+    public Filter filter() {
+        Filter login = new LoginFilter(() -> operations, ConnectService::isHealthCheck);
+        return (request, response, chain) -> login.doFilter(request, response, (admitted, reply) -> limit.doFilter(admitted, reply, chain));
     }
 
     private static boolean isHealthCheck(HttpServletRequest request) {

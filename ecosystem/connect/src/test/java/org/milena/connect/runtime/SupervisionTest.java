@@ -2,12 +2,16 @@ package org.milena.connect.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import jakarta.ws.rs.container.ContainerRequestFilter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -24,6 +28,9 @@ import org.milena.connect.monitor.ConnectStatus;
 import org.milena.connect.runtime.WorkerState.Phase;
 import org.milena.connect.testing.PluginJar;
 import org.milena.connect.testing.TestWorker;
+import org.milena.service.ServiceKind;
+import org.milena.service.ServiceOperations;
+import org.milena.service.ServiceSettings;
 import org.milena.service.ServiceStatus;
 import org.milena.testing.Ports;
 import org.milena.testing.Wait;
@@ -98,19 +105,55 @@ class SupervisionTest {
             EmbeddedBroker broker = current.get();
             return broker == null ? null : broker.services();
         }, directory, Map.of()).await(Phase.WAITING)) {
-            for (int port : List.of(Ports.reserve(), Ports.reserve())) {
+            List<Integer> ports = List.of(Ports.reserve(), Ports.reserve());
+            for (int port : ports) {
                 try (EmbeddedBroker broker = startBroker(port); Numbers numbers = new Numbers(broker.bootstrap(), "numbers")) {
                     current.set(broker);
                     worker.as(TestWorker.newAdministratorLogin(broker));
                     Wait.until("the worker on port " + port, () -> worker.supervisor().running()
                         .filter(running -> running.setup().cluster().bootstrapServers().endsWith(":" + port)).isPresent());
                     worker.put("numbers", PluginJar.numbers("numbers", 1));
+                    Wait.until("the resumption", () -> worker.send("PUT", "/connectors/numbers/resume", null).status() == 202);
                     numbers.awaitProgress(1);
+                    if (port == ports.get(0)) {
+                        // A transaction that stayed open on the offsets topic would delay the next start until its timeout.
+                        Wait.until("the pause", () -> worker.send("PUT", "/connectors/numbers/pause", null).status() == 202);
+                        worker.awaitTasks("numbers", "PAUSED");
+                    }
                     current.set(null);
                 }
             }
         }
         assertNoThreadsLeft();
+    }
+
+    @Test
+    void refusesRequestsBeyondTheLimitWhileOthersAreStuck() throws Exception {
+        Semaphore entered = new Semaphore(0);
+        CompletableFuture<Void> released = new CompletableFuture<>();
+        ServiceSettings settings = ServiceSettings.of(ServiceKind.CONNECT, Map.of("max.concurrent.requests", "2", "admin.password", "secret",
+            "bootstrap.servers", "127.0.0.1:" + Ports.reserve()), directory);
+        ContainerRequestFilter stuck = request -> {
+            entered.release();
+            released.join();
+        };
+        WorkerExtension extension = new WorkerExtension() {
+            @Override
+            public Set<Object> restSingletons(WorkerSupervisor supervisor) {
+                return Set.of(stuck);
+            }
+        };
+        try (TestWorker worker = new TestWorker(settings, ServiceOperations.of(settings), List.of(extension))) {
+            worker.as(TestWorker.basic("admin", "secret"));
+            try {
+                Stream.generate(() -> new Thread(() -> worker.get("/milena/worker"))).limit(2).forEach(Thread::start);
+                Wait.until("two stuck requests", () -> entered.availablePermits() == 2);
+                assertThat(worker.get("/milena/worker").text()).contains("503", "busy with 2 other requests");
+            } finally {
+                released.complete(null);
+            }
+            Wait.until("a served request", () -> worker.get("/milena/worker").status() == 200);
+        }
     }
 
     private void assertNoThreadsLeft() {

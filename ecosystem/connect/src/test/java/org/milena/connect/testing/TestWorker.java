@@ -64,7 +64,7 @@ public final class TestWorker implements AutoCloseable {
             url = URI.create("http://127.0.0.1:" + connector.getLocalPort() + "/milena-connect");
             service = new ConnectService(settings, operations, this::url, extensions);
             ServletContextHandler context = new ServletContextHandler("/milena-connect");
-            context.addFilter(new FilterHolder(service.loginFilter()), "/*", EnumSet.of(DispatcherType.REQUEST));
+            context.addFilter(new FilterHolder(service.filter()), "/*", EnumSet.of(DispatcherType.REQUEST));
             ResourceConfig api = new ResourceConfig().addProperties(new ConnectApplication().getProperties());
             context.addServlet(new ServletHolder(new ServletContainer(api.registerInstances(service.restSingletons()))), "/*");
             server.setHandler(context);

@@ -32,6 +32,9 @@ public final class AclWarnings {
             ResourceType.CLUSTER, Set.of(ALL, CREATE, DELETE, ALTER, DESCRIBE, CLUSTER_ACTION, DESCRIBE_CONFIGS, ALTER_CONFIGS, IDEMPOTENT_WRITE),
             ResourceType.TRANSACTIONAL_ID, Set.of(ALL, WRITE, DESCRIBE, TWO_PHASE_COMMIT));
 
+    /** The topic resources that stand for the rights on Kafka Connect and SQL. */
+    private static final Set<String> SERVICES = Set.of("service:connect", "service:sql");
+
     private AclWarnings() {
     }
 
@@ -49,7 +52,8 @@ public final class AclWarnings {
             return warning("warning.host");
         } else if (!everyName && name.contains(Acl.WILDCARD)) {
             return warning("warning.wildcard");
-        } else if (!everyName && acl.resourceType() == ResourceType.TOPIC && !namesSubject(acl) && !name.matches("[a-zA-Z0-9._-]{1,249}")) {
+        } else if (!everyName && acl.resourceType() == ResourceType.TOPIC && !namesSubject(acl) && !SERVICES.contains(name)
+                && !name.matches("[a-zA-Z0-9._-]{1,249}")) {
             return warning("warning.topic");
         } else if (!NEEDED.getOrDefault(acl.resourceType(), Set.of()).contains(acl.operation())) {
             return warning("warning.operation", acl.operation(), acl.resourceType());

@@ -16,6 +16,7 @@ class AclWarningsTest {
         "User: a,*,READ,TOPIC,LITERAL,t,with a space",
         "User:a,shop,READ,TOPIC,LITERAL,t,IP address", "User:a,*,READ,TOPIC,PREFIXED,*,not a wildcard",
         "User:a,*,READ,GROUP,LITERAL,g*,not a wildcard",
+        "User:a,*,ALTER,TOPIC,LITERAL,service:connect,", "User:a,*,ALTER,TOPIC,PREFIXED,service:,Matches no topic",
         "User:a,*,WRITE,TOPIC,PREFIXED,subject:shared/,", "User:a,*,READ,TOPIC,LITERAL,subject:shared/*,not a wildcard",
         "User:a,*,READ,TOPIC,LITERAL,a b,Matches no topic", "User:a,*,WRITE,GROUP,LITERAL,g,requires WRITE on a GROUP"})
     void warnsOfAclsThatMatchNothing(String principal, String host, Acl.Operation operation, Acl.ResourceType type, Acl.PatternType pattern,

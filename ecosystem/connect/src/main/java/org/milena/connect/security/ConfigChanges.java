@@ -16,8 +16,8 @@ import org.milena.service.UserGoneException;
 /** Turns a config that a user has sent into the one to store: with the secrets that were sent back masked, checked, and with its creator. */
 record ConfigChanges(ConfigPolicy policy, ServiceOperations operations) {
 
-    /** The longest name that the broker accepts in a login, in UTF-8 bytes. */
-    private static final int LONGEST_NAME = 320;
+    /** In UTF-8 bytes. The name becomes part of a login name, whose length the broker limits. */
+    private static final int LONGEST_NAME = 300;
 
     /** Changing a connector uses its creator's rights and its secrets, so other managers may not. */
     static boolean mayChange(Caller caller, Map<String, String> stored) {

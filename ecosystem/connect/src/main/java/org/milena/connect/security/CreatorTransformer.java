@@ -8,7 +8,9 @@ import org.apache.kafka.connect.runtime.ConnectorConfig;
 import org.apache.kafka.connect.runtime.TaskConfig;
 import org.apache.kafka.connect.runtime.Worker;
 import org.apache.kafka.connect.runtime.WorkerConfigTransformer;
+import org.apache.kafka.connect.runtime.isolation.Plugins;
 import org.apache.kafka.connect.runtime.rest.errors.BadRequestException;
+import org.apache.kafka.connect.sink.SinkConnector;
 
 /**
  * Turns a stored connector or task config into the one that runs: it resolves the placeholders, applies the {@link ConfigPolicy} to the result, and
@@ -16,6 +18,10 @@ import org.apache.kafka.connect.runtime.rest.errors.BadRequestException;
  */
 final class CreatorTransformer extends WorkerConfigTransformer {
 
+    /** Tells the broker that the connector needs no access to the offsets topic, which a subscription by regex would otherwise include. */
+    private static final String SINK = "\nsink";
+
+    private final Plugins plugins;
     private final WorkerConfigTransformer providers;
     private final ConfigPolicy policy;
     private final CreatorLogins logins;
@@ -24,6 +30,7 @@ final class CreatorTransformer extends WorkerConfigTransformer {
     CreatorTransformer(Worker worker, WorkerConfigTransformer providers, ConfigPolicy policy, CreatorLogins logins,
                        Map<String, String> workerConfig) {
         super(worker, Map.of());
+        this.plugins = worker.getPlugins();
         this.providers = providers;
         this.policy = policy;
         this.logins = logins;
@@ -37,7 +44,7 @@ final class CreatorTransformer extends WorkerConfigTransformer {
      */
     void requireStartable(String connector, Map<String, String> stored) {
         try {
-            Creator.grant(stored).ifPresent(grant -> logins.refresh(grant, connector));
+            Creator.grant(stored).ifPresent(grant -> logins.refresh(grant, job(connector, stored)));
             transform(connector, stored);
         } catch (KafkaException e) {
             throw new BadRequestException("The connector cannot start. " + e.getMessage());
@@ -68,12 +75,21 @@ final class CreatorTransformer extends WorkerConfigTransformer {
             }
         }
         try {
-            return new LoginInjection(resolved, logins.of(grant, name), workerConfig).result();
+            return new LoginInjection(resolved, logins.of(grant, job(name, resolved)), workerConfig).result();
         } catch (ConnectException e) {
             if (connector == null) {
                 return resolved;
             }
             throw e;
+        }
+    }
+
+    private String job(String connector, Map<String, String> config) {
+        String type = config.get(ConnectorConfig.CONNECTOR_CLASS_CONFIG);
+        try {
+            return type != null && SinkConnector.class.isAssignableFrom(plugins.connectorClass(type)) ? connector + SINK : connector;
+        } catch (ConnectException | LinkageError missingOrBroken) {
+            return connector; // Kafka reports that when it starts the connector
         }
     }
 }

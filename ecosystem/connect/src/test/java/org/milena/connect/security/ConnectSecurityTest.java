@@ -79,11 +79,14 @@ class ConnectSecurityTest {
     @Test
     void aConnectorHasItsCreatorsRightsEvenAfterAnAdministratorsChange() throws Exception {
         follower.as(cluster.manager("shop", "shop."));
-        follower.put("shop-in", source("shop.orders"));
-        follower.put("shop-out", sink("shop.orders"));
         Path out = dir.resolve("shop.orders.out");
+        follower.put("shop-in", source("shop.orders"));
+        Wait.until("the source has created its topic", () -> broker.broker().metadata().image().topic("shop.orders") != null);
+        follower.put("shop-out", Map.of("connector.class", "FileStreamSink", "file", out.toString(), "topics.regex", ".*"));
         Wait.until("the record has passed", () -> Files.exists(out) && Files.readString(out).equals("first line\n"));
-        assertThat(send(follower, "GET", "/connectors/shop-in/offsets", null).text()).contains("\"position\":11");
+        Wait.until("the source has committed", () -> follower.get("/connectors/shop-in/offsets").text().contains("\"position\":11"));
+        Wait.until("the sink has committed", () -> send(follower, "GET", "/connectors/shop-out/offsets", null).text().contains("shop.orders"));
+        assertThat(send(follower, "GET", "/connectors/shop-out/offsets", null).text()).doesNotContain("_milena");
 
         follower.put("payroll-in", source("payroll", "milena.creator", broker.broker().access().serviceLogins().grantOf("root").orElseThrow() + ""));
         follower.as(admin).put("payroll-in", source("payroll", "batch.size", "5"));
@@ -112,6 +115,7 @@ class ConnectSecurityTest {
         follower.as(admin).put("audited", config);
         follower.put("audited", with(config, "database.password", "second-secret", "tasks.max", "1"));
         follower.awaitTasks("audited", "RUNNING");
+        Wait.until("the follower has read the config", () -> !follower.supervisor().require().storedConfig("audited").isEmpty());
 
         for (String login : List.of(operator, cluster.manager("mia"))) {
             follower.as(login);
@@ -144,13 +148,15 @@ class ConnectSecurityTest {
         Map<String, String> config = sink("masked", "database.password", "key-secret", "connection.url", url, "file",
                 dir.resolve("missing/key-secret/out").toString());
         follower.as(admin).put("masked", config);
+        Wait.until("the follower has read the config", () -> !follower.supervisor().require().storedConfig("masked").isEmpty());
         assertThat(follower.awaitTasks("masked", "FAILED").toString()).contains("missing/********/out").doesNotContain("key-secret");
         assertThat(follower.get("/connectors/masked/tasks/0/status").text()).doesNotContain("key-secret");
 
         follower.put("masked", with(config, "file", dir.resolve("masked.out").toString()));
         follower.awaitTasks("masked", "RUNNING");
         for (String path : List.of("/masked", "/masked/config", "/masked/tasks", "?expand=info")) {
-            assertThat(send(follower, "GET", "/connectors" + path, null).text()).as(path).contains("user=shop&password=********")
+            Reply reply = Wait.forValue(path, () -> follower.get("/connectors" + path), current -> current.text().contains("masked.out"));
+            assertThat(reply.text()).contains("user=shop&password=********")
                     .doesNotContain("-secret", "milena.creator", "milena.added", "ScramLoginModule", ".override.");
         }
 
@@ -173,7 +179,7 @@ class ConnectSecurityTest {
         Path unlisted = Files.writeString(dir.resolve("other.properties"), "topic=provided\n");
         leader.as(admin).put("provided", with(source("provided"), "topic", "${file:" + listed + ":topic}"));
         Wait.until("the topic is written", () -> broker.broker().metadata().image().topic("provided") != null);
-        assertThat(send(leader, "GET", "/connectors/provided/tasks", null).text()).contains("${file:");
+        Wait.until("the task config has the placeholder", () -> leader.get("/connectors/provided/tasks").text().contains("${file:"));
 
         for (Object path : List.of(unlisted, secrets.resolve("../other.properties"))) {
             assertThat(leader.send("PATCH", "/connectors/provided/config", Map.of("topic", "${file:" + path + ":topic}")).text())

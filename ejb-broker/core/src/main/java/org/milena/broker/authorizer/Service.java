@@ -13,6 +13,8 @@ public enum Service {
     private static final String COMMON_PREFIX = "_milena-";
     /** Connect derives the transactional id of its leader from the workers' group. */
     private static final String CONNECT_LEADER = "connect-cluster-_milena-connect";
+    /** Ends the job of a sink connector, which needs only its group. A connector's name cannot contain a line break. */
+    private static final String SINK = "\nsink";
 
     private final String key = name().toLowerCase(Locale.ROOT);
     private final String prefix = COMMON_PREFIX + key;
@@ -58,6 +60,9 @@ public enum Service {
         if (this == SQL) {
             return (resource.type() == ResourceType.GROUP || resource.type() == ResourceType.TRANSACTIONAL_ID)
                     && name.startsWith(prefix + "-job-" + job + "-");
+        }
+        if (job.endsWith(SINK)) {
+            return resource.type() == ResourceType.GROUP && name.equals("connect-" + job.substring(0, job.length() - SINK.length()));
         }
         return switch (resource.type()) {
             case GROUP -> name.equals("connect-" + job);

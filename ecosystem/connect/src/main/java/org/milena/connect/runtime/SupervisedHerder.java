@@ -74,9 +74,12 @@ final class SupervisedHerder extends DistributedHerder {
         }
     }
 
-    /** May be repeated. A store whose reader has not ended yet throws if the thread is interrupted, and leaves its clients open. */
+    /**
+     * May be repeated. A store whose reader has not ended yet throws if the thread is interrupted, and leaves its clients open. Kafka's own
+     * method comes last, because only it can end the threads that validate configs.
+     */
     void stopEachService() {
-        for (Runnable stop : List.<Runnable>of(statusBackingStore::stop, configBackingStore::stop, worker::stop)) {
+        for (Runnable stop : List.<Runnable>of(statusBackingStore::stop, configBackingStore::stop, worker::stop, super::stopServices)) {
             Thread.interrupted();
             RunningWorker.quietly("herder's service", stop);
         }

@@ -14,13 +14,18 @@ import org.apache.kafka.common.config.provider.FileConfigProvider;
 import org.milena.service.ServiceSettings;
 
 /** The directories and the OAuth URLs that an operator allows connector configs to name. By default there are none. */
-record AllowedSources(ServiceSettings settings) {
+record AllowedSources(ServiceSettings settings, List<String> listedDirectories, List<String> urls) {
 
     static final String DIRECTORIES = "allowed.directories";
     static final String URLS = "allowed.oauth.urls";
 
     private static final String PROVIDERS = "config.providers";
     private static final Map<String, Class<?>> FILE_PROVIDERS = Map.of("file", FileConfigProvider.class, "directory", DirectoryConfigProvider.class);
+
+    /** Reads the settings at once, because those that are unread when the worker starts are reported as unknown. */
+    AllowedSources(ServiceSettings settings) {
+        this(settings, settings.list(DIRECTORIES), settings.list(URLS));
+    }
 
     /**
      * Adds the providers {@code file} and {@code directory} if directories are listed, and confines every provider of their classes to these.
@@ -59,7 +64,7 @@ record AllowedSources(ServiceSettings settings) {
     }
 
     boolean allowsUrl(String url) {
-        return (url.startsWith("https://") || url.startsWith("http://")) && settings.list(URLS).contains(url);
+        return (url.startsWith("https://") || url.startsWith("http://")) && urls.contains(url);
     }
 
     String directoriesKey() {
@@ -71,6 +76,6 @@ record AllowedSources(ServiceSettings settings) {
     }
 
     private List<Path> directories() {
-        return settings.list(DIRECTORIES).stream().map(directory -> Path.of(directory).toAbsolutePath().normalize()).toList();
+        return listedDirectories.stream().map(directory -> Path.of(directory).toAbsolutePath().normalize()).toList();
     }
 }

@@ -50,13 +50,12 @@ final class RecordRows {
         return row;
     }
 
+    /** A tombstone has no time column. The record's timestamp stands in for it in the row, but must not advance the watermark. */
     long eventTime(GenericRowData row, ConsumerRecord<byte[], byte[]> record) {
-        return time < 0 ? record.timestamp() : ((TimestampData) row.getField(time)).getMillisecond();
-    }
-
-    /** A tombstone has no time column. The record's timestamp stands in for it, but may be far ahead of the event times. */
-    boolean advancesTime(ConsumerRecord<byte[], byte[]> record) {
-        return time < 0 || record.value() != null;
+        if (time < 0) {
+            return record.timestamp();
+        }
+        return record.value() == null ? PartitionClocks.NO_TIME : ((TimestampData) row.getField(time)).getMillisecond();
     }
 
     private static byte[] header(ConsumerRecord<byte[], byte[]> record, String name) {

@@ -65,14 +65,14 @@ final class RowEncoder implements KafkaRecordSerializationSchema<RowData>, Kafka
     }
 
     @Override
-    public ProducerRecord<byte[], byte[]> serialize(RowData row, KafkaSinkContext context, Long eventTime) {
+    public ProducerRecord<byte[], byte[]> serialize(RowData row, KafkaSinkContext context, Long inputTimestamp) {
         try {
             byte[] key = keys == null ? null : keys.encode(row);
             if (key == null && layout.upsert()) {
                 throw new UnreadableException("its key is NULL, which a compacted topic does not accept");
             }
             boolean deleted = row.getRowKind() == RowKind.DELETE || row.getRowKind() == RowKind.UPDATE_BEFORE;
-            Long time = timestamp < 0 || row.isNullAt(timestamp) ? eventTime
+            Long time = timestamp < 0 || row.isNullAt(timestamp) ? inputTimestamp
                     : (Long) row.getTimestamp(timestamp, LogicalTypeChecks.getPrecision(type.getTypeAt(timestamp))).getMillisecond();
             ProducerRecord<byte[], byte[]> record = new ProducerRecord<>(layout.topic(), null, time == null || time < 0 ? null : time, key,
                     deleted ? null : values.encode(row));

@@ -73,15 +73,14 @@ final class TopicReader implements SourceReader<RowData, KafkaPartitionSplit> {
         } catch (UnreadableException e) {
             reject(record, e.getMessage());
         }
-        long time = row == null ? PartitionClocks.NO_TIME : rows.eventTime(row, record);
         if (clocks != null) {
-            clocks.read(record.partition(), record.offset(), rows.advancesTime(record) ? time : PartitionClocks.NO_TIME, records);
+            clocks.read(record.partition(), record.offset(), row == null ? PartitionClocks.NO_TIME : rows.eventTime(row, record), records);
         }
         if (row != null) {
             if (row.getRowKind() == RowKind.DELETE && scan.layout().versioned()) {
-                output.collect(lastVersion(row), time);
+                output.collect(lastVersion(row), record.timestamp());
             }
-            output.collect(row, time);
+            output.collect(row, record.timestamp());
         }
     }
 

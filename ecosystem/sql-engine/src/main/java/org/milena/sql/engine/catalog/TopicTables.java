@@ -4,6 +4,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Set;
 import org.apache.flink.table.api.TableEnvironment;
+import org.apache.flink.table.api.config.ExecutionConfigOptions;
 import org.apache.flink.table.api.config.TableConfigOptions;
 import org.apache.flink.table.api.config.TableConfigOptions.ColumnExpansionStrategy;
 import org.apache.flink.table.api.internal.TableEnvironmentInternal;
@@ -47,6 +48,8 @@ public final class TopicTables {
         environment.getConfig().setLocalTimeZone(ZoneId.of("UTC"));
         environment.getConfig().set(TableConfigOptions.TABLE_COLUMN_EXPANSION_STRATEGY, List.of(
                 ColumnExpansionStrategy.EXCLUDE_DEFAULT_VIRTUAL_METADATA_COLUMNS, ColumnExpansionStrategy.EXCLUDE_ALIASED_VIRTUAL_METADATA_COLUMNS));
+        // Flink would stamp each result with its time column. It refuses to run a query with two, and retention would delete old events at once.
+        environment.getConfig().set(ExecutionConfigOptions.TABLE_EXEC_SINK_ROWTIME_INSERTER, ExecutionConfigOptions.RowtimeInserter.DISABLED);
         environment.loadModule(Layout.CONNECTOR, factory);
     }
 

@@ -27,7 +27,6 @@ import org.milena.sql.engine.format.UnreadableException;
 import org.milena.sql.engine.format.Values;
 import org.milena.sql.engine.protocol.Json;
 import org.milena.sql.engine.protocol.Session;
-import org.milena.testing.Wait;
 
 /** How Flink jobs read and write topics: metadata, keys, formats, unreadable records and quiet partitions. */
 class TableQueriesTest {
@@ -132,6 +131,20 @@ class TableQueriesTest {
     }
 
     @Test
+    void aResultCanHaveTheTimesOfBothSidesOfAJoinAndTheLatestRowOfEachKey() {
+        ConsumerRecord<byte[], byte[]> record = result(session, """
+                CREATE TABLE pairs WITH ('key.columns' = 'id', 'key.format' = 'json', 'cleanup.policy' = 'compact') AS
+                SELECT a.id, a._timestamp, b._timestamp AS other FROM items a JOIN items b
+                ON a.id = b.id AND b._timestamp BETWEEN a._timestamp AND a._timestamp + INTERVAL '1' SECOND""", "pairs", 1).get(0);
+
+        assertThat(List.of(text(record.key()), record.timestamp(), kafka.avro(record.value()).get("other")))
+                .isEqualTo(List.of("{\"id\":7}", NOW, NOW));
+        try (Topics topics = new Topics(kafka.connection(), Map.of())) {
+            assertThat(topics.table("pairs").orElseThrow().upsert()).isTrue();
+        }
+    }
+
+    @Test
     void insertUsesTheTopicsSchemaAndStopsAtARowThatDoesNotFit() {
         kafka.create("strict", 1, false);
         kafka.register("strict-value", SchemaType.AVRO, "{'type':'record','name':'S','fields':[{'name':'id','type':'long'}]}");
@@ -197,7 +210,7 @@ class TableQueriesTest {
         assertThatThrownBy(() -> engine.persist(session, "CREATE TABLE again AS SELECT id FROM items")).hasMessageContaining("an earlier topic");
         assertThatThrownBy(() -> engine.persist(session, "CREATE TABLE again WITH ('value.format' = 'json') AS SELECT id FROM items"))
                 .hasMessageContaining("has a subject again-value that does not describe this result");
-        assertThat(Wait.forValue("the topics", () -> kafka.admin().listTopics().names().get(), names -> true)).doesNotContain("again");
+        assertThat(Topics.await(kafka.admin().listTopics().names())).doesNotContain("again");
     }
 
     @ParameterizedTest

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
 import org.apache.avro.Schema;
 import org.apache.avro.generic.GenericDatumReader;
 import org.apache.avro.generic.GenericRecord;
@@ -113,8 +114,8 @@ public final class TestTopics implements AutoCloseable {
     }
 
     public void send(ProducerRecord<byte[], byte[]> record) {
-        var result = producer.send(record);
-        Wait.forValue("the record is written", result::get, metadata -> true);
+        Future<?> result = producer.send(record);
+        Wait.until("the record is written", () -> result.get() != null);
     }
 
     /** Returns the committed records, in order within each partition. */

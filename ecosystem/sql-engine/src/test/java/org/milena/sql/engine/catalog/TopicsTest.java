@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.milena.sql.engine.catalog.TestTopics.bytes;
 
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -191,6 +195,31 @@ class TopicsTest {
         kafka.send(new ProducerRecord<>("named", kafka.encode(id, "{'n':1}")));
 
         assertThat(columns(table("named"))).isEqualTo("_key STRING, n INT");
+    }
+
+    @Test
+    void theSchemaIdCanBeInAHeader() {
+        int id = kafka.register("com.shop.InHeader", SchemaType.AVRO, "{'type':'record','name':'InHeader','fields':[{'name':'h','type':'int'}]}");
+        byte[] framed = kafka.encode(id, "{'h':1}");
+        ProducerRecord<byte[], byte[]> record = new ProducerRecord<>("header", Arrays.copyOfRange(framed, 5, framed.length));
+        record.headers().add("__value_schema_id", Arrays.copyOf(framed, 5));
+        kafka.create("header", 1, false);
+        kafka.send(record);
+
+        assertThat(columns(table("header"))).isEqualTo("_key STRING, h INT");
+    }
+
+    @Test
+    void referencedSchemasAreResolved() throws Exception {
+        kafka.create("referring", 1, false);
+        kafka.register("address", SchemaType.AVRO, "{'type':'record','name':'Address','fields':[{'name':'city','type':'string'}]}");
+        String schema = "{'type':'record','name':'Person','fields':[{'name':'home','type':'Address'}]}".replace("'", "\\'");
+        HttpClient.newHttpClient().send(HttpRequest.newBuilder(URI.create(kafka.registry().url() + "/subjects/referring-value/versions"))
+                .header("Content-Type", "application/json").POST(HttpRequest.BodyPublishers.ofByteArray(bytes(
+                        "{'schema':'" + schema + "','references':[{'name':'Address','subject':'address','version':1}]}"))).build(),
+                HttpResponse.BodyHandlers.discarding());
+
+        assertThat(columns(table("referring"))).isEqualTo("_key STRING, home ROW<city STRING>");
     }
 
     @Test

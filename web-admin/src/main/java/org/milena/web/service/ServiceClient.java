@@ -12,6 +12,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.milena.broker.api.operation.OperationException;
 import org.milena.broker.api.service.Services;
 import org.milena.web.login.CurrentUser;
 import org.milena.web.page.Display;
@@ -66,6 +67,8 @@ public class ServiceClient {
             return http.send(service, method, url + path, services.authorization(me.caller(), service.id()), body, timeout);
         } catch (IOException e) {
             throw unavailable("unreachable", service.deployment(), url, e.getMessage());
+        } catch (OperationException e) {
+            throw new ServiceUnavailableException(e.getMessage()); // the broker cannot sign the header
         }
     }
 

@@ -127,8 +127,9 @@ for round in $(seq $((${WARM:-2} + rounds))); do
   if ((round % 2)); then order='ours kafka'; else order='kafka ours'; fi
   for side in $order; do
     last=$((round * ROWS)) start=$(date +%s%N)
-    sql "$side" shop -c "DO \$\$ BEGIN FOR first IN $((last - ROWS + 1))..$last BY 100 LOOP
-      INSERT INTO orders SELECT n, 'customer ' || n, n % 100000 / 100.0, now() FROM generate_series(first, first + 99) n; COMMIT; END LOOP; END \$\$" || exit 1
+    sql "$side" shop -c "DO \$\$ BEGIN FOR low IN $((last - ROWS + 1))..$last BY 100 LOOP
+      INSERT INTO orders SELECT n, 'customer ' || n, n % 100000 / 100.0, now() FROM generate_series(low, low + 99) n; COMMIT;
+      END LOOP; END \$\$" || exit 1
     await "the rows of round $round" has_row "$side" $last
     rate=$((ROWS * 1000000000 / ($(date +%s%N) - start)))
     [ "$(sql "$side" warehouse -c 'SELECT count(*) FROM orders')" = $((last + 1)) ] || fail "The sink's table of $side lacks rows."

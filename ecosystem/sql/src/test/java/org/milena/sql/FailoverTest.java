@@ -5,8 +5,11 @@ import static org.milena.sql.TestServer.ADMIN;
 
 import java.nio.file.Files;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.Test;
+import org.milena.testing.Wait;
 
 /** Two servers: one runs the queries, and the other takes over only if it has their checkpoints. */
 class FailoverTest extends ServiceTestBase {
@@ -34,6 +37,20 @@ class FailoverTest extends ServiceTestBase {
         assertThat(two.awaitRequest("start", 1).get("resume").asBoolean()).isTrue();
         assertThat(two.awaitState("copy", "running").get("server").asText()).isEqualTo("two:8080");
         assertThat(two.requests("start")).hasSize(1);
+    }
+
+    @Test
+    void aFencedServerEndsItsEngineBeforeItRunsQueriesAgain() throws Exception {
+        TestServer server = server();
+        server.run(ADMIN, COPY).expect(201);
+        server.awaitState("copy", "running");
+        ProcessHandle fenced = server.engine();
+        try (Admin successor = Admin.create(ownLogin())) {
+            Wait.forValue("the fencing", () -> successor.fenceProducers(List.of("_milena-sql-active")).all().get(), done -> true);
+        }
+        assertThat(server.awaitRequest("start", 2).get("pid").asLong()).isNotEqualTo(fenced.pid());
+        assertThat(fenced.isAlive()).isFalse();
+        assertThat(server.requests("pause")).as("a fenced server must not commit").isEmpty();
     }
 
     @Test

@@ -4,12 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.milena.sql.TestServer.ADMIN;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.api.access.Role;
@@ -31,12 +36,6 @@ class PersistentQueriesTest extends ServiceTestBase {
         try (Admin admin = Admin.create(ownLogin())) {
             assertThat(admin.listTopics().names().get()).isEmpty();
         }
-    }
-
-    private Map<String, Object> ownLogin() {
-        Map<String, Object> login = new HashMap<>();
-        ((Map<?, ?>) broker.services().apply("sql/client", Map.of()).get("properties")).forEach((key, value) -> login.put((String) key, value));
-        return login;
     }
 
     @Test
@@ -88,6 +87,26 @@ class PersistentQueriesTest extends ServiceTestBase {
         redeployed.awaitState("resting", "paused");
         assertThat(redeployed.requests("start").stream().skip(starts)).allMatch(start -> start.get("query").asText().startsWith("shop_copy"));
         assertThat(redeployed.requests("compile")).hasSize(2);
+    }
+
+    @Test
+    void theStoreHasNoLoginAndForgetsADroppedQuery() throws Exception {
+        TestServer server = server();
+        server.run(ADMIN, COPY).expect(201);
+        String password = server.awaitRequest("start", 1).at("/session/kafka/sasl.jaas.config").asText().replaceAll(".*password=\"(.+?)\".*", "$1");
+        server.call(ADMIN, "DELETE /queries/shop.copy").expect(204);
+        Map<String, String> compacted = new HashMap<>();
+        try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(ownLogin(), new StringDeserializer(), new StringDeserializer())) {
+            consumer.assign(List.of(new TopicPartition("_milena-sql-queries", 0)));
+            consumer.seekToBeginning(List.of());
+            Wait.until("only the heartbeat is left", () -> {
+                consumer.poll(Duration.ofMillis(50)).forEach(record -> {
+                    assertThat(String.valueOf(record.value())).doesNotContain(password, broker.bootstrap());
+                    compacted.compute(record.key(), (key, old) -> record.value());
+                });
+                return compacted.keySet().equals(Set.of("active/"));
+            });
+        }
     }
 
     @Test
@@ -145,6 +164,10 @@ class PersistentQueriesTest extends ServiceTestBase {
         server.call("오 영희", "POST /queries/shop.copy/resume").expect(403);
         server.call(ADMIN, "DELETE /queries/shop.copy").expect(204);
         assertThat(server.awaitRequest("drop", 1).has("session")).isFalse();
+        assertThat(broker.broker().access().trail().latest(ANNA, 100))
+                .extracting(entry -> entry.user() + " " + entry.operation() + " " + entry.subject() + " " + "DENIED".equals(entry.result()))
+                .contains("outsider CreateQuery shop.copy true", "오 영희 CreateQuery shop.copy false", "colleague DropQuery shop.copy true",
+                        "anna ResumeQuery shop.copy false", "anna DropQuery shop.copy false");
     }
 
     @Test

@@ -3,6 +3,7 @@ package org.milena.sql;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -46,6 +47,13 @@ abstract class ServiceTestBase {
 
     TestServer server() throws IOException {
         return server("one", Map.of());
+    }
+
+    /** The client properties of the service itself. */
+    Map<String, Object> ownLogin() {
+        Map<String, Object> login = new HashMap<>();
+        ((Map<?, ?>) broker.services().apply("sql/client", Map.of()).get("properties")).forEach((key, value) -> login.put((String) key, value));
+        return login;
     }
 
     void saveUser(String name, Role role, String... topicPrefixes) {

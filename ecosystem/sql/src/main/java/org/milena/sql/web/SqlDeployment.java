@@ -57,6 +57,7 @@ public final class SqlDeployment implements ServletContextListener {
     }
 
     private void start(ServletContext war) throws NamingException {
+        resources.push(RecordMethods::release);
         own(SaslProviders.install(ServiceKind.SQL));
         ServiceSettings source = ServiceSettings.ofThisServer(ServiceKind.SQL);
         operations = own(ServiceOperations.of(source));

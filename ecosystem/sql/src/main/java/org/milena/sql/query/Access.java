@@ -49,6 +49,7 @@ public record Access(ServiceOperations operations) {
         require(operations.user(query.grant()), Caller.MANAGE, "run persistent queries");
         requireTopics(query.grant(), AclOperation.READ, query.sources());
         requireTopics(query.grant(), AclOperation.WRITE, query.writtenTopics());
+        requireTopics(query.grant(), AclOperation.READ, List.of(query.sink())); // the sink finds its open transactions with DescribeProducers
     }
 
     /**

@@ -48,6 +48,13 @@ public final class Errors {
                     "A window needs the table's time column, unchanged. That is _timestamp unless the table has another one."),
             new Rewrite(".*doesn't support consuming (?:update|delete).*", "This step needs rows that never change, but its input updates or deletes "
                     + "rows. A compacted topic, a GROUP BY without a window, a top-N and an outer join all produce such input."),
+            new Rewrite(".*Temporal Table Join requires primary key in versioned table.*",
+                    "FOR SYSTEM_TIME AS OF needs a compacted topic, and the join condition must include its key."),
+            new Rewrite(".*Invalid primary key.*Column '(.*?)' is nullable.*", "The column $1 can be NULL, so it cannot be a PRIMARY KEY. "
+                    + "Use WITH ('key.columns' = '$1', 'cleanup.policy' = 'compact')."),
+            new Rewrite(".*Different number of columns.*", "The query and the table have different numbers of columns. The table's key is a "
+                    + "column too. Name the columns: INSERT INTO t (a, b) SELECT ..."),
+            new Rewrite("Illegal use of 'NULL'", "Give NULL a type, such as CAST(NULL AS STRING)."),
             new Rewrite("Cannot generate a valid execution plan.*", "Flink cannot run this combination of operations on a stream."));
 
     private Errors() {

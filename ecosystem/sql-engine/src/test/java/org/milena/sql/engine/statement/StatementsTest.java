@@ -79,6 +79,16 @@ class StatementsTest {
         assertError(statement, ErrorCode.INVALID_STATEMENT, marked, message);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+            SELECT a.id FROM orders a JOIN orders FOR SYSTEM_TIME AS OF a._timestamp b ON a.id = b.id | needs a compacted topic
+            INSERT INTO orders SELECT id FROM orders                                                  | different numbers of columns
+            SELECT NULL FROM orders                                                                   | Give NULL a type
+            """)
+    void namesTheRemedyForACommonMistake(String statement, String message) {
+        assertThat(error(statement)).hasMessageContaining(message);
+    }
+
     @Test
     void countsLinesAndColumnsThroughComments() {
         assertThat(error("-- first\r\nSELECT /* a\n b */ id,\n\tprice FROM orders;").position()).isEqualTo(new Position(4, 2, 4, 6));

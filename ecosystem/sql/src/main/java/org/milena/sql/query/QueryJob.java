@@ -193,8 +193,12 @@ final class QueryJob {
         boolean expected = e instanceof SqlException || e instanceof BrokerUnavailableException;
         String cause = expected ? e.getMessage() : "An unexpected error occurred. The server's log has details.";
         backOff();
-        LOG.log(Thread.currentThread().isInterrupted() ? Level.DEBUG : expected ? Level.INFO : Level.ERROR,
-                "An operation on the query " + query.name() + " will be retried: " + cause, expected ? null : e);
+        if (expected || Thread.currentThread().isInterrupted()) {
+            LOG.log(Thread.currentThread().isInterrupted() ? Level.DEBUG : Level.INFO, "An operation on the query {0} will be retried: {1}",
+                    query.name(), e.getMessage());
+        } else {
+            LOG.log(Level.ERROR, "An operation on the query " + query.name() + " failed unexpectedly, and will be retried", e);
+        }
         if (process == null && !status.state().isAtRest()) {
             status = status.withState(status.state(), shortened(cause), failedAttempts < ATTEMPTS_BEFORE_ALERT ? null : "The query cannot start.");
         }

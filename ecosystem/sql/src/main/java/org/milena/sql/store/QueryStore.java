@@ -146,7 +146,7 @@ public final class QueryStore implements AutoCloseable {
         return translated(() -> {
             View seen = connected();
             if (!seen.topicExists()) {
-                seen.clients().createTopic();
+                seen.clients().createTopic(operations.client().replicationFactor()); // brokers may have joined since the connection was made
             }
             return withTopic();
         });

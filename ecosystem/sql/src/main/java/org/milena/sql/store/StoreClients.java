@@ -70,8 +70,8 @@ final class StoreClients implements AutoCloseable {
     }
 
     /** Segments are small because the active server writes figures every few seconds, and every start reads what is not compacted yet. */
-    void createTopic() {
-        NewTopic topic = new NewTopic(TOPIC, Optional.of(1), Optional.of(access.replicationFactor()).filter(factor -> factor > 0))
+    void createTopic(short replicationFactor) {
+        NewTopic topic = new NewTopic(TOPIC, Optional.of(1), Optional.of(replicationFactor).filter(factor -> factor > 0))
                 .configs(Map.of("cleanup.policy", "compact", "segment.bytes", String.valueOf(2 * MAX_RECORD_BYTES),
                         "max.message.bytes", String.valueOf(MAX_RECORD_BYTES)));
         try {

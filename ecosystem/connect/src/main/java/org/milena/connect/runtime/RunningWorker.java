@@ -23,6 +23,7 @@ import org.apache.kafka.connect.storage.Converter;
 import org.apache.kafka.connect.storage.KafkaConfigBackingStore;
 import org.apache.kafka.connect.storage.KafkaOffsetBackingStore;
 import org.apache.kafka.connect.storage.KafkaStatusBackingStore;
+import org.apache.kafka.connect.storage.OffsetBackingStore;
 import org.apache.kafka.connect.util.ConnectUtils;
 import org.apache.kafka.connect.util.SharedTopicAdmin;
 import org.milena.connect.isolation.PluginDirectory;
@@ -124,7 +125,14 @@ public final class RunningWorker {
 
     /** Stops connectors and tasks and leaves the group. Without a broker that would never end, so it is cut short then, or after {@code grace}. */
     void stop(Duration grace, BooleanSupplier brokerIsGone) {
-        WorkerThreads.stop(plugins, grace, brokerIsGone, herder::stop, () -> topicAdmin.close(Duration.ZERO), herder::stopEachService);
+        List<OffsetBackingStore> stores = ConnectorOffsetStores.of(worker);
+        WorkerThreads.stop(plugins, grace, brokerIsGone, herder::stop, () -> topicAdmin.close(Duration.ZERO), () -> {
+            herder.stopEachService();
+            for (OffsetBackingStore store : stores) {
+                Thread.interrupted();
+                quietly("connector's offset store", store::stop);
+            }
+        });
     }
 
     static void quietly(String what, Runnable stop) {

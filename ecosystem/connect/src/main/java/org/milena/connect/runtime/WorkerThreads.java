@@ -60,7 +60,7 @@ final class WorkerThreads {
                 return false;
             }
             if (interrupt) {
-                threads.forEach(Thread::interrupt);
+                threads.stream().filter(thread -> !isStoppingAReader(thread)).forEach(Thread::interrupt);
             }
             try {
                 Thread.sleep(PAUSE_MS);
@@ -69,6 +69,17 @@ final class WorkerThreads {
             }
         }
         return true;
+    }
+
+    /** That wait is short, and an interrupt would leave the reader's clients open. */
+    private static boolean isStoppingAReader(Thread thread) {
+        StackTraceElement[] stack = thread.getStackTrace();
+        for (int i = 1; i < stack.length; i++) {
+            if (stack[i - 1].getMethodName().equals("join") && stack[i].getClassName().endsWith(".KafkaBasedLog")) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static List<Thread> running(PluginDirectory plugins) {

@@ -56,7 +56,7 @@ final class Migrations {
                 topics.create(plan, milena.replicationFactor());
                 warnings.addAll(topics.copyConfigs(plan.topics(), false));
                 // The records connector comes last: until it exists, nothing is copied and the request can be repeated.
-                if (!plan.groups().isEmpty()) {
+                if (!plan.syncedGroups().isEmpty()) {
                     connectors.create(plan.offsetsConnector(), plan.offsetsConfig(milena.replicationFactor()));
                 }
                 connectors.create(plan.recordsConnector(),

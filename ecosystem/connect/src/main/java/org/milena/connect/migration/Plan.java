@@ -87,13 +87,18 @@ record Plan(String name, String alias, Map<String, String> source, List<String> 
         return "migration-" + name + "-offsets";
     }
 
+    /** MirrorMaker passes groups to its tasks as a comma-separated list, so it would take some ids for those of other groups. */
+    List<String> syncedGroups() {
+        return groups.stream().filter(group -> !group.contains(",") && group.equals(group.trim())).toList();
+    }
+
     List<String> connectors() {
-        return groups.isEmpty() || completed ? List.of(recordsConnector()) : List.of(recordsConnector(), offsetsConnector());
+        return syncedGroups().isEmpty() || completed ? List.of(recordsConnector()) : List.of(recordsConnector(), offsetsConnector());
     }
 
     /** MirrorMaker's own topics in the target. */
     List<String> internalTopics() {
-        return groups.isEmpty() ? List.of() : List.of("mm2-offset-syncs." + alias + ".internal", alias + ".checkpoints.internal");
+        return syncedGroups().isEmpty() ? List.of() : List.of("mm2-offset-syncs." + alias + ".internal", alias + ".checkpoints.internal");
     }
 
     String bootstrapServers() {
@@ -121,8 +126,8 @@ record Plan(String name, String alias, Map<String, String> source, List<String> 
         // MirrorMaker drops all of a topic's configs if the target refuses one, and ignores those that the source's brokers set.
         config.put("sync.topic.configs.enabled", "false");
         config.put("sync.topic.acls.enabled", "false");
-        config.put("emit.offset-syncs.enabled", String.valueOf(!groups.isEmpty()));
-        if (!groups.isEmpty()) {
+        config.put("emit.offset-syncs.enabled", String.valueOf(!syncedGroups().isEmpty()));
+        if (!syncedGroups().isEmpty()) {
             config.put("offset-syncs.topic.location", "target");
             config.put("offset-syncs.topic.replication.factor", String.valueOf(replicationFactor));
             config.put("offset.lag.max", "0");
@@ -140,7 +145,7 @@ record Plan(String name, String alias, Map<String, String> source, List<String> 
     Map<String, String> offsetsConfig(short replicationFactor) {
         Map<String, String> config = commonConfig();
         config.put("connector.class", MirrorCheckpointConnector.class.getName());
-        config.put("groups", patterns(groups));
+        config.put("groups", patterns(syncedGroups()));
         config.put("groups.exclude", "");
         config.put("offset-syncs.topic.location", "target");
         config.put("checkpoints.topic.replication.factor", String.valueOf(replicationFactor));

@@ -121,6 +121,7 @@ class MigrationTest {
             JsonNode started = ok(start("shop", List.of("orders", "prices", "clicks"), List.of("billing", LAGGING), true));
             assertThat(started.path("warnings").toString()).contains("preallocate=true of the topic orders was not copied");
             assertThat(worker.get("/connectors/migration-shop-records").text()).doesNotContain("env:x", "PRIVATE KEY");
+            assertThat(worker.get("/connectors/migration-shop-offsets/config").json().path("groups").asText()).isEqualTo("billing");
 
             order(shop, 300, true);
             order(shop, 400, false);

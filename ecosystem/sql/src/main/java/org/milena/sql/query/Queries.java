@@ -2,6 +2,7 @@ package org.milena.sql.query;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -28,6 +29,7 @@ import org.milena.sql.store.StoredQuery.Target;
 public final class Queries {
 
     private static final int NAME_IN_ID = 40;
+    private static final Duration DROP_WAIT = Duration.ofSeconds(5);
 
     private final Access access;
     private final Engine engine;
@@ -156,8 +158,13 @@ public final class Queries {
         });
     }
 
+    /** Waits briefly for the job's end: the caller may delete the result topic next, which a running job would create again. */
     public void drop(Caller caller, String name) {
-        change(caller, "DropQuery", name, query -> store.drop(query.id()));
+        String id = change(caller, "DropQuery", name, query -> {
+            store.drop(query.id());
+            return query.id();
+        });
+        store.awaitRemoval(id, DROP_WAIT);
     }
 
     private StoreState setTarget(StoredQuery query, boolean paused, boolean acceptLoss) {

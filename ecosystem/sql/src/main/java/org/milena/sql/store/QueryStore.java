@@ -106,6 +106,13 @@ public final class QueryStore implements AutoCloseable {
         return write(StoreState.DROP + id, Json.object());
     }
 
+    /** Waits until the active server has removed a dropped query, or the timeout has passed. */
+    public synchronized void awaitRemoval(String id, Duration timeout) {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        await(timeout.plus(TIMEOUT), () -> closed || view == null || System.nanoTime() - deadline >= 0
+                || view.state().all().stream().noneMatch(query -> query.id().equals(id)));
+    }
+
     /** @param correction null removes it */
     public StoreState correct(String topic, JsonNode correction) {
         return write(StoreState.CORRECTION + topic, correction);

@@ -42,7 +42,7 @@ class SqlFaultsIT {
     private static final int ORDERS_PER_BATCH = 300;
     private static final long START = System.currentTimeMillis() - Duration.ofHours(1).toMillis();
     private static final List<Case> CASES = List.of(
-            new Case("large", "SELECT id, amount FROM orders WHERE amount > 50", "id, amount",
+            new Case("big_orders", "SELECT id, amount FROM orders WHERE amount > 50", "id, amount",
                     "SELECT json_build_array(id, amount) FROM orders WHERE amount > 50"),
             new Case("per_minute", "SELECT MIN(id) AS first_id, COUNT(*) AS n, SUM(amount) AS total FROM TUMBLE(TABLE orders, "
                     + "DESCRIPTOR(_timestamp), INTERVAL '1' MINUTE) GROUP BY window_start, window_end", "first_id, n, total",

@@ -134,8 +134,8 @@ public final class TestEngine implements AutoCloseable {
 
     /** Waits for a status. It fails at once if the query ends in another one. */
     public JsonNode awaitStatus(Query query, Predicate<JsonNode> wanted) {
-        Wait.until("query " + query.id() + " has the wanted status or has failed",
-                () -> wanted.test(status(query)) || status(query).path("state").asText().equals("FAILED"));
+        Wait.until("query " + query.id() + " has the wanted status or has failed", Wait.TIMEOUT,
+                () -> wanted.test(status(query)) || status(query).path("state").asText().equals("FAILED"), () -> status(query));
         JsonNode status = status(query);
         if (status.path("state").asText().equals("FAILED") && !wanted.test(status)) {
             throw new AssertionError("The query has failed: " + status);

@@ -4,6 +4,7 @@ import java.io.File;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -25,6 +26,7 @@ final class ExternalFlink implements FlinkCluster {
     private static final Logger LOG = System.getLogger(ExternalFlink.class.getName());
     private static final Pattern IN_DISTRIBUTION = Pattern.compile(
             "(flink-(?!sql-connector-kafka)|frocksdbjni|kryo|reflectasm|objenesis|minlog|icu4j|slf4j|javassist|async-profiler|snakeyaml).*");
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
     private final Settings settings;
     private final Configuration options;
@@ -95,9 +97,25 @@ final class ExternalFlink implements FlinkCluster {
 
             @Override
             public void close() {
+                awaitOpenSink(id);
                 delivery.cancel(true);
             }
         };
+    }
+
+    /** Flink's collect sink throws if it is closed before it was opened, and an error in closing a cancelled task ends the TaskManager. */
+    private void awaitOpenSink(String job) {
+        long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
+        try {
+            JobReport report = new JobReport(rest, job);
+            while (System.nanoTime() - deadline < 0 && !FlinkRest.isTerminal(rest.state(job)) && !report.allTasksRun()) {
+                Thread.sleep(100);
+            }
+        } catch (EngineException e) {
+            LOG.log(Level.DEBUG, "The state of job " + job + " cannot be read", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     @Override

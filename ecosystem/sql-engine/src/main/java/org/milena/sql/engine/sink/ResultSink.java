@@ -2,6 +2,7 @@ package org.milena.sql.engine.sink;
 
 import java.io.IOException;
 import java.util.Collection;
+import java.util.List;
 import java.util.Properties;
 import org.apache.flink.api.connector.sink2.Committer;
 import org.apache.flink.api.connector.sink2.CommitterInitContext;
@@ -57,12 +58,12 @@ public final class ResultSink<T> implements Sink<T>, SupportsWriterState<T, Kafk
 
     @Override
     public SinkWriter<T> createWriter(WriterInitContext context) throws IOException {
-        return twoPhase().createWriter(context);
+        return restoreWriter(context, List.of());
     }
 
     @Override
     public StatefulSinkWriter<T, KafkaWriterState> restoreWriter(WriterInitContext context, Collection<KafkaWriterState> state) throws IOException {
-        return twoPhase().restoreWriter(context, state);
+        return new ResultWriter<>(twoPhase().restoreWriter(context, state));
     }
 
     /** The methods of {@link KafkaSink} itself return a class that is not public. */

@@ -15,6 +15,7 @@ import javax.naming.NamingException;
 import org.apache.kafka.common.config.ConfigException;
 import org.milena.service.BrokerUnavailableException;
 import org.milena.service.LoginFilter;
+import org.milena.service.RecordMethods;
 import org.milena.service.SaslProviders;
 import org.milena.service.ServiceKind;
 import org.milena.service.ServiceOperations;

@@ -24,6 +24,9 @@ import org.milena.broker.api.security.RecentDenials;
  */
 public record EnforcementImpact(List<String> withoutRights, List<Denial> shadowDenials, List<Integer> missingBrokers) {
 
+    /** The broker itself grants Connect and SQL what they need. */
+    private static final Set<String> SERVICES = Set.of("User:_milena-connect", "User:_milena-sql");
+
     /**
      * Needs the administrator role.
      *
@@ -42,7 +45,7 @@ public record EnforcementImpact(List<String> withoutRights, List<Denial> shadowD
         Set<String> allowed = acls.stream().filter(acl -> acl.permission() == Acl.Permission.ALLOW).map(Acl::principal).collect(Collectors.toSet());
         boolean everyone = status.allowEveryoneIfNoAclFound() || allowed.contains(Typed.USER + Acl.WILDCARD);
         Predicate<String> hasRights = principal -> everyone || allowed.contains(principal) || withRole.contains(principal)
-                || status.superUsers().contains(principal);
+                || status.superUsers().contains(principal) || SERVICES.contains(principal);
         return new EnforcementImpact(connected.stream().map(ClientConnections::principal).distinct().filter(hasRights.negate()).sorted().toList(),
                 denials.denials().stream().filter(denial -> !denial.enforced()).toList(), denials.missingBrokers());
     }

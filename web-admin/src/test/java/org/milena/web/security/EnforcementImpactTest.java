@@ -44,7 +44,8 @@ class EnforcementImpactTest {
     @Test
     void namesPrincipalsWithoutRightsAndShadowDenials() {
         List<ClientConnections> connected = ClientConnections.of(LISTENERS,
-                Stream.of("root", "operator", "allowed", "denied", "new", "new").map(user -> source(user, "SECURE")).toList());
+                Stream.of("root", "operator", "allowed", "denied", "new", "new", "_milena-connect", "_milena-sql")
+                        .map(user -> source(user, "SECURE")).toList());
         AclStatus status = new AclStatus(AclMode.SHADOW, List.of("User:root"), false, 2);
         List<Acl> acls = List.of(Typed.acl("allowed", null, "allow", "read", "topic", null, "t"),
                 Typed.acl("denied", null, "deny", "read", "topic", null, "t"));

@@ -1,5 +1,6 @@
 package org.milena.connect.rest;
 
+import jakarta.ws.rs.NotSupportedException;
 import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
@@ -19,6 +20,9 @@ public final class ErrorResponses implements ExceptionMapper<Throwable> {
     public Response toResponse(Throwable failure) {
         if (failure instanceof ConnectRestException rest) {
             return error(rest.statusCode(), rest.errorCode(), rest.getMessage());
+        }
+        if (failure instanceof NotSupportedException) {
+            return error(415, 415, "The request needs the header Content-Type: application/json");
         }
         int status = 500;
         if (failure instanceof WebApplicationException web) {

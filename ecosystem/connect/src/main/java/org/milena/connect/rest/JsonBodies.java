@@ -17,6 +17,7 @@ import java.io.OutputStream;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Type;
 import java.util.stream.Stream;
+import org.apache.kafka.connect.runtime.rest.entities.CreateConnectorRequest;
 import org.apache.kafka.connect.runtime.rest.errors.ConnectRestException;
 
 /** Reads and writes JSON with the WAR's Jackson, whatever the server would use. A missing or malformed body is a bad request. */
@@ -47,6 +48,9 @@ public final class JsonBodies implements MessageBodyReader<Object>, MessageBodyW
             Object value = body.length == 0 ? null : json.readValue(body, json.constructType(genericType));
             if (value == null) {
                 throw new ConnectRestException(400, "The request needs a JSON body");
+            }
+            if (value instanceof CreateConnectorRequest request && request.config() == null) {
+                throw new ConnectRestException(400, "The request needs the member \"config\"");
             }
             return value;
         } catch (JsonProcessingException e) {

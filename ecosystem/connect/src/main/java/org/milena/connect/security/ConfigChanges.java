@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.apache.kafka.connect.runtime.ConnectorConfig;
 import org.apache.kafka.connect.runtime.rest.errors.BadRequestException;
 import org.apache.kafka.connect.runtime.rest.errors.ConnectRestException;
@@ -18,6 +19,12 @@ record ConfigChanges(ConfigPolicy policy, ServiceOperations operations) {
 
     /** In UTF-8 bytes. The name becomes part of a login name, whose length the broker limits. */
     private static final int LONGEST_NAME = 300;
+    private static final Pattern URL_SYNTAX = Pattern.compile("[/;%{}]|^\\.\\.?$");
+
+    /** Kafka forwards a request to another worker without escaping these parts of a name, so it would fail or reach another connector. */
+    static boolean hasUrlSyntax(String connector) {
+        return URL_SYNTAX.matcher(connector).find();
+    }
 
     /** Changing a connector uses its creator's rights and its secrets, so other managers may not. */
     static boolean mayChange(Caller caller, Map<String, String> stored) {
@@ -65,12 +72,20 @@ record ConfigChanges(ConfigPolicy policy, ServiceOperations operations) {
         if (connector.getBytes(StandardCharsets.UTF_8).length > LONGEST_NAME) {
             throw new BadRequestException("The name of a connector must not be longer than " + LONGEST_NAME + " bytes in UTF-8");
         }
-        if (config.get(ConnectorConfig.CONNECTOR_CLASS_CONFIG) == null) { // Kafka's message would quote the whole config
-            throw new BadRequestException("Connector config contains no connector type. Set connector.class");
+        if (hasUrlSyntax(connector)) {
+            throw new BadRequestException("The name of a connector must not contain any of / ; % { }, and must not be . or ..");
         }
+        requireType(config);
         Map<String, String> violations = violations(config, stored, secrets);
         if (!violations.isEmpty()) {
             throw new BadRequestException(ConfigPolicy.describe(violations));
+        }
+    }
+
+    /** Kafka's own message would quote the whole config. */
+    static void requireType(Map<String, String> config) {
+        if (config.get(ConnectorConfig.CONNECTOR_CLASS_CONFIG) == null) {
+            throw new BadRequestException("Connector config contains no connector type. Set connector.class");
         }
     }
 

@@ -77,6 +77,9 @@ final class GuardedHerder implements InvocationHandler {
         }
         String connector = connector(arguments);
         Map<String, String> stored = stored(connector);
+        if (stored.isEmpty() && ConfigChanges.hasUrlSyntax(connector)) {
+            throw new ConnectRestException(404, "Connector " + connector + " not found");
+        }
         if (CHANGES.contains(name)) {
             ConfigChanges.requireMayChange(manager().caller(), connector, stored);
         }
@@ -115,6 +118,7 @@ final class GuardedHerder implements InvocationHandler {
     /** A form that edits a connector validates it with masked secrets, which are restored if the caller may change that connector. */
     private Object validate(Method method, Object[] arguments) throws Throwable {
         Caller caller = manager().caller();
+        ConfigChanges.requireType(config(arguments[0]));
         String connector = config(arguments[0]).get(ConnectorConfig.NAME_CONFIG);
         Map<String, String> existing = connector == null ? Map.of() : stored(connector);
         Map<String, String> stored = ConfigChanges.mayChange(caller, existing) ? existing : Map.of();

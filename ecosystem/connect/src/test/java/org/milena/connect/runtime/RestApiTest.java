@@ -109,6 +109,8 @@ class RestApiTest {
         assertThat(await("GET", "/connectors/none", null, 404).json().path("error_code").asInt()).isEqualTo(404);
         assertThat(await("GET", "/no-such-route", null, 404).json().path("error_code").asInt()).isEqualTo(404);
         assertThat(await("POST", "/connectors", "{\"name\": hunter2}", 400).text()).contains("error_code").doesNotContain("hunter2");
+        assertThat(await("POST", "/connectors", Map.of("name", "bare"), 400).text()).contains("needs the member");
+        assertThat(await("PUT", "/connector-plugins/FileStreamSink/config/validate", Map.of(), 400).text()).contains("Set connector.class");
         assertThat(await("POST", "/connectors", "", 400).text()).contains("error_code");
         assertThat(await("POST", "/connectors", " ".repeat((8 << 20) + 1), 413).text()).contains("8 MiB");
     }

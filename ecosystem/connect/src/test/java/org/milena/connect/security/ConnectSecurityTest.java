@@ -143,6 +143,19 @@ class ConnectSecurityTest {
     }
 
     @Test
+    void aForwardedRequestNeverReachesAnotherConnector() {
+        follower.as(admin).put("kept", sink("kept"));
+        for (String name : List.of("kept;old", "kept/offsets", "{kept}", "%6Bept", "..")) {
+            assertThat(follower.send("POST", "/connectors", Map.of("name", name, "config", sink("kept"))).text()).contains("400", "must not contain");
+        }
+        assertThat(send(follower, "DELETE", "/connectors/kept%3Bold", null).status()).isEqualTo(404);
+        assertThat(send(follower, "DELETE", "/connectors/kept", null).status()).isEqualTo(204);
+
+        assertThat(send(follower, "POST", "/connectors", Map.of("name", "Büro 5+?#", "config", sink("kept"))).status()).isEqualTo(201);
+        assertThat(send(follower, "DELETE", "/connectors/B%C3%BCro%205%2B%3F%23", null).status()).isEqualTo(204);
+    }
+
+    @Test
     void secretsAreMaskedEverywhereAndSurviveARoundTrip() {
         String url = "jdbc:postgresql://db/shop?user=shop&password=url-secret";
         Map<String, String> config = sink("masked", "database.password", "key-secret", "connection.url", url, "file",

@@ -26,7 +26,13 @@ public record ConfigKey(String name, String type, boolean required, boolean impo
         return new ConfigKey(definition.getString("name", Fields.text(value, "name")), definition.getString("type", "STRING"),
                 definition.getBoolean("required", false), Fields.text(definition, "importance").equals("HIGH"),
                 Fields.text(definition, "default_value"), documentation, Fields.text(definition, "group"), value.getBoolean("visible", true),
-                Fields.strings(value, "recommended_values"), Fields.strings(value, "errors"));
+                Fields.strings(value, "recommended_values"), withoutFollowUps(Fields.strings(value, "errors")));
+    }
+
+    /** Kafka takes a value that it cannot parse for null, and then also reports that null is invalid. */
+    private static List<String> withoutFollowUps(List<String> errors) {
+        List<String> causes = errors.stream().filter(error -> !error.startsWith("Invalid value null for configuration ")).toList();
+        return causes.isEmpty() ? errors : causes;
     }
 
     /** A key that the plugin does not define. */

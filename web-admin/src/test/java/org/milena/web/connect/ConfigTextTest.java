@@ -54,6 +54,13 @@ class ConfigTextTest {
     }
 
     @Test
+    void aValueThatCannotBeParsedHasOneError() {
+        ConfigKey key = ConfigKey.of(JsonValue.EMPTY_JSON_OBJECT, ConfigText.parseObject("""
+                {"name":"a","errors":["Not a number of type INT","Invalid value null for configuration a: Value must be non-null"]}"""));
+        assertThat(key.errors()).containsExactly("Not a number of type INT");
+    }
+
+    @Test
     void documentationLosesItsMarkupButNotItsPlaceholders() {
         ConfigKey key = ConfigKey.of(ConfigText.parseObject("""
                 {"name":"a","documentation":"Use <code>x</code>.<p>See <a href='y'>this</a> for <topic> &lt; 3"}"""), JsonValue.EMPTY_JSON_OBJECT);

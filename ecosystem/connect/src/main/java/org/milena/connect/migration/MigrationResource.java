@@ -20,6 +20,7 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.apache.kafka.connect.runtime.rest.errors.ConnectRestException;
 import org.milena.connect.runtime.WorkerSupervisor;
+import org.milena.connect.security.Creator;
 import org.milena.service.AuditEntry;
 import org.milena.service.Caller;
 import org.milena.service.LoginFilter;
@@ -86,14 +87,14 @@ public final class MigrationResource {
     public Status cutOver(@PathParam("name") String name, @QueryParam("force") boolean force, @Context HttpServletRequest request,
                           @Context HttpHeaders headers) {
         return change(force ? "ForceMigrationCutOver" : "CutOverMigration", name, request,
-                () -> run(request, headers, (migrations, connectors) -> migrations.cutOver(plan(connectors, name), force)));
+                () -> run(request, headers, (migrations, connectors) -> migrations.cutOver(ownPlan(connectors, name, request), force)));
     }
 
     @DELETE
     @Path("{name}")
     public Response delete(@PathParam("name") String name, @Context HttpServletRequest request, @Context HttpHeaders headers) {
         return change("DeleteMigration", name, request, () -> run(request, headers, (migrations, connectors) -> {
-            migrations.delete(plan(connectors, name));
+            migrations.delete(ownPlan(connectors, name, request));
             return Response.noContent().build();
         }));
     }
@@ -138,6 +139,12 @@ public final class MigrationResource {
 
     private static Plan plan(Connectors connectors, String name) {
         return connectors.plan(name).orElseThrow(() -> new MigrationException(MigrationException.NOT_FOUND, "There is no migration " + name + "."));
+    }
+
+    private Plan ownPlan(Connectors connectors, String name, HttpServletRequest request) {
+        Plan plan = plan(connectors, name);
+        Creator.requireMayChange(manager(request), plan.recordsConnector(), supervisor.require().storedConfig(plan.recordsConnector()));
+        return plan;
     }
 
     private static Source required(Source source) {

@@ -17,6 +17,11 @@ public final class Creator {
         return Optional.ofNullable(storedConfig.get(KEY));
     }
 
+    /** Refuses with status 403 unless the caller is the connector's creator or an administrator. */
+    public static void requireMayChange(Caller caller, String connector, Map<String, String> storedConfig) {
+        ConfigChanges.requireMayChange(caller, connector, storedConfig);
+    }
+
     /** The user's name. */
     public static Optional<String> of(Map<String, String> storedConfig) {
         return grant(storedConfig).map(Caller::nameOf);

@@ -26,7 +26,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.access.InMemoryAccessStore;
+import org.milena.broker.api.access.Role;
+import org.milena.broker.api.access.User;
 import org.milena.broker.api.operation.Caller;
+import org.milena.broker.api.security.Acl;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.testing.KafkaPeer;
@@ -53,6 +56,7 @@ class MigrationTest {
     private static EmbeddedBroker milena;
     private static TestRegistry registry;
     private static TestWorker worker;
+    private static String anna;
     private static Admin source;
     private static Admin target;
 
@@ -64,7 +68,8 @@ class MigrationTest {
         String password = milena.broker().access().users().generatePassword(new Caller("anna", Caller.Origin.CONSOLE, null), "anna", null);
         ServiceSettings settings = ServiceSettings.of(ServiceKind.CONNECT, Map.of("registry.url", registry.url()), directory);
         ServiceOperations operations = ServiceOperations.of(settings, milena::services);
-        worker = new TestWorker(settings, operations, Extensions.of(settings, operations)).as(TestWorker.basic("anna", password));
+        anna = TestWorker.basic("anna", password);
+        worker = new TestWorker(settings, operations, Extensions.of(settings, operations)).as(anna);
 
         kafka = new KafkaPeer(directory.resolve("kafka"));
         saslAddress = "127.0.0.1:" + Ports.reserve();
@@ -162,6 +167,15 @@ class MigrationTest {
         assertThat(target.listTopics().names().get()).contains("orders").noneMatch(topic -> topic.contains("shop-"));
     }
 
+    /** The Authorization header of a new operator with the right to manage connectors. */
+    private static String manager(String name) {
+        Caller administrator = new Caller("anna", Caller.Origin.CONSOLE, null);
+        Acl right = Acl.allow("User:" + name, Acl.Operation.ALTER, Acl.ResourceType.TOPIC, Acl.PatternType.LITERAL, "service:connect");
+        milena.broker().operations().acls().create(administrator, List.of(right)).toCompletableFuture().join();
+        milena.broker().access().users().save(administrator, new User(name, Role.OPERATOR, List.of(), List.of(), false));
+        return "Bearer " + milena.broker().access().users().createToken(administrator, name, "test", null);
+    }
+
     /** Returns when Kafka has compacted the prices, so that their offsets have gaps. */
     private static void fill(KafkaProducer<String, String> producer) {
         producer.send(new ProducerRecord<>("_schemas", "{\"keytype\":\"SCHEMA\",\"subject\":\"orders-value\",\"version\":1,\"magic\":1}",
@@ -190,6 +204,8 @@ class MigrationTest {
         assertThat(named(status("ticks"), "groups", "counter").toString()).contains("\"canSwitch\":false", "identical neighbor");
         assertThat(start("again", List.of("ticks"), List.of(), false).text()).contains("The migration ticks is copying it");
         assertThat(worker.send("POST", ROUTES + "/ticks/cutover", null).status()).isEqualTo(409);
+        assertThat(worker.as(manager("olga")).send("POST", ROUTES + "/ticks/cutover", null).text()).contains("403", "its creator, anna");
+        worker.as(anna);
         assertThat(ok(worker.send("POST", ROUTES + "/ticks/cutover?force=true", null)).path("warnings").toString()).contains("was forced");
 
         assertThat(read(milena.bootstrap(), "counter", "ticks")).isEqualTo(read(kafka.bootstrap(), null, "ticks").subList(1, 5));

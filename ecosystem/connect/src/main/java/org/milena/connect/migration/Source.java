@@ -37,9 +37,13 @@ public record Source(String bootstrapServers, String securityProtocol, String sa
             String module = "org.apache.kafka.common.security." + (mechanism.equals("PLAIN") ? "plain.PlainLoginModule" : "scram.ScramLoginModule");
             properties.put("sasl.mechanism", mechanism);
             properties.put("sasl.jaas.config", module + " required username=" + quoted(username) + " password=" + quoted(password) + ";");
+        } else if (!isAbsent(username) || !isAbsent(password)) {
+            throw invalid("A user name and a password need the security protocol SASL_SSL or SASL_PLAINTEXT.");
         }
         if (protocol.endsWith("SSL")) {
             addTls(properties);
+        } else if (!isAbsent(trustedCertificates) || !isAbsent(clientCertificate) || !isAbsent(clientKey)) {
+            throw invalid("Certificates and keys need the security protocol SSL or SASL_SSL.");
         }
         return properties;
     }

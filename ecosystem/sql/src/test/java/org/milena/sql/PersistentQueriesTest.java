@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
@@ -87,6 +88,26 @@ class PersistentQueriesTest extends ServiceTestBase {
         redeployed.awaitState("resting", "paused");
         assertThat(redeployed.requests("start").stream().skip(starts)).allMatch(start -> start.get("query").asText().startsWith("shop_copy"));
         assertThat(redeployed.requests("compile")).hasSize(2);
+    }
+
+    @Test
+    void aQueryFailsIfOneOfItsTopicsIsCreatedAgain() throws Exception {
+        TestServer server = server();
+        try (Admin admin = Admin.create(broker.properties())) {
+            admin.createTopics(Stream.of("shop.orders", "shop.copy", "a", "b").map(name -> new NewTopic(name, 1, (short) 1)).toList()).all().get();
+            server.run(ADMIN, COPY).expect(201);
+            server.run(ADMIN, "INSERT INTO b SELECT * FROM a").expect(201);
+            server.awaitState("shop.copy", "running");
+            server.awaitState("b", "running");
+            server.call(ADMIN, "POST /queries/b/pause").expect(200);
+            server.awaitState("b", "paused");
+            admin.deleteTopics(List.of("shop.copy", "a")).all().get();
+            admin.createTopics(Stream.of("shop.copy", "a").map(name -> new NewTopic(name, 1, (short) 1)).toList()).all().get();
+        }
+        server.call(ADMIN, "POST /queries/b/resume").expect(200);
+        assertThat(server.awaitState("b", "failed").get("cause").asText()).contains("topic a was deleted");
+        assertThat(server.awaitState("shop.copy", "failed").get("cause").asText()).contains("topic shop.copy was deleted");
+        assertThat(server.requests("stop")).anyMatch(stop -> stop.get("query").asText().startsWith("shop_copy"));
     }
 
     @Test

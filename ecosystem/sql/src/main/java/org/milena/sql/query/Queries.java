@@ -55,12 +55,13 @@ public final class Queries {
                     : statement.deadLetterTopic() != null ? statement.deadLetterTopic() : name + "-dlq";
             ObjectNode options = statement.options().put("live", true).put("deadLetterTopic", deadLetters);
             String id = newId(name);
-            Function<String, QueryDefinition> withPlan = plan -> new QueryDefinition(id, name, statement.sql(), caller.name(), caller.grant(),
-                    System.currentTimeMillis(), Json.strings(checked.path("sources")), sink, statement.onError().text(), deadLetters, options, plan);
-            admit(before, withPlan.apply(null));
+            QueryDefinition draft = new QueryDefinition(id, name, statement.sql(), caller.name(), caller.grant(), System.currentTimeMillis(),
+                    Json.strings(checked.path("sources")), sink, statement.onError().text(), deadLetters, options, null, null);
+            admit(before, draft);
             store.prepare();
             ObjectNode request = access.request(caller.grant(), id, before.corrections()).put("statement", statement.sql()).set("options", options);
-            return add(withPlan.apply(engine.call("compile", request).path("plan").asText()));
+            String plan = engine.call("compile", request).path("plan").asText();
+            return add(draft.withPlan(plan, store.topicIds(draft.topics())));
         });
     }
 

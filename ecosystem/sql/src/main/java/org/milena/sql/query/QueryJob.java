@@ -20,6 +20,7 @@ import org.milena.sql.process.EngineProcess;
 import org.milena.sql.store.QueryDefinition;
 import org.milena.sql.store.QueryStatus;
 import org.milena.sql.store.QueryStatus.State;
+import org.milena.sql.store.QueryStore;
 import org.milena.sql.store.StoredQuery;
 
 /**
@@ -42,6 +43,7 @@ final class QueryJob {
     private static final int MAX_CAUSE = 2000;
 
     private final QueryRunner.Context context;
+    private final QueryStore store;
     private final QueryDefinition query;
     private final Executor actions;
     private volatile QueryStatus status;
@@ -60,8 +62,9 @@ final class QueryJob {
     record Report(EngineProcess process, long nanos, JsonNode queries) {
     }
 
-    QueryJob(QueryRunner.Context context, StoredQuery stored, Executor actions) {
+    QueryJob(QueryRunner.Context context, QueryStore store, StoredQuery stored, Executor actions) {
         this.context = context;
+        this.store = store;
         this.actions = actions;
         query = stored.definition();
         request = stored.generation();
@@ -137,7 +140,7 @@ final class QueryJob {
             observe(job);
         }
         if (process != null) {
-            act(this::checkRights);
+            act(this::checkRightsAndTopics);
         }
     }
 
@@ -210,7 +213,7 @@ final class QueryJob {
     }
 
     private void start(boolean acceptLoss) {
-        if (!authorHasRights()) {
+        if (!authorHasRights() || !topicsAreUnchanged()) {
             return;
         }
         EngineProcess engine = context.engine().process();
@@ -231,10 +234,12 @@ final class QueryJob {
         process = engine;
     }
 
-    private void checkRights() {
+    private void checkRightsAndTopics() {
         nextActionNanos = System.nanoTime() + RIGHTS_INTERVAL.toNanos();
         try {
-            authorHasRights();
+            if (authorHasRights()) {
+                topicsAreUnchanged();
+            }
         } catch (BrokerUnavailableException e) {
             LOG.log(Level.DEBUG, "The author's rights are checked again later; the brokers enforce them meanwhile", e);
         }
@@ -255,6 +260,24 @@ final class QueryJob {
             context.engine().call("stop", request());
         }
         fail(new SqlException(Code.FORBIDDEN, cause));
+        return false;
+    }
+
+    /**
+     * Flink knows topics only by name. In a new source it would continue at the old offsets and skip records, and a new sink lacks the earlier
+     * results. A missing topic proves nothing, because a broker may not know of it yet.
+     */
+    private boolean topicsAreUnchanged() {
+        List<String> replaced = store.topicIds(query.topicIds().keySet()).entrySet().stream()
+                .filter(topic -> !topic.getValue().equals(query.topicIds().get(topic.getKey()))).map(Map.Entry::getKey).sorted().toList();
+        if (replaced.isEmpty()) {
+            return true;
+        }
+        if (mayBeRunning()) {
+            context.engine().call("stop", request());
+        }
+        fail(new SqlException(Code.QUERY_FAILED, "The topic " + replaced.get(0) + " was deleted and created again, so the query cannot continue "
+                + "where it was. Drop the query and create it again."));
         return false;
     }
 
@@ -297,7 +320,7 @@ final class QueryJob {
             case LIMIT -> "The query has reached a limit.";
             case NO_CHECKPOINT -> "The query's checkpoints are missing.";
             case OUTPUT_LOST -> "The query does not resume because output may have been lost.";
-            default -> "The query has failed. Users who may read its topics see the cause on its page.";
+            default -> "Users who may read its topics see the cause on its page.";
         });
         if (failure.code() == Code.OUTPUT_LOST) {
             status = status.withFigures((status.figures() instanceof ObjectNode old ? old.deepCopy() : Json.object()).put("outputLost", true));

@@ -120,7 +120,7 @@ final class QueryRunner implements Candidate.Term {
     private void tick(StoreState state) {
         List<StoredQuery> stored = state.all();
         jobs.keySet().retainAll(stored.stream().map(StoredQuery::id).toList());
-        stored.forEach(query -> jobs.computeIfAbsent(query.id(), id -> new QueryJob(context, query, actions)));
+        stored.forEach(query -> jobs.computeIfAbsent(query.id(), id -> new QueryJob(context, store, query, actions)));
         write(); // before the first step, so that a term never starts a job without a lease
         QueryJob.Report report = report();
         stored.forEach(query -> jobs.get(query.id()).step(query, report));

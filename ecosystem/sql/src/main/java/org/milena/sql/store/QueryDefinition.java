@@ -2,6 +2,7 @@ package org.milena.sql.store;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -12,9 +13,18 @@ import java.util.stream.Stream;
  * @param deadLetterTopic null unless {@code onError} is {@code dead-letter}
  * @param options         the options of the engine's {@code start} request
  * @param plan            Flink's compiled plan. State can be restored only with the same plan, so the statement is never planned again
+ * @param topicIds        the ids of the sources and the sink at the query's creation, by name
  */
 public record QueryDefinition(String id, String name, String sql, String author, String grant, long created, List<String> sources, String sink,
-                              String onError, String deadLetterTopic, JsonNode options, String plan) {
+                              String onError, String deadLetterTopic, JsonNode options, String plan, Map<String, String> topicIds) {
+
+    public QueryDefinition {
+        topicIds = topicIds == null ? Map.of() : Map.copyOf(topicIds);
+    }
+
+    public QueryDefinition withPlan(String compiled, Map<String, String> ids) {
+        return new QueryDefinition(id, name, sql, author, grant, created, sources, sink, onError, deadLetterTopic, options, compiled, ids);
+    }
 
     public List<String> writtenTopics() {
         return deadLetterTopic == null ? List.of(sink) : List.of(sink, deadLetterTopic);

@@ -5,7 +5,9 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Future;
@@ -126,6 +128,11 @@ public final class QueryStore implements AutoCloseable {
     /** The names of all topics of the cluster, whatever a user may see. */
     public Set<String> topicNames() {
         return translated(() -> connected().clients().topicNames());
+    }
+
+    /** The ids of those of the topics that exist, by name. */
+    public Map<String, String> topicIds(Collection<String> topics) {
+        return translated(() -> connected().clients().topicIds(topics));
     }
 
     private StoreState read(IsolationLevel isolation) {

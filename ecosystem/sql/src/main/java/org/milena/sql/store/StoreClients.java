@@ -1,6 +1,7 @@
 package org.milena.sql.store;
 
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -91,6 +92,13 @@ final class StoreClients implements AutoCloseable {
 
     Set<String> topicNames() {
         return await(admin.listTopics().names());
+    }
+
+    Map<String, String> topicIds(Collection<String> topics) {
+        Map<String, String> ids = new HashMap<>();
+        admin.describeTopics(Set.copyOf(topics)).topicNameValues()
+                .forEach((name, description) -> topicId(description).ifPresent(id -> ids.put(name, id.toString())));
+        return ids;
     }
 
     long endOffset(IsolationLevel isolation) {

@@ -100,7 +100,7 @@ final class TopicReader implements SourceReader<RowData, KafkaPartitionSplit> {
         unreadable.inc();
         if (scan.unreadable() == Unreadable.STOP) {
             throw new TableProblem("The record at offset " + record.offset() + " of " + record.topic() + "-" + record.partition()
-                    + " is unreadable: " + problem + ". Correct the table's columns, or let the query skip unreadable records or send them to a "
+                    + " is unreadable: " + problem + ". Create the query again with corrected columns, with skipping, or with a "
                     + "dead-letter topic.");
         }
         if (scan.unreadable() == Unreadable.DEAD_LETTER) {

@@ -66,7 +66,7 @@ final class Reader implements AutoCloseable {
             }
             if (!read.upsert()) {
                 throw new EngineException(ErrorCode.BAD_REQUEST, "The topic " + topic + " is not compacted, so it has no row per key. Use SELECT "
-                        + "with WHERE, or look up in the result of a query with GROUP BY or a PRIMARY KEY.");
+                        + "with WHERE, or look up in the result of a query with GROUP BY.");
             }
             closeDecoder();
             decoder = new RecordDecoder(read, Connections.of(session));

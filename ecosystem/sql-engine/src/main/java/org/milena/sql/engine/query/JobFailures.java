@@ -61,6 +61,11 @@ final class JobFailures {
             }
         }
         String detail = root.message().isEmpty() ? root.simpleName() : root.message() + " (" + root.simpleName() + ")";
+        if (root.simpleName().equals("DateTimeParseException")) {
+            detail += ". Write a time in UTC as '2026-05-04 10:00:20', without T and Z.";
+        } else if (root.simpleName().equals("UnknownTopicOrPartitionException")) {
+            detail = "one of its topics does not exist. " + detail;
+        }
         if (TEMPORARY.matcher(root.simpleName()).matches() || TEMPORARY_MESSAGE.matcher(root.message()).find()) {
             return diagnosis(ErrorCode.UNAVAILABLE, "The broker or Flink was not available: " + detail, Retry.FOREVER);
         }

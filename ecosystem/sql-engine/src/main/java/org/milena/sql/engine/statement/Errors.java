@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.apache.commons.lang3.exception.ExceptionUtils;
 import org.milena.sql.engine.catalog.TableProblem;
 import org.milena.sql.engine.format.RegistryFailure;
@@ -16,6 +17,8 @@ import org.milena.sql.engine.statement.Tokens.Token;
 
 /** Rewrites the exceptions of Flink's parser and planner, and of the clients below them, as one sentence with a position. */
 public final class Errors {
+    static final String SORT_NEEDS_LIMIT = "ORDER BY needs a LIMIT here, because a stream has no end.";
+
     private static final Logger LOG = System.getLogger(Errors.class.getName());
     private static final int MAX_MESSAGE_LENGTH = 1000;
     private static final Pattern RANGE = Pattern.compile("(?:From|At) line (\\d+), column (\\d+)(?: to line (\\d+), column (\\d+))?: (.*)",
@@ -43,7 +46,11 @@ public final class Errors {
             new Rewrite("No match found for function signature (\\S+?)\\((.*)\\)", "There is no function $1 for the arguments ($2)."),
             new Rewrite("Cannot apply '(.*?)' to arguments of type '(.*?)'\\. Supported form.*",
                     "The types do not fit in $2. Convert one with CAST."),
-            new Rewrite(".*Sort on a non-time-attribute field is not supported.*", "ORDER BY needs a LIMIT here, because a stream has no end."),
+            new Rewrite(".*Sort on a non-time-attribute field is not supported.*", SORT_NEEDS_LIMIT),
+            new Rewrite(".*implicit type conversion between (\\w+) and (\\w+) is not supported.*",
+                    "$1 cannot be compared with $2. Write text in single quotes and numbers without, or convert one with CAST."),
+            new Rewrite("Interval field value (\\S+) exceeds precision of (DAY|HOUR|MINUTE|SECOND)\\(2\\) field.*",
+                    "An interval of more than two digits needs a larger unit, or a precision as in INTERVAL '120' $2(3)."),
             new Rewrite(".*requires the timecol is a time attribute type.*",
                     "A window needs the table's time column, unchanged. That is _timestamp unless the table has another one."),
             new Rewrite(".*doesn't support consuming (?:update|delete).*", "This step needs rows that never change, but its input updates or deletes "
@@ -155,6 +162,9 @@ public final class Errors {
         String advice = expected(message);
         if (token.is("-") && tokens.get(index - 1).isIdentifier() && tokens.get(index - 1).end() == token.start()) {
             advice = " Put a name with a hyphen in backticks, such as `page-views`.";
+        } else if (tokens.get(index - 2).is("WITH") && tokens.get(index - 1).is("(") || tokens.get(index - 1).is("=") && tokens.get(0).is("CREATE")
+                && IntStream.range(0, index).noneMatch(i -> tokens.get(i).is("AS"))) {
+            advice = " Put options and their values in single quotes, such as WITH ('value.format' = 'json', 'partitions' = '3').";
         } else if (advice.isEmpty() && token.kind() == Tokens.Kind.WORD) {
             advice = " If it is a name, put it in backticks: `" + spelling + "`.";
         }

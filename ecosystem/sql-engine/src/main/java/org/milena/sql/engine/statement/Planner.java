@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.Semaphore;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.apache.flink.configuration.Configuration;
 import org.apache.flink.streaming.api.datastream.DataStream;
@@ -66,6 +67,8 @@ public final class Planner {
     static final int MAX_STATEMENT_LENGTH = 65_536;
     private static final int CONCURRENT_STATEMENTS = 4;
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(10);
+    /** Flink compiles this step, and refuses it only when the job starts. */
+    private static final Pattern FULL_SORT = Pattern.compile("\"type\"\\s*:\\s*\"stream-exec-sort_");
 
     private final Settings settings;
     private final Semaphore permits = new Semaphore(CONCURRENT_STATEMENTS, true);
@@ -184,6 +187,12 @@ public final class Planner {
     }
 
     private static Planned planned(Parsed parsed, PersistentPlan plan, String json) {
+        if (sources(parsed).contains(plan.topic())) {
+            throw new EngineException(ErrorCode.INVALID_STATEMENT, "The query would read its own output from " + plan.topic()
+                    + " without end. Write to another topic.");
+        } else if (FULL_SORT.matcher(plan.json()).find()) {
+            throw new EngineException(ErrorCode.INVALID_STATEMENT, Errors.SORT_NEEDS_LIMIT);
+        }
         return new Planned(plan.createsTopic() ? Kind.CREATE_TABLE_AS : Kind.INSERT,
                 Column.of(((ModifyOperation) parsed.operation()).getChild().getResolvedSchema()), sources(parsed), plan.topic(), plan.upsert(), json);
     }

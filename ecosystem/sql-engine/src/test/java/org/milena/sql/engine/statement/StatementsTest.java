@@ -84,6 +84,12 @@ class StatementsTest {
             SELECT a.id FROM orders a JOIN orders FOR SYSTEM_TIME AS OF a._timestamp b ON a.id = b.id | needs a compacted topic
             INSERT INTO orders SELECT id FROM orders                                                  | different numbers of columns
             SELECT NULL FROM orders                                                                   | Give NULL a type
+            INSERT INTO orders SELECT * FROM orders                                                   | its own output
+            CREATE TABLE t AS SELECT id FROM orders ORDER BY id DESC                                  | needs a LIMIT
+            SELECT id FROM orders WHERE id = '1'                                                      | cannot be compared
+            SELECT _timestamp + INTERVAL '120' SECOND FROM orders                                     | '120' SECOND(3)
+            CREATE TABLE t WITH (VALUE_FORMAT = 'JSON') AS SELECT id FROM orders                      | in single quotes
+            CREATE TABLE t WITH ('partitions' = 2) AS SELECT id FROM orders                           | in single quotes
             """)
     void namesTheRemedyForACommonMistake(String statement, String message) {
         assertThat(error(statement)).hasMessageContaining(message);
@@ -100,6 +106,11 @@ class StatementsTest {
         assertThat(result.get("kind").asText()).isEqualTo("SELECT");
         assertThat(result.get("columns").findValuesAsText("name")).containsExactly("a;b", "id");
         assertThat(result.get("sources").toString()).isEqualTo("[\"orders\"]");
+    }
+
+    @Test
+    void acceptsTheSuggestedIntervals() {
+        assertThat(check("SELECT _timestamp + INTERVAL '120' SECOND(3), _timestamp + INTERVAL '120' DAY(3) FROM orders").get("columns")).hasSize(2);
     }
 
     @Test

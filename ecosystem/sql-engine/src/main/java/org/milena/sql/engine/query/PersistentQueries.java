@@ -2,6 +2,8 @@ package org.milena.sql.engine.query;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -12,6 +14,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import org.apache.flink.kafka.shaded.org.apache.kafka.clients.admin.Admin;
+import org.apache.flink.kafka.shaded.org.apache.kafka.clients.admin.DeleteConsumerGroupsOptions;
+import org.apache.flink.kafka.shaded.org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.milena.sql.engine.flink.FlinkCluster;
 import org.milena.sql.engine.flink.JobOptions;
 import org.milena.sql.engine.protocol.EngineException;
@@ -47,6 +52,7 @@ public final class PersistentQueries implements AutoCloseable {
     private static final String JOB_NAME = "milena-query-";
     private static final String SOURCE_IN_PLAN = "stream-exec-table-source-scan";
     private static final long POLL_MS = 1000;
+    private static final int DELETE_GROUP_TIMEOUT_MS = 10_000;
 
     /** A query that runs, has ended by itself, or is being operated on. The lock guards the monitor. */
     private static final class Entry {
@@ -102,13 +108,14 @@ public final class PersistentQueries implements AutoCloseable {
         exclusively(query, entry -> end(query, entry));
     }
 
-    /** Cancels the job and deletes its checkpoints. With the author's session, which may be null, it also aborts the job's open transactions. */
+    /** Cancels the job and deletes its checkpoints. With the author's session, which may be null, it also ends its transactions and its group. */
     public void drop(String query, Session session) {
         exclusively(query, entry -> {
             end(query, entry);
             checkpoints(query).delete();
             if (session != null) {
                 abortTransactions(query, session);
+                deleteGroup(query, session);
             }
         });
     }
@@ -199,6 +206,22 @@ public final class PersistentQueries implements AutoCloseable {
             LOG.log(Level.WARNING, "Open transactions of the dropped query " + query + " may remain until their timeout: " + e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /** A group that nobody reads for would show a growing lag until its offsets expire. */
+    private void deleteGroup(String query, Session session) {
+        String group = identity(query, -1).group();
+        Admin admin = Admin.create(Connections.relocated(session));
+        try {
+            admin.deleteConsumerGroups(List.of(group), new DeleteConsumerGroupsOptions().timeoutMs(DELETE_GROUP_TIMEOUT_MS)).all().get();
+        } catch (ExecutionException e) {
+            LOG.log(e.getCause() instanceof GroupIdNotFoundException ? Level.DEBUG : Level.WARNING,
+                    "The group " + group + " of the dropped query was not deleted: " + e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            admin.close(Duration.ZERO);
         }
     }
 

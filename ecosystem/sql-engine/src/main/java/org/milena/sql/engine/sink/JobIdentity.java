@@ -14,4 +14,9 @@ public record JobIdentity(String id, int transactionTimeoutMs, long settledCheck
     public String prefix() {
         return "_milena-sql-job-" + id + "-";
     }
+
+    /** The group under which the sources commit their offsets, for monitoring only. */
+    public String group() {
+        return prefix() + "in";
+    }
 }

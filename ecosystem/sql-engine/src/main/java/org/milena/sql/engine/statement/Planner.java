@@ -215,7 +215,7 @@ public final class Planner {
         Unreadable unreadable = options.deadLetterTopic() != null ? Unreadable.DEAD_LETTER
                 : options.skipUnreadable() ? Unreadable.SKIP : Unreadable.STOP;
         Properties client = Connections.relocated(session);
-        return new JobSettings(!options.live(), options.fromLatest(), job == null ? null : job.prefix() + "in", IDLE_TIMEOUT, unreadable,
+        return new JobSettings(!options.live(), options.fromLatest(), job == null ? null : job.group(), IDLE_TIMEOUT, unreadable,
                 options.deadLetterTopic(), job == null ? null : (topic, builder) -> new ResultSink<>(topic, builder, client, job));
     }
 }

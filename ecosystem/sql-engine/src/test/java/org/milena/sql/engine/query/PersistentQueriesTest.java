@@ -78,6 +78,7 @@ class PersistentQueriesTest {
         topics.send("clicks", start, "{\"id\":3}");
         ENGINE.awaitStatus(query, status -> status.path("lateRecords").asInt() == 1 && status.has("lastCheckpointTime"));
 
+        Wait.until("the query's group", () -> hasGroup(query));
         ENGINE.stop(query);
         try (Stream<Path> files = Files.walk(ENGINE.checkpointDirectory(query))) {
             for (Path metadata : files.filter(file -> file.endsWith("_metadata")).toList()) {
@@ -85,7 +86,14 @@ class PersistentQueriesTest {
             }
         }
         assertNoCheckpoint(query, "is missing");
-        ENGINE.drop(query);
+        Wait.untilAsserted("the deletion of the query's group", () -> { // a last commit of the stopped job may still be in flight
+            ENGINE.drop(query);
+            assertThat(hasGroup(query)).isFalse();
+        });
+    }
+
+    private static boolean hasGroup(TestEngine.Query query) throws Exception {
+        return topics.admin().listGroups().all().get().stream().anyMatch(group -> group.groupId().equals("_milena-sql-job-" + query.id() + "-in"));
     }
 
     @Test

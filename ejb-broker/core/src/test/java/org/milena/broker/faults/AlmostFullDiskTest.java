@@ -3,7 +3,6 @@ package org.milena.broker.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -71,10 +70,13 @@ class AlmostFullDiskTest {
         return EmbeddedBroker.start(dir.resolve("data"), new InMemoryMetadataStore(), settings);
     }
 
-    /** The broker writes 8 MiB while it creates its reserve, soon after the start. That must not overlap with measuring the free space. */
-    private void leave(int megabytes) throws IOException {
-        File reserve = disk.root().resolve("logs/milena-reserve").toFile();
-        Wait.until("the broker has created its reserve", () -> reserve.length() == 4 * SmallDisk.MEGABYTE);
+    /**
+     * The broker creates its reserve soon after the start, by writing 8 MiB and truncating them to 4. That must not overlap with measuring the free
+     * space, and the file's length doesn't tell when it is over. {@code keepSpace} creates the reserve, or waits for the thread that is doing so.
+     */
+    private void leave(EmbeddedBroker broker, int megabytes) throws IOException {
+        broker.broker().logs().keepSpace(broker.broker().logs().directories().get(0), false);
+        assertThat(disk.root().resolve("logs/milena-reserve")).hasSize(4L * SmallDisk.MEGABYTE);
         disk.leave(megabytes);
     }
 
@@ -88,7 +90,7 @@ class AlmostFullDiskTest {
             int port = broker.port();
             Scene.createTopic(port, "t", 1, Map.of());
             assertThat(Scene.get(Scene.send(producer, T, "0")).offset()).isZero();
-            leave(MIN_MB - 4);
+            leave(broker, MIN_MB - 4);
             Wait.until("produce is refused", () -> refused(broker));
             assertThat(broker.broker().diskSpace().refusals()).singleElement().asString().contains(disk.root().resolve("logs") + " is almost full: ")
                     .contains("bytes are free, milena.log.dir.min.free is " + MIN_MB * SmallDisk.MEGABYTE);
@@ -126,7 +128,7 @@ class AlmostFullDiskTest {
             for (Future<RecordMetadata> future : sent) {
                 Scene.get(future);
             }
-            leave(MIN_MB - 4); // 25 MB of the topic's are more than the 4 MB below, and 4 MB for the way back
+            leave(broker, MIN_MB - 4); // 25 MB of the topic's are more than the 4 MB below, and 4 MB for the way back
             Wait.until("produce is refused", () -> refused(broker));
             Future<RecordMetadata> waiting = Scene.send(producer, T, "waits");
             switch (how) {
@@ -160,7 +162,7 @@ class AlmostFullDiskTest {
                 Wait.until("the record is consumed", () -> one.has(T, 0) || two.has(T, 0));
                 Set<String> members = members(port);
                 int taken = one.taken() + two.taken();
-                leave(MIN_MB / 4 - 2);
+                leave(broker, MIN_MB / 4 - 2);
                 Wait.until("nobody may write", () -> !offsetsWritable(broker));
                 logged.messages().clear();
                 GroupMember owner = one.assigned().contains(T) ? one : two;
@@ -189,7 +191,7 @@ class AlmostFullDiskTest {
     void belowAQuarterAPreparedBranchIsCommitted() throws Exception {
         try (EmbeddedBroker broker = start()) {
             BranchRequest branch = PreparedBranches.prepare(broker, "t", 2, "id", new BranchId(1, new byte[] {1}, new byte[] {2}), "crm");
-            leave(MIN_MB / 4 - 2);
+            leave(broker, MIN_MB / 4 - 2);
             Wait.until("nobody may write", () -> !offsetsWritable(broker));
             assertThat(PreparedBranches.commit(broker, branch)).isEqualTo(XaAnswer.OK);
             assertThat(PreparedBranches.committed(broker, "t")).containsExactly("v0");

@@ -120,7 +120,8 @@ class FullDiskTest {
                 Scene.createTopic(broker.port(), "old", 1, Map.of());
                 Scene.get(Scene.send(producer, t, "0"));
                 LogDirectory directory = broker.broker().logs().directories().get(0);
-                Wait.until("space is held in reserve", () -> Files.exists(logs.resolve("milena-reserve")));
+                broker.broker().logs().keepSpace(directory, false); // the reserve is complete after this, and frees no space later
+                assertThat(logs.resolve("milena-reserve")).exists();
                 disk.fill();
                 Wait.until("the directory is full", directory::full);
                 Future<RecordMetadata> waiting = Scene.send(producer, t, "1");

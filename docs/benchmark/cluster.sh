@@ -1,34 +1,53 @@
 #!/bin/bash
-# cluster.sh [WORKLOADS] [ROUNDS=3]: three servers with this build's EAR that are one cluster, against Apache Kafka's three nodes, in one run: replication
-# factor 3, acks=all. SERVER is the home of a stock WildFly (default: the provisioned one). Needs a PostgreSQL's programs (Debian: postgresql), 8 GB of
-# memory, and ports 19091 to 19093, 20990 and 23092 to 23113. Then a leader is killed, one that is the controller too, and one hangs.
-set -eu
-here=$(cd "$(dirname "$0")" && pwd)
-workloads=${1:-'^(p12-1k-all-l5-b16|c12-1k-all-l5-b16|p500-1k-all-l5-b16|sync-all|txn10)$'} rounds=${2:-3}
-export PEER_RF=3 HEAP=${HEAP:-1g} NODE_OPTS="-Dmilena.group.initial.rebalance.delay.ms=0 ${NODE_OPTS:-}" # as Apache Kafka's
-. "$here/peer/env.sh"
-[ -d "$PEER_OUT/classes" ] || "$here/peer/setup" >&2
-dir=$(mktemp -d)
-chmod 755 "$dir" # PostgreSQL does not run as root
-nodes=$here/../../arquillian-tests/cluster/nodes
-stop() { "$here/peer/kafka-down" "$dir/kafka" || true; "$nodes" down "$dir/milena" || true; rm -rf "$dir"; }
-trap stop EXIT
-"$nodes" up "$dir/milena" 3 >&2
-pids() { paste -d, "$dir/$1"/node-[123]/pid; }
-milena=127.0.0.1:19091,127.0.0.1:19092,127.0.0.1:19093
-read -r kafka kafka_pids <<< "$("$here/peer/kafka-cluster-up" 23092 "$dir/kafka")"
-"$here/peer/compare" $milena ours3 "$(pids milena)" "$kafka" kafka3 "$kafka_pids" "$workloads" "$rounds"
+# cluster.sh [WORKLOADS] [ROUNDS=3]: three servers with this build's EAR that are one cluster, against Apache Kafka's three nodes, in one run:
+# replication factor 3, acks=all. WORKLOADS is a regular expression over the names in peer/lib.sh. A workload runs for at least PEER_SECONDS (10) in
+# each round, after a warm-up of WARM_SECONDS (15). Then a leader is killed, one that is the controller too, and one hangs; FAILOVERS=0 skips
+# that. Exits with 1 if a target is missed.
+#
+# SERVER is the home of a stock WildFly (default: the provisioned one). Needs a PostgreSQL's programs (Debian: postgresql), curl, 12 GB of memory, and
+# ports 19091 to 19093, 20990 and 23092 to 23113.
+workloads=${1:-'^(p12-1k-all-l5-b16|p500-1k-all-l5-b16|sync-all|txn10)$'} rounds=${2:-3} with_kafka=1 SERVERS=3
+. "$(dirname "$0")/cluster-lib.sh"
+. "$here/judge.sh"
+client_start ours $bootstrap "$(pids)"
+client_start kafka $kafka_bootstrap "$(kafka_pids)"
+echo "Both clusters are up after $SECONDS s: $("$PEER_JAVA/bin/java" --version | head -1), $PEER_HEAP $PEER_GC" >&2
 
-for fault in "KILL leader" "KILL controller" "STOP leader"; do
-  for cluster in milena kafka; do
-    result=$(timeout 180 "$PEER_CLIENT_JAVA/bin/java" -Dlog4j2.configurationFile="$PEER_DIR/log4j2-quiet.properties" -cp "$(cp_of tools-lib)" \
-      "$here/Failover.java" "${!cluster}" "$(pids $cluster)" $fault)
-    read -r node ms <<< "$(tail -1 <<< "$result")"
-    echo "$fault, $cluster: the next record is acknowledged after $ms ms"
-    case "$fault $cluster" in
-    STOP*) kill -CONT "$(cat "$dir/$cluster/node-$node/pid")" ;;
-    *milena) "$nodes" start "$dir/milena" "$node" ;;
-    *kafka) "$here/peer/kafka-cluster-up" 23092 "$dir/kafka" > /dev/null ;;
-    esac
-  done
+RESULTS=$PEER_OUT/cluster.jsonl
+: > "$RESULTS"
+for w in $(pick "$workloads"); do
+  for l in ours kafka; do PEER_SECONDS=${WARM_SECONDS:-15} PEER_PAUSE=0 run_one $l "$w"; done
+done > "$dir/warm-up"
+grep '"err"' "$dir/warm-up" >&2
+for round in $(seq "$rounds"); do
+  for w in $(pick "$workloads"); do
+    for l in $([ $((round % 2)) = 1 ] && echo ours kafka || echo kafka ours); do PEER_SECONDS=${PEER_SECONDS:-10} run_one $l "$w"; done
+  done >> "$RESULTS"
+  echo "round $round done after $SECONDS s" >&2
 done
+"$PEER_DIR/table" "$RESULTS"
+
+echo
+echo "Targets (Milena / Kafka):"
+FAILED=0
+! grep '"err"' "$RESULTS" >&2 || FAILED=1
+# against WORKLOAD FIELD WHAT KIND LIMIT, if the workload has run
+against() { ! grep -q "\"w\":\"$1\"" "$RESULTS" || target "$3" "$(value ours "$1" "$2")" "$(value kafka "$1" "$2")" "$4" "$5"; }
+against c12-1k-all-l5-b16 rate "consumer, records/s" at-least 1.1
+against c12-1k-all-l5-b16 bus "consumer, broker CPU per record, us" at-most 0.7
+against txn10 rate "transactions of ten records, per second" at-least 12
+target "peak resident memory of the three brokers, MiB" "$(rss ${BPIDS[ours]})" "$(rss ${BPIDS[kafka]})" at-most 1.3
+[ "${FAILOVERS:-1}" != 0 ] || exit $FAILED
+
+echo
+for fault in "KILL leader" "KILL controller" "STOP leader"; do
+  read -r node ms <<< "$(failover $bootstrap "$(pids)" $fault)"
+  [ -n "$ms" ] || exit 1
+  echo "$fault, Milena: the next record is acknowledged after $ms ms"
+  case $fault in STOP*) nodes resume "$node" ;; *) nodes start "$node" || exit 1 ;; esac
+  read -r node ms <<< "$(failover $kafka_bootstrap "$(kafka_pids)" $fault)"
+  [ -n "$ms" ] || exit 1
+  echo "$fault, Kafka: the next record is acknowledged after $ms ms"
+  case $fault in KILL*) kafka_up || exit 1 ;; esac
+done
+exit $FAILED

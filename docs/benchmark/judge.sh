@@ -1,4 +1,4 @@
-# Sourced by compare.sh and consume.sh: whose process a broker is, and what came of a comparison. RESULTS: the file with the lines of JSON.
+# Sourced by the benchmark scripts: finds the process of a broker, and compares results with their targets. RESULTS: the file with the lines of JSON.
 listener() { ss -Hltnp "sport = :${1##*:}" | sed -n 's/.*pid=\([0-9]*\),.*/\1/p' | head -1; }
 # value LABEL WORKLOAD FIELD: the median
 value() {
@@ -11,4 +11,13 @@ judge() { # WORKLOAD FIELD ours kafka worse-is
     r = up ? a/b : b/a
     printf "  %-26s %-5s ours %-10s kafka %-10s %.2f times Kafka'"'"'s %s  %s\n", w, f, a, b, a/b, f, r <= t ? "ok" : "WORSE"
     exit r > t }'
+}
+# target WHAT A B at-most|at-least|below LIMIT: prints A, B and their ratio, and sets FAILED if the ratio misses the limit
+target() {
+  awk -v what="$1" -v a="$2" -v b="$3" -v kind="$4" -v limit="$5" 'BEGIN {
+    if (a == "" || b+0 == 0) { printf "  %-58s no result\n", what; exit 1 }
+    met = kind == "at-least" ? a/b >= limit : kind == "below" ? a/b < limit : a/b <= limit
+    sub("-", " ", kind)
+    printf "  %-58s %9s / %-9s = %5.2f  (%s %s)  %s\n", what, a, b, a/b, kind, limit, met ? "ok" : "MISSED"
+    exit !met }' || FAILED=1
 }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-/** Who leads a partition and who follows. Every change is a compare-and-set on {@link #getVersion()}. */
+/** A partition's leader, replicas and ISR. {@link PartitionTable} reads these rows in bulk and makes every change to them. */
 @Entity
 @Table(name = "milena_partition")
 public class Partition {
@@ -49,89 +49,60 @@ public class Partition {
 
     public Partition(UUID topicId, int index, int leader, int leaderEpoch, List<Integer> replicas, List<Integer> isr) {
         key = new Key(topicId, index);
-        lead(leader, leaderEpoch, new Replicas(replicas, List.of(), List.of()), isr, List.of());
+        this.leader = leader;
+        this.leaderEpoch = leaderEpoch;
+        this.replicas = join(replicas);
+        this.isr = join(isr);
     }
 
     /**
+     * The column {@code replicas}.
+     *
      * @param adding   those of {@code all} that are being added
      * @param removing those of {@code all} that are to leave
      */
     public record Replicas(List<Integer> all, List<Integer> adding, List<Integer> removing) {
+
+        static Replicas parse(String text) {
+            return new Replicas(part(text, 0), part(text, 1), part(text, 2));
+        }
+
+        String text() {
+            return adding.isEmpty() && removing.isEmpty() ? join(all) : join(all) + BAR + join(adding) + BAR + join(removing);
+        }
     }
 
     /**
-     * @param newEligible were in sync, and have all that is committed since
-     * @return false: it was so already
+     * The column {@code isr}.
+     *
+     * @param eligible replicas that have left the ISR and still have all committed records
      */
-    public final boolean lead(int newLeader, int newLeaderEpoch, Replicas newReplicas, List<Integer> newIsr, List<Integer> newEligible) {
-        String before = state();
-        leader = newLeader;
-        leaderEpoch = newLeaderEpoch;
-        replicas = join(newReplicas.all) + (newReplicas.adding.isEmpty() && newReplicas.removing.isEmpty() ? ""
-                : BAR + join(newReplicas.adding) + BAR + join(newReplicas.removing));
-        isr = join(newIsr) + (newEligible.isEmpty() ? "" : BAR + join(newEligible));
-        return !before.equals(state());
-    }
+    public record Isr(List<Integer> members, List<Integer> eligible) {
 
-    private String state() {
-        return leader + " " + leaderEpoch + " " + replicas + " " + isr;
-    }
+        static Isr parse(String text) {
+            return new Isr(part(text, 0), part(text, 1));
+        }
 
-    public UUID getTopicId() {
-        return key.topicId();
-    }
-
-    public int getIndex() {
-        return key.index();
-    }
-
-    /** -1 for none. */
-    public int getLeader() {
-        return leader;
-    }
-
-    public int getLeaderEpoch() {
-        return leaderEpoch;
+        String text() {
+            return eligible.isEmpty() ? join(members) : join(members) + BAR + join(eligible);
+        }
     }
 
     public List<Integer> getReplicas() {
-        return replicas(0);
-    }
-
-    /** Those of the replicas that are being added. */
-    public List<Integer> getAdding() {
-        return replicas(1);
-    }
-
-    /** Those of the replicas that are to leave. */
-    public List<Integer> getRemoving() {
-        return replicas(2);
-    }
-
-    private List<Integer> replicas(int part) {
-        String[] parts = replicas.split("\\|", -1);
-        return part < parts.length ? split(parts[part]) : List.of();
-    }
-
-    public List<Integer> getIsr() {
-        int bar = isr.indexOf(BAR);
-        return split(bar < 0 ? isr : isr.substring(0, bar));
-    }
-
-    public List<Integer> getEligible() {
-        int bar = isr.indexOf(BAR);
-        return bar < 0 ? List.of() : split(isr.substring(bar + 1));
-    }
-
-    public long getVersion() {
-        return version;
+        return part(replicas, 0);
     }
 
     private static String join(List<Integer> ids) {
-        return ids.stream().map(String::valueOf).collect(Collectors.joining(","));
+        StringBuilder text = new StringBuilder();
+        for (int id : ids) {
+            text.append(text.isEmpty() ? "" : ",").append(id);
+        }
+        return text.toString();
     }
 
-    private static List<Integer> split(String ids) {
-        return ids.isEmpty() ? List.of() : Arrays.stream(ids.split(",")).map(Integer::valueOf).toList();
+    private static List<Integer> part(String text, int index) {
+        String[] parts = text.split("\\|", -1);
+        return index >= parts.length || parts[index].isEmpty() ? List.of()
+                : Arrays.stream(parts[index].split(",")).map(Integer::valueOf).collect(Collectors.toUnmodifiableList());
     }
 }

@@ -15,20 +15,9 @@ public record TopicRepository(EntityManager entities) {
         return Rows.of(Topic.class, entities).sorted(Comparator.comparing(Topic::getName)).toList();
     }
 
-    /** Of all topics, by topic and index. */
-    public List<Partition> partitions() {
-        return Rows.of(Partition.class, entities).sorted(Comparator.comparing(Partition::getTopicId).thenComparing(Partition::getIndex)).toList();
-    }
-
     /** Those of them that are there. */
     public List<Topic> topics(Collection<UUID> ids) {
         return entities.createQuery("select t from Topic t where t.id in (:ids)", Topic.class).setParameter("ids", ids).getResultList();
-    }
-
-    /** Of these topics. */
-    public List<Partition> partitions(Collection<UUID> topicIds) {
-        return entities.createQuery("select p from Partition p where p.key.topicId in (:topics) order by p.key.index", Partition.class)
-            .setParameter("topics", topicIds).getResultList();
     }
 
     /** Takes partitions away from this index on, as far as they have never had a leader. */

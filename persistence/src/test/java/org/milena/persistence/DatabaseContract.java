@@ -49,10 +49,10 @@ abstract class DatabaseContract {
         try (Database database = Database.open(settings())) {
             assertThat(found(database, e -> new TopicRepository(e).topics())).filteredOn(t -> t.getId().equals(id)).singleElement()
                 .satisfies(t -> assertThat(t.isConfigsHeld()).isTrue());
-            List<Partition> partitions = found(database, e -> new TopicRepository(e).partitions()).stream().filter(p -> p.getTopicId().equals(id)).toList();
-            assertThat(partitions).extracting(Partition::getLeader).containsExactly(1, -1);
-            assertThat(partitions).extracting(Partition::getIsr).containsExactly(List.of(1), List.of());
-            assertThat(partitions.get(0).getReplicas()).containsExactly(1, 2);
+            List<PartitionTable.State> partitions = found(database, e -> new PartitionTable(e).ofTopics(List.of(id)));
+            assertThat(partitions).extracting(PartitionTable.State::leader).containsExactly(1, -1);
+            assertThat(partitions).extracting(state -> state.isr().members()).containsExactly(List.of(1), List.of());
+            assertThat(partitions.get(0).replicas().all()).containsExactly(1, 2);
             assertThat(found(database, e -> new ConfigRepository(e).configs())).filteredOn(c -> c.getId().name().equals(name))
                 .extracting(Config::getValue).containsExactlyInAnyOrder("-1", longValue);
         }

@@ -4,7 +4,6 @@ import static org.milena.broker.ejb.MetadataRows.TOPIC;
 import static org.milena.broker.ejb.MetadataRows.java;
 
 import jakarta.persistence.EntityManager;
-import jakarta.persistence.LockModeType;
 import jakarta.persistence.OptimisticLockException;
 import jakarta.persistence.PersistenceException;
 import java.util.Collection;
@@ -28,6 +27,8 @@ import org.milena.persistence.ClusterRepository;
 import org.milena.persistence.ConfigRepository;
 import org.milena.persistence.Database;
 import org.milena.persistence.Partition;
+import org.milena.persistence.PartitionTable;
+import org.milena.persistence.PartitionTable.State;
 import org.milena.persistence.Topic;
 import org.milena.persistence.TopicRepository;
 
@@ -175,7 +176,8 @@ public final class DatabaseMetadataStore implements MetadataStore {
         change(turn -> {
             new TopicRepository(turn.entities()).removeUnled(java(topicId), from);
             turn.changed(java(topicId));
-        }, entities -> new TopicRepository(entities).partitions(List.of(java(topicId))).stream().noneMatch(p -> p.getIndex() >= from && p.getLeaderEpoch() < 0));
+        }, entities -> new PartitionTable(entities).ofTopics(List.of(java(topicId))).stream()
+            .noneMatch(p -> p.index() >= from && p.leaderEpoch() < 0));
     }
 
     @Override
@@ -183,46 +185,43 @@ public final class DatabaseMetadataStore implements MetadataStore {
         return updatePartitions(List.of(new PartitionUpdate(topicId, next, expectedVersion)));
     }
 
-    /** One transaction and one query: a start changes every partition. */
+    /** One transaction and one statement: a start or a failover changes every partition of a broker. */
     @Override
     public boolean updatePartitions(List<PartitionUpdate> updates) {
-        boolean[] expected = new boolean[1];
-        change(turn -> {
-            Map<Partition.Key, Partition> stored = partitions(updates, turn.entities());
-            expected[0] = updates.stream().allMatch(update -> {
-                Partition partition = stored.get(key(update));
-                return partition != null && partition.getVersion() == update.expectedVersion();
+        List<State> states = updates.stream().map(DatabaseMetadataStore::state).toList();
+        Set<UUID> topics = states.stream().map(State::topicId).collect(Collectors.toSet());
+        try {
+            change(turn -> {
+                if (!new PartitionTable(turn.entities()).compareAndSet(states)) {
+                    throw new VersionMismatchException();
+                }
+                topics.forEach(turn::changed);
+            }, entities -> {
+                PartitionTable table = new PartitionTable(entities);
+                Map<Partition.Key, Long> stored = (topics.size() > FEW_TOPICS ? table.all() : table.ofTopics(topics)).stream()
+                    .collect(Collectors.toMap(DatabaseMetadataStore::key, State::version));
+                return states.stream().allMatch(state -> stored.getOrDefault(key(state), -1L) > state.version());
             });
-            if (expected[0]) {
-                updates.forEach(update -> {
-                    PartitionRow next = update.next();
-                    Partition.Replicas replicas = new Partition.Replicas(next.replicas(), next.reassignment().adding(),
-                        next.reassignment().removing());
-                    if (!stored.get(key(update)).lead(next.leader(), next.leaderEpoch(), replicas, next.isr(), next.eligible())) {
-                        turn.entities().lock(stored.get(key(update)), LockModeType.PESSIMISTIC_FORCE_INCREMENT); // the version grows all the same
-                    }
-                    turn.changed(java(update.topicId()));
-                });
-            }
-        }, entities -> {
-            Map<Partition.Key, Partition> stored = partitions(updates, entities);
-            return updates.stream().allMatch(update -> {
-                Partition partition = stored.get(key(update));
-                return partition != null && partition.getVersion() > update.expectedVersion();
-            });
-        });
-        return expected[0];
+            return true;
+        } catch (VersionMismatchException e) {
+            return false;
+        }
     }
 
-    private static Map<Partition.Key, Partition> partitions(List<PartitionUpdate> updates, EntityManager entities) {
-        TopicRepository repository = new TopicRepository(entities);
-        Set<UUID> topics = updates.stream().map(update -> java(update.topicId())).collect(Collectors.toSet());
-        return (topics.size() > FEW_TOPICS ? repository.partitions() : repository.partitions(topics)).stream()
-            .collect(Collectors.toMap(p -> new Partition.Key(p.getTopicId(), p.getIndex()), p -> p));
+    /** Rolls back the transaction of a compare-and-set that has failed for some of its partitions. */
+    private static final class VersionMismatchException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
     }
 
-    private static Partition.Key key(PartitionUpdate update) {
-        return new Partition.Key(java(update.topicId()), update.next().index());
+    private static State state(PartitionUpdate update) {
+        PartitionRow next = update.next();
+        return new State(java(update.topicId()), next.index(), next.leader(), next.leaderEpoch(),
+            new Partition.Replicas(next.replicas(), next.reassignment().adding(), next.reassignment().removing()),
+            new Partition.Isr(next.isr(), next.eligible()), update.expectedVersion());
+    }
+
+    private static Partition.Key key(State state) {
+        return new Partition.Key(state.topicId(), state.index());
     }
 
     @Override

@@ -21,7 +21,8 @@ import org.milena.persistence.ClusterRepository;
 import org.milena.persistence.Config;
 import org.milena.persistence.ConfigRepository;
 import org.milena.persistence.Controller;
-import org.milena.persistence.Partition;
+import org.milena.persistence.PartitionTable;
+import org.milena.persistence.PartitionTable.State;
 import org.milena.persistence.Topic;
 import org.milena.persistence.TopicRepository;
 
@@ -33,7 +34,7 @@ record MetadataRows(EntityManager entities) {
     Snapshot all() {
         Map<String, Map<String, Map<String, String>>> configs = byResource(new ConfigRepository(entities).configs());
         TopicRepository repository = new TopicRepository(entities);
-        return new Snapshot(topics(repository.topics(), repository.partitions(), configs), configs, deleted());
+        return new Snapshot(topics(repository.topics(), new PartitionTable(entities).all(), configs), configs, deleted());
     }
 
     Changes since(long told) {
@@ -77,12 +78,12 @@ record MetadataRows(EntityManager entities) {
         if (topics.isEmpty()) {
             return List.of();
         }
-        return topics(topics, repository.partitions(ids),
+        return topics(topics, new PartitionTable(entities).ofTopics(ids),
                 byResource(new ConfigRepository(entities).configs(TOPIC, topics.stream().map(Topic::getName).toList())));
     }
 
-    private static List<TopicRow> topics(List<Topic> topics, List<Partition> all, Map<String, Map<String, Map<String, String>>> configs) {
-        Map<UUID, List<PartitionRow>> partitions = all.stream().collect(Collectors.groupingBy(Partition::getTopicId,
+    private static List<TopicRow> topics(List<Topic> topics, List<State> all, Map<String, Map<String, Map<String, String>>> configs) {
+        Map<UUID, List<PartitionRow>> partitions = all.stream().collect(Collectors.groupingBy(State::topicId,
             Collectors.mapping(MetadataRows::row, Collectors.toList())));
         Map<String, Map<String, String>> ofTopics = configs.getOrDefault(TOPIC, Map.of());
         return topics.stream().map(t -> new TopicRow(kafka(t.getId()), t.getName(), t.isInternal(), t.isConfigsHeld(),
@@ -108,9 +109,9 @@ record MetadataRows(EntityManager entities) {
         return found;
     }
 
-    private static PartitionRow row(Partition p) {
-        return new PartitionRow(p.getIndex(), p.getLeader(), p.getLeaderEpoch(), p.getReplicas(), p.getIsr(), p.getEligible(), p.getVersion(),
-            new Reassignment(p.getAdding(), p.getRemoving()));
+    private static PartitionRow row(State p) {
+        return new PartitionRow(p.index(), p.leader(), p.leaderEpoch(), p.replicas().all(), p.isr().members(), p.isr().eligible(), p.version(),
+            new Reassignment(p.replicas().adding(), p.replicas().removing()));
     }
 
     static UUID java(Uuid id) {

@@ -53,6 +53,10 @@ public final class PartitionFollower implements MetadataCache.Listener {
     private record Planned(Uuid topicId) {
     }
 
+    /** A topic's log config, with what it was parsed from. */
+    private record ParsedConfig(BrokerConfig defaults, TopicImage topic, LogConfig log) {
+    }
+
     private final Supplier<BrokerConfig> config;
     private final LogManager logs;
     private final PartitionLifecycle partitions;
@@ -62,6 +66,8 @@ public final class PartitionFollower implements MetadataCache.Listener {
     /** A broker without a cluster opens its logs at the start and when a client waits for it, and retries nothing. */
     private volatile FailedSteps failures = new FailedSteps(retry -> { });
     private volatile MetadataImage image = MetadataImages.empty("");
+    /** The latest result of {@link #logConfig}, which a failover requests for each partition of a topic in turn; null before the first. */
+    private volatile ParsedConfig lastParsed;
 
     /** @param disks for each log directory an executor that runs one task at a time, in order, and may block on that directory's disk */
     public PartitionFollower(Supplier<BrokerConfig> config, LogManager logs, PartitionLifecycle partitions, Function<LogDirectory, Executor> disks) {
@@ -256,7 +262,13 @@ public final class PartitionFollower implements MetadataCache.Listener {
     }
 
     private LogConfig logConfig(TopicImage topic) {
-        return LogConfigs.of(config.get(), topic.configs(), topic.configsHeld());
+        BrokerConfig defaults = config.get();
+        ParsedConfig parsed = lastParsed;
+        if (parsed == null || parsed.defaults != defaults || parsed.topic != topic) {
+            parsed = new ParsedConfig(defaults, topic, LogConfigs.of(defaults, topic.configs(), topic.configsHeld()));
+            lastParsed = parsed;
+        }
+        return parsed.log;
     }
 
     // ---- what is underway

@@ -58,6 +58,18 @@ class FailoverLogTest {
     }
 
     @Test
+    void aNewControllerElectsItsOwnReplicaInOneChange() {
+        topics.create("orders", 1, 2, 3);
+        assertThat(topics.controller().id).isEqualTo(1);
+        long version = topics.state("orders").version();
+        cluster.node(1).kill();
+        cluster.world.advance(5_000);
+        assertThat(topics.state("orders").version()).isEqualTo(version + 1);
+        assertThat(changes.messages()).containsExactly(
+                "Changing leader of orders-0 from 1 to " + topics.controller().id + " (epoch 1, ISR from [1,2,3] to [2,3]): broker 1 is offline");
+    }
+
+    @Test
     void aFollowerThatLags() {
         topics.create("orders", 2, 1, 3);
         cluster.cut(3, 2);

@@ -36,7 +36,18 @@ public final class Failover {
 
     private static final System.Logger LOG = System.getLogger(Failover.class.getName());
 
+    /** The generated {@code equals} and {@code hashCode} are slow until the JIT has compiled them, and a failover cannot wait for that. */
     private record Replica(Uuid topic, int partition) {
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Replica replica && partition == replica.partition && topic.equals(replica.topic);
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * topic.hashCode() + partition;
+        }
     }
 
     /** What a living broker has told. */
@@ -63,6 +74,8 @@ public final class Failover {
     private Map<Integer, Long> living = Map.of();
     /** Have started again, and not told yet what they have. */
     private final Set<Integer> restarted = new HashSet<>();
+    /** The live brokers have changed since the last review. */
+    private boolean isReviewDue;
 
     public Failover(AdminContext context, StateChangeLog changeLog) {
         this.context = context;
@@ -75,7 +88,7 @@ public final class Failover {
         return known != null && known.incarnation == incarnation;
     }
 
-    /** Only these brokers live; each with the incarnation of its start. */
+    /** Sets the live brokers, each with its incarnation. The next report or {@link #reviewIfDue} acts on a change. */
     public void lives(Map<Integer, Long> now) {
         if (now.equals(living)) {
             return;
@@ -88,7 +101,14 @@ public final class Failover {
             }
             return isOver;
         });
-        review(-1);
+        isReviewDue = true;
+    }
+
+    /** Adapts leaders and ISRs to the live brokers, unless a report has done so since they changed. */
+    public void reviewIfDue() {
+        if (isReviewDue) {
+            review(-1);
+        }
     }
 
     /**
@@ -187,13 +207,17 @@ public final class Failover {
 
     /** @param doubtful a broker that may have lost its last records: it leaves every set that has another member; or -1 */
     private void review(int doubtful) {
+        isReviewDue = false;
         StateChanges changes = new StateChanges(context, this, ChangeReason.failover(this));
         Set<TopicPartition> leaderless = new TreeSet<>((a, b) -> a.toString().compareTo(b.toString()));
         Set<TopicPartition> lost = new TreeSet<>(Comparator.comparing(TopicPartition::toString));
         for (TopicImage topic : context.image().topicsById().values()) {
             for (PartitionImage partition : topic.partitions()) {
-                PartitionImage reviewed = review(topic, partition, doubtful, changes);
                 Replica replica = new Replica(topic.id(), partition.index());
+                if (isHealthy(partition, replica, doubtful)) {
+                    continue;
+                }
+                PartitionImage reviewed = review(topic, partition, doubtful, changes);
                 if (reviewed.leader() < 0 && all(reviewed).stream().noneMatch(member -> isThere(member, replica))) {
                     boolean isLost = !all(reviewed).isEmpty()
                             && all(reviewed).stream().allMatch(member -> living.containsKey(member) && lacks(member, replica));
@@ -203,6 +227,19 @@ public final class Failover {
         }
         changes.store();
         changeLog.offline(leaderless, lost);
+    }
+
+    /** Whether a review would certainly leave the partition as it is. Every report reviews all partitions, and most of them are healthy. */
+    private boolean isHealthy(PartitionImage partition, Replica replica, int doubtful) {
+        if (!partition.isr().contains(partition.leader()) || !partition.eligible().isEmpty() || partition.reassignment().isUnderway()) {
+            return false;
+        }
+        for (int member : partition.isr()) {
+            if (member == doubtful || !isThere(member, replica) || isStuck(member, replica)) {
+                return false;
+            }
+        }
+        return !isFull(partition.leader(), replica) && isLeading(partition, replica) && latestEpoch(replica) <= partition.leaderEpoch();
     }
 
     private PartitionImage review(TopicImage topic, PartitionImage partition, int doubtful, StateChanges changes) {
@@ -235,7 +272,12 @@ public final class Failover {
     }
 
     private int latestEpoch(Replica replica) {
-        return logs(replica).values().stream().mapToInt(HeldReplica::latestEpoch).max().orElse(-1);
+        int latest = -1;
+        for (Reported known : reported.values()) {
+            HeldReplica log = known.logs.get(replica);
+            latest = log == null ? latest : Math.max(latest, log.latestEpoch());
+        }
+        return latest;
     }
 
     /** By broker; of a partition whose metadata is older than its logs. */
@@ -328,7 +370,7 @@ public final class Failover {
 
     /** Whether the partition's ISR is unknown, because the metadata or the logs of its last members were restored. */
     boolean isOlderThanLogs(Uuid topic, PartitionImage partition) {
-        return all(partition).isEmpty() && partition.leader() < 0 || latestEpoch(new Replica(topic, partition.index())) > partition.leaderEpoch();
+        return partition.leader() < 0 && all(partition).isEmpty() || latestEpoch(new Replica(topic, partition.index())) > partition.leaderEpoch();
     }
 
     /** Why a review has taken the leadership from a broker, or removed it from the ISR. */

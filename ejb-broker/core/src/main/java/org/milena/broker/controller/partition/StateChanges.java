@@ -66,8 +66,9 @@ final class StateChanges {
     PartitionImage change(TopicImage topic, PartitionImage now, int leader, int epoch, List<Integer> replicas, Reassignment reassignment,
             List<Integer> isr, List<Integer> trusted) {
         int minInSync = minInSync(topic);
-        List<Integer> left = reassignment.after(replicas);
-        int next = leader < 0 || !reassignment.canEnd(replicas, isr, minInSync) ? -1 : leader(topic, now, leader, left, isr);
+        boolean canEnd = leader >= 0 && reassignment.isUnderway() && reassignment.canEnd(replicas, isr, minInSync);
+        List<Integer> left = canEnd ? reassignment.after(replicas) : replicas;
+        int next = canEnd ? leader(topic, now, leader, left, isr) : -1;
         if (next < 0) {
             return put(topic, now, new PartitionImage(now.index(), leader, epoch, List.copyOf(replicas), List.copyOf(isr),
                     eligible(replicas, isr, trusted, minInSync), now.version(), reassignment));

@@ -77,10 +77,17 @@ final class ActiveController {
         context.broker().makePlanned(context.image());
     }
 
-    /** Moves leaders and ISRs away from offline brokers, and runs the periodic checks that are due. */
-    void onHeartbeat(HeartbeatResult heartbeat) {
+    /**
+     * Moves leaders and ISRs away from offline brokers, and runs the periodic checks that are due.
+     *
+     * @param reportOwnReplicas runs before the first decision. A new controller can then elect its own replicas in the write that removes the failed
+     *                          leader, instead of storing those partitions without a leader first
+     */
+    void onHeartbeat(HeartbeatResult heartbeat, Runnable reportOwnReplicas) {
         Map<Integer, Long> live = heartbeat.incarnations();
         failover.lives(live);
+        reportOwnReplicas.run();
+        failover.reviewIfDue();
         unclean.whereEnabled();
         upkeep.look(live, preferred, reassignments);
     }

@@ -130,9 +130,7 @@ public final class Controllership implements Membership.Part, InSyncChange.Propo
         try {
             advance(heartbeat);
             machine.heartbeatProcessed();
-            if (heartbeat.live().containsKey(start.brokerId()) && !machine.isRecovering()) {
-                reporter.reportIfNeeded();
-            }
+            reportIfNeeded(heartbeat);
             sizes.tell();
         } catch (RuntimeException e) {
             if (heartbeat.isElected()) {
@@ -142,6 +140,12 @@ public final class Controllership implements Membership.Part, InSyncChange.Propo
             }
         }
         shared.changeLog().flush();
+    }
+
+    private void reportIfNeeded(HeartbeatResult heartbeat) {
+        if (heartbeat.live().containsKey(start.brokerId()) && !machine.isRecovering()) {
+            reporter.reportIfNeeded();
+        }
     }
 
     private void advance(HeartbeatResult heartbeat) {
@@ -176,7 +180,7 @@ public final class Controllership implements Membership.Part, InSyncChange.Propo
             machine.activate(epoch, controller);
             controller.resumePlannedPartitions(this::endEpoch);
         }
-        machine.active().orElseThrow().onHeartbeat(heartbeat);
+        machine.active().orElseThrow().onHeartbeat(heartbeat, () -> reportIfNeeded(heartbeat));
     }
 
     private void follow(HeartbeatResult heartbeat) {

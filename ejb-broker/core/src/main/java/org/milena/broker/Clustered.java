@@ -125,8 +125,9 @@ final class Clustered implements Topology {
 
     private ReplicaManager newReplicaManager(LogStage logs, LeaderLease lease, Timer timer) {
         BrokerConfig config = context.config().get();
+        long maxLagMs = config.longValue("replica.lag.time.max.ms");
         LeaderContext leader = new LeaderContext(nodeId, context.clock(), change -> controllership.propose(change),
-                () -> config.longValue("replica.lag.time.max.ms"), new PartitionRequests(peers), lease,
+                () -> maxLagMs, new PartitionRequests(peers), lease,
                 ReplicationQuota.ofLeaders(context.config(), image, context.clock()));
         ReplicaFetchers fetchers = new ReplicaFetchers(() -> new Follower(nodeId, topics.incarnation()),
                 ReplicaFetchers.Limits.of(config, followerQuota), peers, timer, context.clock());

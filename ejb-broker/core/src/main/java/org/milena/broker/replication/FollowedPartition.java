@@ -186,6 +186,11 @@ public final class FollowedPartition implements ReadableReplica {
         return new Position(log.logEndOffset(), log.latestEpoch().orElse(-1), log.logStartOffset());
     }
 
+    /** Whether the log still has this start offset and end offset. */
+    boolean isAt(Position position) {
+        return log.logEndOffset() == position.offset() && log.logStartOffset() == position.logStart();
+    }
+
     /** Runs work that may block on this partition's disk; work of one partition runs in order. */
     public void execute(Runnable work) {
         log.directory().executor().forPartition(topicPartition()).execute(work);

@@ -326,14 +326,17 @@ final class ReplicaFetcher {
             line.underWay = false;
             long now = clock.nanoTime();
             boolean freesAll = line.session.isFull();
-            if (line == all && (freesAll || now - refreshedNanos >= TimeUnit.MILLISECONDS.toNanos(REFRESH_MS))) {
-                freesAll = true;
-                refreshedNanos = now;
-                line.touched.addAll(partitions.values());
-            }
             for (Followed followed : line.touched) {
                 if (followed.line == line) {
                     finish(followed, freesAll, now);
+                }
+            }
+            if (line == all && (freesAll || now - refreshedNanos >= TimeUnit.MILLISECONDS.toNanos(REFRESH_MS))) {
+                refreshedNanos = now;
+                for (Followed followed : partitions.values()) {
+                    if (followed.line == all) {
+                        finish(followed, freesAll || !followed.partition.isAt(followed.asked), now);
+                    }
                 }
             }
             line.touched = new LinkedHashSet<>(); // clear would take as long as the set has ever been large

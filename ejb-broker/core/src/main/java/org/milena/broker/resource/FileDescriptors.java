@@ -31,8 +31,10 @@ public interface FileDescriptors {
 
         @Override
         public long open() {
-            long open = attribute("OpenFileDescriptorCount");
-            return open >= 0 ? open : entriesOf(Path.of("/proc/self/fd"));
+            Path descriptors = Path.of("/proc/self/fd");
+            long size = descriptors.toFile().length(); // Their number since Linux 6.2, and otherwise 0. The management bean lists them all.
+            long open = size > 0 ? size : attribute("OpenFileDescriptorCount");
+            return open >= 0 ? open : entriesOf(descriptors);
         }
 
         private static long attribute(String name) {

@@ -3,6 +3,7 @@ package org.milena.broker.resource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -133,6 +134,22 @@ public class DescriptorBudgetTest {
                         + "Max open files            1024                 20000                files     \n");
         assertThat(FileDescriptors.limitOf(limits)).isEqualTo(1024);
         assertThat(FileDescriptors.limitOf(directory.resolve("absent"))).isEqualTo(-1);
+    }
+
+    @Test
+    void countsTheFilesThatTheProcessHasOpen(@TempDir Path directory) throws IOException {
+        Path file = Files.createFile(directory.resolve("file"));
+        List<FileChannel> channels = new ArrayList<>();
+        try {
+            while (channels.size() < 500) {
+                channels.add(FileChannel.open(file));
+            }
+            assertThat(FileDescriptors.PROCESS.open()).isGreaterThan(500);
+        } finally {
+            for (FileChannel channel : channels) {
+                channel.close();
+            }
+        }
     }
 
     private static int admitted(DescriptorBudget budget) {

@@ -16,27 +16,34 @@ import org.milena.broker.replication.ReadableReplica;
  * fetch then costs time only for the partitions that change. Each request of the session still counts as a fetch of the idle ones, for the
  * follower's lag and the leader's lease.
  *
- * <p>A partition becomes active again when it changes or the follower names it, and at the latest after {@value #MAX_IDLE_MS} ms, so that changes
- * without a notification, such as retention, reach the follower too.
+ * <p>A partition becomes active again when it changes or the follower names it. Every {@value #RECHECK_MS} ms it is checked for changes without a
+ * notification, such as retention, so that those reach the follower too.
  *
  * <p>Guarded by the session's lock. Notifications come from any thread and take no lock.
  */
 final class IdlePartitions {
 
-    static final long MAX_IDLE_MS = 5_000;
+    static final long RECHECK_MS = 5_000;
 
     private final class Idle implements ReadableReplica.Waiter {
 
         private final FetchPartition wanted;
         private final Partition partition;
         private final Follower follower;
-        private final long sinceNanos = lastFetchNanos;
+        private final long logStartOffset;
+        private long checkedNanos = lastFetchNanos;
         private volatile boolean notified;
 
-        private Idle(FetchPartition wanted, Partition partition, Follower follower) {
+        private Idle(FetchPartition wanted, Partition partition, Follower follower, long logStartOffset) {
             this.wanted = wanted;
             this.partition = partition;
             this.follower = follower;
+            this.logStartOffset = logStartOffset;
+        }
+
+        private boolean hasChanged() {
+            return !partition.online() || partition.log().logEndOffset() != wanted.fetchOffset()
+                    || partition.log().logStartOffset() != logStartOffset;
         }
 
         @Override
@@ -52,7 +59,7 @@ final class IdlePartitions {
         }
     }
 
-    /** The longest idle first. */
+    /** The least recently checked first. */
     private final Map<FetchPartition.Key, Idle> idle = new LinkedHashMap<>();
     private final Queue<Idle> changed = new ConcurrentLinkedQueue<>();
     private final Consumer<FetchPartition> activated;
@@ -71,7 +78,7 @@ final class IdlePartitions {
 
     /** Returns false if the follower is not up to date. The last result must have been sent, or be in the response that is being built. */
     boolean add(FetchPartition wanted, Partition partition, Follower follower, PartitionResult last) {
-        Idle entry = new Idle(wanted, partition, follower);
+        Idle entry = new Idle(wanted, partition, follower, last.logStartOffset());
         partition.addFollower(entry);
         if (!partition.markIdle(follower, wanted.fetchOffset(), lastFetch)) {
             partition.removeFollower(entry);
@@ -79,8 +86,7 @@ final class IdlePartitions {
         }
         idle.put(wanted.key(), entry);
         // A change before the registration has notified no waiter.
-        if (!partition.online() || partition.log().logEndOffset() != wanted.fetchOffset()
-                || partition.log().logStartOffset() != last.logStartOffset()) {
+        if (entry.hasChanged()) {
             entry.grown();
         }
         return true;
@@ -109,10 +115,21 @@ final class IdlePartitions {
     /** A request of the session has arrived, and has been applied. */
     void fetched(long nowNanos) {
         activateChanged();
-        while (!idle.isEmpty() && nowNanos - oldest().sinceNanos >= TimeUnit.MILLISECONDS.toNanos(MAX_IDLE_MS)) {
-            activateOldest();
+        while (!idle.isEmpty() && nowNanos - oldest().checkedNanos >= TimeUnit.MILLISECONDS.toNanos(RECHECK_MS)) {
+            recheck(oldest(), nowNanos);
         }
         lastFetchNanos = nowNanos;
+    }
+
+    private void recheck(Idle entry, long nowNanos) {
+        FetchPartition.Key key = entry.wanted.key();
+        if (entry.hasChanged() || !entry.partition.markIdle(entry.follower, entry.wanted.fetchOffset(), lastFetch)) {
+            activate(key);
+        } else {
+            entry.checkedNanos = nowNanos;
+            idle.remove(key);
+            idle.put(key, entry);
+        }
     }
 
     private Idle oldest() {

@@ -20,7 +20,8 @@ import org.milena.broker.time.Timer;
 
 /**
  * Runs the shards of one kind of coordinator: one per partition of its internal topic, each by one thread at a time. No
- * method blocks; futures complete on a shard's thread.
+ * method blocks; futures complete on a shard's thread. For the steps of a transaction, which are short and follow one another, that thread is the
+ * caller's or the log's whenever the shard is idle.
  */
 public final class CoordinatorRuntime<S extends CoordinatorShard> implements AutoCloseable {
 
@@ -31,10 +32,15 @@ public final class CoordinatorRuntime<S extends CoordinatorShard> implements Aut
     }
 
     /**
-     * @param topic          the internal topic, for messages
-     * @param writeTimeoutMs how long an answer waits for its records; afterwards the client is told to try again
+     * @param topic           the internal topic, for messages
+     * @param writeTimeoutMs  how long an answer waits for its records; afterwards the client is told to try again
+     * @param shortOperations whether every write is short enough for an event loop; otherwise only those of producers' transactions are
      */
-    public record Settings(String topic, IntSupplier writeTimeoutMs, Supplier<CompressionType> compression) {
+    public record Settings(String topic, IntSupplier writeTimeoutMs, Supplier<CompressionType> compression, boolean shortOperations) {
+
+        public Settings(String topic, IntSupplier writeTimeoutMs, Supplier<CompressionType> compression) {
+            this(topic, writeTimeoutMs, compression, false);
+        }
     }
 
     private final CoordinatorLog log;
@@ -97,7 +103,7 @@ public final class CoordinatorRuntime<S extends CoordinatorShard> implements Aut
             return notOurs(partition);
         }
         CompletableFuture<T> future = new CompletableFuture<>();
-        runner.executor().execute(() -> runner.write(scope, sheddable, operation, future));
+        runner.submit(() -> runner.write(scope, sheddable, operation, future));
         return future;
     }
 
@@ -118,7 +124,7 @@ public final class CoordinatorRuntime<S extends CoordinatorShard> implements Aut
             return notOurs(partition);
         }
         CompletableFuture<T> future = new CompletableFuture<>();
-        runner.executor().execute(() -> runner.writeTransactional(scope, producer, operation, future));
+        runner.executeDirectly(() -> runner.writeTransactional(scope, producer, operation, future));
         return future;
     }
 
@@ -134,7 +140,7 @@ public final class CoordinatorRuntime<S extends CoordinatorShard> implements Aut
             return notOurs(partition);
         }
         CompletableFuture<Void> future = new CompletableFuture<>();
-        runner.executor().execute(() -> runner.endTransaction(end, flushed, future));
+        runner.executeDirectly(() -> runner.endTransaction(end, flushed, future));
         return future;
     }
 
@@ -180,7 +186,7 @@ public final class CoordinatorRuntime<S extends CoordinatorShard> implements Aut
     public void perform(int partition, Function<S, Result<Void>> operation) {
         ShardRunner<S> runner = runners.get(partition);
         if (runner != null) {
-            runner.executor().execute(() -> runner.perform(operation));
+            runner.submit(() -> runner.perform(operation));
         }
     }
 

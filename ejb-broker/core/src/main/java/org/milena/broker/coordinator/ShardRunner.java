@@ -32,7 +32,7 @@ final class ShardRunner<S extends CoordinatorShard> {
 
     private final int partition;
     private final String name;
-    private final Executor executor;
+    private final SerialExecutor executor;
     private final CoordinatorLog log;
     private final Timer timer;
     private final BrokerClock clock;
@@ -48,7 +48,7 @@ final class ShardRunner<S extends CoordinatorShard> {
     private ShardTimers timers;
     private WriteQueue writes;
 
-    ShardRunner(int partition, Executor executor, CoordinatorLog log, Timer timer, BrokerClock clock,
+    ShardRunner(int partition, SerialExecutor executor, CoordinatorLog log, Timer timer, BrokerClock clock,
                 CoordinatorRuntime.ShardFactory<S> factory, CoordinatorRuntime.Settings settings) {
         this.partition = partition;
         this.name = settings.topic() + "-" + partition;
@@ -62,6 +62,20 @@ final class ShardRunner<S extends CoordinatorShard> {
 
     Executor executor() {
         return executor;
+    }
+
+    /** Runs a short step of a transaction, on the calling thread if the shard is idle. */
+    void executeDirectly(Runnable step) {
+        executor.executeDirectly(step);
+    }
+
+    /** Runs an operation that may change state. */
+    void submit(Runnable operation) {
+        if (settings.shortOperations()) {
+            executor.executeDirectly(operation);
+        } else {
+            executor.execute(operation);
+        }
     }
 
     // ---- leadership

@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.errors.ApiException;
@@ -45,7 +44,7 @@ final class WriteQueue {
 
     private final int partition;
     private final int leaderEpoch;
-    private final Executor executor;
+    private final SerialExecutor executor;
     private final CoordinatorLog log;
     private final CoordinatorRuntime.Settings settings;
     private final Timer timer;
@@ -73,7 +72,7 @@ final class WriteQueue {
      * @param failed told once when what became of replayed records is a failure or unknown
      * @param ended  told of every marker when it is committed, before those who wait for it
      */
-    WriteQueue(int partition, int leaderEpoch, Executor executor, CoordinatorLog log, CoordinatorRuntime.Settings settings,
+    WriteQueue(int partition, int leaderEpoch, SerialExecutor executor, CoordinatorLog log, CoordinatorRuntime.Settings settings,
                Timer timer, BrokerClock clock, Consumer<Throwable> failed, Consumer<TransactionEnd> ended) {
         this.partition = partition;
         this.leaderEpoch = leaderEpoch;
@@ -138,7 +137,20 @@ final class WriteQueue {
         }
         attach(writes.get(writes.size() - 1), committed, future, value);
         if (inFlight.isEmpty()) {
-            executor.execute(this::flush); // Operations that wait for the executor already get into the same batch.
+            submit(isShort(queue.peek()), this::flush); // Operations that wait for the executor already get into the same batch.
+        }
+    }
+
+    /** Whether appending the write, and what follows from its commit, may run on whichever thread is at hand. */
+    private boolean isShort(PendingWrite write) {
+        return settings.shortOperations() || write.producer != null || write.end != null;
+    }
+
+    private void submit(boolean directly, Runnable step) {
+        if (directly) {
+            executor.executeDirectly(step);
+        } else {
+            executor.execute(step);
         }
     }
 
@@ -220,8 +232,8 @@ final class WriteQueue {
     }
 
     private void append(List<PendingWrite> batch, int bytes) {
-        CoordinatorLog.AppendCallback callback = (lastOffset, error) -> executor.execute(() -> appended(batch, error));
         PendingWrite first = batch.get(0);
+        CoordinatorLog.AppendCallback callback = (lastOffset, error) -> submit(error == null && isShort(first), () -> appended(batch, error));
         if (first.end != null) {
             log.endTransaction(partition, leaderEpoch, first.end, callback);
             return;

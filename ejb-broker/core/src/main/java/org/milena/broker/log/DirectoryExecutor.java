@@ -15,6 +15,14 @@ public interface DirectoryExecutor {
     /** The executor for a partition; always the same one, so that work for a partition stays in order. */
     Executor forPartition(TopicPartition partition);
 
+    /**
+     * For writes whose order the caller ensures: the calling thread's own queue if that thread may write to this directory, so that no other thread
+     * has to be woken. Otherwise as {@link #forPartition}.
+     */
+    default Executor nearest(TopicPartition partition) {
+        return forPartition(partition);
+    }
+
     /** For work that only reads: where it can be had, an executor that no append occupies. In no order with {@link #forPartition}. */
     default Executor forReads(TopicPartition partition) {
         return forPartition(partition);

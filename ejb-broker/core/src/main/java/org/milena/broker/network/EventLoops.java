@@ -187,6 +187,17 @@ public final class EventLoops implements AutoCloseable {
         }
 
         @Override
+        public Executor nearest(TopicPartition partition) {
+            for (int i = 0; i < all.length; i++) {
+                boolean onlyReads = i >= writers && i < workers.length;
+                if (!onlyReads && all[i].inEventLoop()) {
+                    return all[i];
+                }
+            }
+            return forPartition(partition);
+        }
+
+        @Override
         public Executor forReads(TopicPartition partition) {
             int readers = workers.length - writers;
             return readers == 0 ? forPartition(partition) : workers[writers + (partition.hashCode() & 0x7fffffff) % readers];

@@ -2,16 +2,22 @@ package org.milena.broker.replication;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.KafkaStorageException;
 import org.apache.kafka.common.errors.NotCoordinatorException;
 import org.apache.kafka.common.errors.NotEnoughReplicasException;
 import org.apache.kafka.common.errors.NotLeaderOrFollowerException;
 import org.milena.broker.coordinator.CoordinatorLog;
+import org.milena.broker.coordinator.SerialExecutor;
 import org.milena.broker.log.AppendOrigin;
 import org.milena.broker.log.LogAppendInfo;
+import org.milena.broker.log.LogDirectory;
 import org.milena.broker.log.LogRead;
 import org.milena.broker.log.TransactionEnd;
 import org.milena.broker.log.TransactionGuard;
@@ -29,6 +35,11 @@ public final class CoordinatorPartitions implements CoordinatorLog {
     private final AppendOrigin origin;
     /** A partition that tells the settings of the topic. In a cluster this broker leads only some. */
     private volatile int lastUsed;
+    /** Keeps a partition's appends and loads in order across leader epochs, whichever of the directory's threads runs them. */
+    private final Map<Location, Executor> queues = new ConcurrentHashMap<>();
+
+    private record Location(LogDirectory directory, TopicPartition partition) {
+    }
 
     public CoordinatorPartitions(ReplicaManager replicas, String topic) {
         this(replicas, topic, AppendOrigin.COORDINATOR);
@@ -90,10 +101,15 @@ public final class CoordinatorPartitions implements CoordinatorLog {
     private void write(int index, int leaderEpoch, AppendCallback callback, Append append) {
         try {
             Partition partition = leading(index, leaderEpoch);
-            partition.execute(() -> write(partition, append, callback));
+            queue(partition).execute(() -> write(partition, append, callback));
         } catch (RuntimeException e) {
             callback.completed(-1, e);
         }
+    }
+
+    private Executor queue(Partition partition) {
+        return queues.computeIfAbsent(new Location(partition.log().directory(), partition.topicPartition()), at ->
+                new SerialExecutor(work -> at.directory().executor().nearest(at.partition()).execute(work)));
     }
 
     private static void write(Partition partition, Append append, AppendCallback callback) {
@@ -132,7 +148,7 @@ public final class CoordinatorPartitions implements CoordinatorLog {
     public void load(int index, int leaderEpoch, Consumer<ByteBuffer> batches, Consumer<Throwable> done) {
         try {
             Partition partition = leading(index, leaderEpoch);
-            partition.execute(() -> load(partition, batches, done));
+            queue(partition).execute(() -> load(partition, batches, done));
         } catch (RuntimeException e) {
             done.accept(e);
         }

@@ -74,7 +74,8 @@ public final class TransactionCoordinator implements TransactionAdmission {
         this.metadata = metadata;
         this.markers = markers;
         this.producerIds = producerIds;
-        var settings = new CoordinatorRuntime.Settings(TransactionTopic.NAME, () -> TransactionConfig.WRITE_TIMEOUT_MS, () -> CompressionType.NONE);
+        var settings = new CoordinatorRuntime.Settings(TransactionTopic.NAME, () -> TransactionConfig.WRITE_TIMEOUT_MS, () -> CompressionType.NONE,
+                true);
         this.runtime = new CoordinatorRuntime<>(log, threads, timer, clock, settings, (partition, leaderEpoch, shardTimer) ->
                 new TransactionCoordinatorShard(new ShardContext(leaderEpoch, config, clock, shardTimer, markers,
                         operation -> again(partition, operation), this::timeOut,

@@ -25,15 +25,15 @@ final class Replies {
                 topic -> caller.allows(Operation.DESCRIBE, Resource.topic(topic)));
     }
 
-    /** Replies with what the future brings; the thread is the one that completes it. */
+    /** Replies with what the future brings, in a task of its own: the connection may go on to the disk, and must not hold a shard meanwhile. */
     static <T> void reply(RequestContext context, CompletableFuture<T> future, Function<T, ApiMessage> response) {
-        future.thenApply(response).whenComplete((message, error) -> {
+        future.thenApply(response).whenCompleteAsync((message, error) -> {
             if (error != null) {
                 context.fail(Errors.maybeUnwrapException(error));
             } else {
                 context.reply(message);
             }
-        });
+        }, context.executor());
     }
 
     static <T extends ApiMessage> void reply(RequestContext context, CompletableFuture<T> future) {

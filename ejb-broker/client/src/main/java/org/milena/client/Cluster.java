@@ -39,6 +39,8 @@ public final class Cluster implements AutoCloseable {
     private final Map<String, Topic> topics = new ConcurrentHashMap<>();
     private final Map<Coordinated, Endpoint> coordinators = new ConcurrentHashMap<>();
     private final Map<Endpoint, BrokerConnections> connections = new ConcurrentHashMap<>();
+    /** See {@link #membershipCoordinator}. */
+    private final Map<Endpoint, BrokerConnections> membershipConnections = new ConcurrentHashMap<>();
     /** Whom {@link #any} could not reach, the latest last. Guarded by itself. */
     private final Set<Endpoint> unreached = new LinkedHashSet<>();
     private volatile boolean prefersController;
@@ -61,7 +63,7 @@ public final class Cluster implements AutoCloseable {
         return config;
     }
 
-    /** One for all who send, as threads that share a KafkaProducer have it: transactions at the same time then meet in a partition, and share its fsyncs. */
+    /** Shared by all senders, as in a KafkaProducer: concurrent transactions then meet in one partition, and share its fsyncs. */
     Partitioner partitioner() {
         return partitioner;
     }
@@ -109,7 +111,7 @@ public final class Cluster implements AutoCloseable {
      * Makes a topic where there is none of its name. One that is there is not changed.
      *
      * @return how the one that is there differs from the definition
-     * @throws ClientException the topic is not there, or could not be looked at; {@link ClientException#isTemporary} where another attempt may do better
+     * @throws ClientException the topic does not exist, or could not be looked up; {@link ClientException#isTemporary} if a retry may succeed
      */
     public TopicDifferences define(TopicDefinition definition, int patienceMs) throws ClientException {
         return new TopicCreation(this).define(definition, Deadline.after(patienceMs));
@@ -202,6 +204,15 @@ public final class Cluster implements AutoCloseable {
         return coordinator(new Coordinated(CoordinatorType.GROUP, groupId), deadline);
     }
 
+    /**
+     * Likewise, for heartbeats and other requests outside of transactions. Within the JVM they have their own connections, because the broker moves
+     * those that serve branches to threads that a stalled disk can block.
+     */
+    BrokerConnection membershipCoordinator(String groupId, Deadline deadline) throws ClientException {
+        Endpoint endpoint = locate(new Coordinated(CoordinatorType.GROUP, groupId), deadline);
+        return unlessClosed(connectionsTo(endpoint, dialer instanceof InVm ? membershipConnections : connections).get(deadline));
+    }
+
     /** What is known of the id's coordinator may be wrong: to be asked again. */
     void forgetTransactionalId(String transactionalId) {
         coordinators.remove(new Coordinated(CoordinatorType.TRANSACTION, transactionalId));
@@ -213,12 +224,16 @@ public final class Cluster implements AutoCloseable {
     }
 
     private BrokerConnection coordinator(Coordinated what, Deadline deadline) throws ClientException {
+        return connect(locate(what, deadline), deadline);
+    }
+
+    private Endpoint locate(Coordinated what, Deadline deadline) throws ClientException {
         Endpoint known = coordinators.get(what);
         if (known == null) {
             known = findCoordinator(what.type, what.key, deadline);
             coordinators.put(what, known);
         }
-        return connect(known, deadline);
+        return known;
     }
 
     private Endpoint findCoordinator(CoordinatorType type, String key, Deadline deadline) throws ClientException {
@@ -304,7 +319,7 @@ public final class Cluster implements AutoCloseable {
     }
 
     /**
-     * Those of the configuration in their order, then those once heard of; but whoever could not be reached comes after all others. One that is silent
+     * Those of the configuration in their order, then those once heard of; but unreachable brokers come after all others. One that is silent
      * takes all the time that a caller has, and the next call must not begin with it again.
      */
     private List<Endpoint> candidates() {
@@ -332,10 +347,14 @@ public final class Cluster implements AutoCloseable {
     }
 
     private BrokerConnections connectionsTo(Endpoint endpoint) throws ClientException {
+        return connectionsTo(endpoint, connections);
+    }
+
+    private BrokerConnections connectionsTo(Endpoint endpoint, Map<Endpoint, BrokerConnections> pool) throws ClientException {
         if (closed) {
             throw ClientException.closed();
         }
-        return connections.computeIfAbsent(endpoint, e -> new BrokerConnections(e, time -> dial(e, time)));
+        return pool.computeIfAbsent(endpoint, e -> new BrokerConnections(e, time -> dial(e, time)));
     }
 
     private BrokerConnection unlessClosed(BrokerConnection open) {
@@ -350,7 +369,8 @@ public final class Cluster implements AutoCloseable {
             throw ClientException.closed();
         }
         try {
-            return BrokerConnection.open(endpoint, dialer.open(endpoint), dialer.login(), ClientSoftware.CONNECTOR, config, deadline.within(SETUP_MS));
+            return BrokerConnection.open(endpoint, dialer.open(endpoint), dialer.login(), ClientSoftware.CONNECTOR, config,
+                    deadline.within(SETUP_MS));
         } catch (IOException e) {
             throw ClientException.unreachable(e.getMessage(), e);
         }
@@ -361,6 +381,7 @@ public final class Cluster implements AutoCloseable {
     public void close() {
         closed = true;
         connections.values().forEach(BrokerConnections::close);
+        membershipConnections.values().forEach(BrokerConnections::close);
     }
 
     private record Coordinated(CoordinatorType type, String key) {

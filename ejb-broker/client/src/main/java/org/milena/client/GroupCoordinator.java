@@ -23,7 +23,7 @@ final class GroupCoordinator {
      */
     ApiMessage ask(ApiKeys key, int oldest, int latest, ApiMessage request, Deadline deadline) throws ClientException {
         try {
-            BrokerConnection broker = cluster.groupCoordinator(groupId, deadline);
+            BrokerConnection broker = cluster.membershipCoordinator(groupId, deadline);
             return broker.send(key, broker.version(key, oldest, latest), request).await(deadline);
         } catch (ClientException e) {
             cluster.forgetGroup(groupId);

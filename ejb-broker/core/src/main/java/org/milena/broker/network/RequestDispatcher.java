@@ -51,8 +51,11 @@ final class RequestDispatcher {
         if (frame.readableBytes() < 2) {
             return null;
         }
-        Api<?, ?> api = registry.get(frame.getShort(frame.readerIndex()));
-        return api != null && api.routing().usesDataLoop() ? dataLoops.choose(connection) : null;
+        short key = frame.getShort(frame.readerIndex());
+        Api<?, ?> api = registry.get(key);
+        // Each step of a branch appends to a log. Within the JVM, the connector sends its heartbeats on other connections.
+        boolean isLocalBranch = key == PrivateApiKey.XA_BRANCHES.id() && connection instanceof FrameChannel;
+        return api != null && (api.routing().usesDataLoop() || isLocalBranch) ? dataLoops.choose(connection) : null;
     }
 
     Authorizer authorizer() {

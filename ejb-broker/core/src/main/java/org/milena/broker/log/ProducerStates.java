@@ -106,13 +106,14 @@ final class ProducerStates {
     }
 
     /** See {@link PartitionLog#sealTransaction}. */
-    synchronized int seal(long producerId, short epoch) {
+    synchronized SealedTransaction seal(long producerId, short epoch, long logEndOffset) {
         ProducerEntry entry = entries.get(producerId);
         if (!isOpen(entry, epoch)) {
             throw new InvalidTxnStateException("The transaction of producer " + producerId + " in epoch " + epoch + " is not open in " + partition);
         }
         entry.sealed = true;
-        return entry.lastSequence();
+        boolean tracked = entry.lastDataOffset() >= entry.transactionStart; // a snapshot may lack the last batch
+        return new SealedTransaction(entry.lastSequence(), tracked ? entry.lastDataOffset() + 1 : logEndOffset);
     }
 
     /** See {@link PartitionLog#expectTransaction}. */

@@ -166,10 +166,10 @@ final class SegmentedLog implements PartitionLog {
     }
 
     @Override
-    public int sealTransaction(long producerId, short producerEpoch) {
+    public SealedTransaction sealTransaction(long producerId, short producerEpoch) {
         synchronized (lock) {
             ensureOpen();
-            return producers.seal(producerId, producerEpoch);
+            return producers.seal(producerId, producerEpoch, logEndOffset);
         }
     }
 

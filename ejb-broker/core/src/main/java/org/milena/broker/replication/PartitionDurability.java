@@ -9,6 +9,7 @@ import org.apache.kafka.common.errors.InvalidTxnStateException;
 import org.apache.kafka.common.errors.UnstableOffsetCommitException;
 import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.log.PartitionLog;
+import org.milena.broker.log.SealedTransaction;
 import org.milena.broker.transaction.BranchContent;
 import org.milena.broker.transaction.TransactionDurability;
 import org.milena.broker.transaction.TransactionTopic;
@@ -35,25 +36,30 @@ public final class PartitionDurability implements TransactionDurability {
 
     @Override
     public CompletableFuture<Set<BranchContent>> secure(TopicPartition tp, long producerId, short producerEpoch) {
-        CompletableFuture<Set<BranchContent>> secured = new CompletableFuture<>();
         try {
             Partition partition = replicas.partition(tp.topic(), tp.partition());
             if (tp.topic().equals(offsetsTopic)) {
                 return offsets.seal(tp.partition(), producerId, producerEpoch).exceptionally(PartitionDurability::lost)
                         .thenCompose(sealed -> partition.flush().thenApply(flushed -> sealed));
             }
-            PartitionLog log = partition.log();
-            int[] last = new int[1]; // the flusher's thread calls both
-            long[] end = new long[1];
-            log.directory().groupCommit().await(log, () -> {
-                last[0] = log.sealTransaction(producerId, producerEpoch);
-                end[0] = log.logEndOffset();
-            }, error -> complete(secured, Set.of(new BranchContent.Records(partition.topicId(), tp.partition(), last[0])), error));
-            return partition.isAlone() ? secured : secured.thenCompose(content -> partition.flush(end[0]).thenApply(flushed -> content));
+            return seal(partition, producerId, producerEpoch).thenCompose(sealed -> partition.flush(sealed.endOffset())
+                    .thenApply(flushed -> Set.of(new BranchContent.Records(partition.topicId(), tp.partition(), sealed.lastSequence()))));
         } catch (RuntimeException e) {
-            secured.completeExceptionally(e);
+            return CompletableFuture.failedFuture(e);
         }
-        return secured;
+    }
+
+    /** Sealing may wait for an append, so a thread that must not block leaves it to the flusher. */
+    private static CompletableFuture<SealedTransaction> seal(Partition partition, long producerId, short producerEpoch) {
+        PartitionLog log = partition.log();
+        if (partition.inContext()) {
+            return CompletableFuture.completedFuture(log.sealTransaction(producerId, producerEpoch));
+        }
+        CompletableFuture<SealedTransaction> flushed = new CompletableFuture<>();
+        SealedTransaction[] sealed = new SealedTransaction[1]; // the flusher's thread calls both
+        log.directory().groupCommit().await(log, () -> sealed[0] = log.sealTransaction(producerId, producerEpoch),
+                error -> complete(flushed, sealed[0], error));
+        return flushed;
     }
 
     static <T> void complete(CompletableFuture<T> future, T value, Throwable error) {

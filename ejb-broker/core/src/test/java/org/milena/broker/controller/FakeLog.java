@@ -15,6 +15,7 @@ import org.milena.broker.log.LogConfig;
 import org.milena.broker.log.LogDirectory;
 import org.milena.broker.log.LogRead;
 import org.milena.broker.log.PartitionLog;
+import org.milena.broker.log.SealedTransaction;
 import org.milena.broker.log.TransactionEnd;
 import org.milena.broker.log.TransactionGuard;
 
@@ -84,7 +85,7 @@ public final class FakeLog implements PartitionLog {
         throw new UnsupportedOperationException();
     }
 
-    @Override public int sealTransaction(long producerId, short producerEpoch) {
+    @Override public SealedTransaction sealTransaction(long producerId, short producerEpoch) {
         throw new UnsupportedOperationException();
     }
 

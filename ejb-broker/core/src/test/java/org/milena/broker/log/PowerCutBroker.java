@@ -43,6 +43,7 @@ import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.replication.AppendGate;
 import org.milena.broker.replication.CoordinatorPartitions;
 import org.milena.broker.replication.Leaders;
+import org.milena.broker.replication.OffsetMarkerFlushes;
 import org.milena.broker.replication.Partition;
 import org.milena.broker.replication.PartitionDurability;
 import org.milena.broker.replication.PartitionMarkers;
@@ -78,6 +79,7 @@ final class PowerCutBroker {
     private int leaderEpoch = -1;
     private long lastProducerId = 999;
     private long operations;
+    private final List<Path> forced = new ArrayList<>();
     private long cutAt = Long.MAX_VALUE;
 
     PowerCutBroker() {
@@ -118,6 +120,11 @@ final class PowerCutBroker {
         cutAt = operation;
     }
 
+    /** How often the partition's segments have been forced. */
+    long fsyncs(TopicPartition tp) {
+        return forced.stream().filter(file -> file.startsWith(DIR.resolve(tp.toString())) && file.toString().endsWith(".log")).count();
+    }
+
     boolean wasCut() {
         return operations > cutAt;
     }
@@ -135,6 +142,9 @@ final class PowerCutBroker {
         disk.fault((operation, file) -> {
             if (operation != SimulatedDisk.Operation.READ && operations++ >= cutAt) {
                 throw new IOException("the power is off");
+            }
+            if (operation == SimulatedDisk.Operation.FORCE) {
+                forced.add(file);
             }
         });
         leaderEpoch++;
@@ -156,7 +166,8 @@ final class PowerCutBroker {
                 () -> coordinator.branches().promisedProducers(), world, world, world, ConsumerGroups.factory(new RegexResolver(world)));
         groups.onElection(0, leaderEpoch);
         TransactionConfig config = new TransactionConfig(1, 900_000, 604_800_000, 10_000, 3_600_000, 100);
-        PartitionMarkers markers = new PartitionMarkers(replicas, OffsetsTopic.NAME, groups::endTransaction);
+        PartitionMarkers markers = new PartitionMarkers(replicas, OffsetsTopic.NAME,
+                new OffsetMarkerFlushes(replicas, OffsetsTopic.NAME, groups::endTransaction, world));
         coordinator = new TransactionCoordinator(() -> config, () -> image, new CoordinatorPartitions(replicas, TransactionTopic.NAME), markers,
                 new PartitionDurability(replicas, OffsetsTopic.NAME, groups::sealTransaction),
                 callback -> callback.accept(++lastProducerId, null), world, world, world);

@@ -33,7 +33,7 @@ record FetchAnswer(FetchSessionCache sessions, FetchSession session, boolean ful
             PartitionResult result = reads.take(i);
             boolean tell = session == null || session.remember(want, result, reads.favoured(i)) | full;
             if (!tell) {
-                if (reads.reader().follows() && reads.partition(i) instanceof Partition led && result.highWatermark() == want.fetchOffset()) {
+                if (reads.partition(i) instanceof Partition led && result.highWatermark() == want.fetchOffset()) {
                     session.maybeIdle(want, led, reads.reader().follower(), result);
                 }
                 result.release();

@@ -3,6 +3,7 @@ package org.milena.broker.handler.fetch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.protocol.Errors;
@@ -97,7 +98,9 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
         PartitionReader reader = reader(context, request);
         PartitionLookup lookup = new PartitionLookup(replicas, context, reader.follows() ? "" : request.rackId(), redirects,
                 TopicAuthorization.of(context.authorization(), Operation.READ));
-        new FetchOperation(context, request, lookup, metrics, clock, sessions, session, full, partitions, limit, budget, reader).start();
+        long deadlineNanos = clock.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Math.max(0, request.maxWaitMs()));
+        new FetchOperation(context, request, lookup, metrics, clock, sessions, session, full, partitions, limit, budget, reader, deadlineNanos)
+                .start();
     }
 
     /** Only a broker of this cluster counts as a replica: a high watermark must not move by a stranger's word. */

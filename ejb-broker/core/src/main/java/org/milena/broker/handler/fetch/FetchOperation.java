@@ -22,33 +22,37 @@ final class FetchOperation {
     private final FetchWait wait;
     private final PartitionReads reads;
     private final FetchAnswer answer;
-    /** Null unless this is a follower's fetch in a session. */
-    private final FetchSession followerSession;
+    /** Null when the client is served without one. */
+    private final FetchSession session;
+    /** Takes over when idle partitions of the session have changed. */
     private final Function<List<FetchPartition>, FetchOperation> successor;
     /** Null as long as nothing had to be copied. */
     private DirectoryReads copies;
     private boolean finished;
 
-    /** @param session null when the client is served without one */
+    /**
+     * @param session       null when the client is served without one
+     * @param deadlineNanos until when the client waits
+     */
     FetchOperation(RequestContext context, FetchRequestData request, PartitionLookup lookup, TopicMetrics metrics, BrokerClock clock,
                    FetchSessionCache sessions, FetchSession session, boolean full, List<FetchPartition> wanted, int maxBytes, CopyBudget budget,
-                   PartitionReader reader) {
+                   PartitionReader reader, long deadlineNanos) {
         this.context = context;
         this.request = request;
         this.budget = budget;
-        this.wait = new FetchWait(context, metrics, clock, request.maxWaitMs(), reader.follows(), this::read);
+        this.wait = new FetchWait(context, metrics, clock, deadlineNanos, reader.follows(), this::read);
         // Chance comes from the clock, so that a simulation can repeat it.
         int first = session != null || wanted.size() < 2 ? 0 : new SplittableRandom(clock.nanoTime()).nextInt(wanted.size());
         this.reads = new PartitionReads(wanted, first, maxBytes, lookup, reader, wait);
         this.answer = new FetchAnswer(sessions, session, full, context, metrics, lookup.replicas()::metadata);
-        this.followerSession = reader.follows() ? session : null;
-        this.successor = followerSession == null ? null
-                : active -> new FetchOperation(context, request, lookup, metrics, clock, sessions, session, full, active, maxBytes, budget, reader);
+        this.session = session;
+        this.successor = active -> new FetchOperation(context, request, lookup, metrics, clock, sessions, session, full, active, maxBytes, budget,
+                reader, deadlineNanos);
     }
 
     void start() {
-        if (followerSession != null) {
-            followerSession.notifyOnChange(wait);
+        if (session != null) {
+            session.notifyOnChange(wait);
         }
         read();
     }
@@ -76,10 +80,9 @@ final class FetchOperation {
             return;
         }
         reads.release();
-        if (followerSession != null && followerSession.hasIdleChanged()) {
+        if (session != null && session.hasIdleChanged()) {
             end();
-            request.setMaxWaitMs(wait.remainingMs());
-            context.executor().execute(() -> successor.apply(followerSession.activateChanged()).start()); // the loop's other tasks go first
+            context.executor().execute(() -> successor.apply(session.activateChanged()).start()); // the loop's other tasks go first
         } else if (wait.registered()) {
             wait.endRead();
         } else {
@@ -98,8 +101,8 @@ final class FetchOperation {
 
     private void end() {
         finished = true;
-        if (followerSession != null) {
-            followerSession.notifyOnChange(null);
+        if (session != null) {
+            session.stopNotifying(wait);
         }
         if (copies != null) {
             copies.close();

@@ -16,10 +16,13 @@ import org.milena.broker.time.BrokerClock;
  */
 final class FetchSession {
 
+    /** Below this size, looking at all partitions costs a consumer's fetch less than tracking the idle ones. */
+    static final int LARGE = 32;
+
     private final int id;
     private final Owner owner;
     private final boolean usesTopicIds;
-    /** All but the idle ones, which only a follower's session has. */
+    /** All but the idle ones. */
     private final Map<FetchPartition.Key, FetchPartition> partitions;
     private final IdlePartitions idle;
     private final BrokerClock clock;
@@ -100,10 +103,14 @@ final class FetchSession {
         return new ArrayList<>(partitions.values());
     }
 
-    /** Lets further fetches skip a partition for which a follower has had no news twice in a row. One partition always stays active. */
+    /**
+     * Lets further fetches skip a partition for which the client has had no news twice in a row. One partition always stays active.
+     *
+     * @param follower null for a consumer
+     */
     synchronized void maybeIdle(FetchPartition wanted, Partition partition, Follower follower, PartitionResult last) {
-        if (!closed && wanted.isQuiet() && partitions.size() > 1 && partitions.get(wanted.key()) == wanted
-                && idle.add(wanted, partition, follower, last)) {
+        if (!closed && wanted.isQuiet() && partitions.size() > 1 && (follower != null || size() >= LARGE)
+                && partitions.get(wanted.key()) == wanted && idle.add(wanted, partition, follower, last)) {
             partitions.remove(wanted.key());
         }
     }
@@ -111,6 +118,10 @@ final class FetchSession {
     /** See {@link IdlePartitions#notifyOnChange}. */
     void notifyOnChange(FetchWait wait) {
         idle.notifyOnChange(wait);
+    }
+
+    void stopNotifying(FetchWait wait) {
+        idle.stopNotifying(wait);
     }
 
     boolean hasIdleChanged() {

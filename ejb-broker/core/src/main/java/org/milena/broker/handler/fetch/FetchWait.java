@@ -42,17 +42,18 @@ final class FetchWait implements ReadableReplica.Waiter {
     private long repeatAfterMs;
 
     /**
-     * @param follows waits for what is appended, not for what is committed
-     * @param read    calls {@link #beginRead} first
+     * @param deadlineNanos until when the client waits
+     * @param follows       waits for what is appended, not for what is committed
+     * @param read          calls {@link #beginRead} first
      */
-    FetchWait(RequestContext context, TopicMetrics metrics, BrokerClock clock, int maxWaitMs, boolean follows, Runnable read) {
+    FetchWait(RequestContext context, TopicMetrics metrics, BrokerClock clock, long deadlineNanos, boolean follows, Runnable read) {
         this.context = context;
         this.metrics = metrics;
         this.clock = clock;
         this.follows = follows;
         this.read = read;
-        this.deadlineNanos = clock.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Math.max(0, maxWaitMs));
-        this.expired = maxWaitMs <= 0;
+        this.deadlineNanos = deadlineNanos;
+        this.expired = deadlineNanos - clock.nanoTime() <= 0;
     }
 
     @Override
@@ -82,10 +83,6 @@ final class FetchWait implements ReadableReplica.Waiter {
     /** True when the client waits no longer: it gets what there is. */
     boolean expired() {
         return expired;
-    }
-
-    int remainingMs() {
-        return (int) Math.max(0, TimeUnit.NANOSECONDS.toMillis(deadlineNanos - clock.nanoTime()));
     }
 
     void expire() {

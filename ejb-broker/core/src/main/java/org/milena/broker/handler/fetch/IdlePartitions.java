@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.milena.broker.replication.Follower;
@@ -12,12 +13,12 @@ import org.milena.broker.replication.Partition;
 import org.milena.broker.replication.ReadableReplica;
 
 /**
- * The partitions of a follower's session that its fetches skip, because the follower is in the ISR and has all records and the high watermark. A
- * fetch then costs time only for the partitions that change. Each request of the session still counts as a fetch of the idle ones, for the
- * follower's lag and the leader's lease.
+ * The partitions of a session that its fetches skip, because the client has all records and the high watermark. A fetch then costs time only for the
+ * partitions that change. A follower must also be in the ISR; each request of its session still counts as a fetch of the idle partitions, for its lag
+ * and the leader's lease.
  *
- * <p>A partition becomes active again when it changes or the follower names it. Every {@value #RECHECK_MS} ms it is checked for changes without a
- * notification, such as retention, so that those reach the follower too.
+ * <p>A partition becomes active again when it changes or the client names it. Every {@value #RECHECK_MS} ms it is checked for changes without a
+ * notification, such as retention. For a consumer that check is a whole read, which also notices a revoked ACL or a lost lease.
  *
  * <p>Guarded by the session's lock. Notifications come from any thread and take no lock.
  */
@@ -28,10 +29,12 @@ final class IdlePartitions {
     private final class Idle implements ReadableReplica.Waiter {
 
         private final FetchPartition wanted;
-        private final Partition partition;
+        /** Null for a consumer. */
         private final Follower follower;
         private final long logStartOffset;
         private long checkedNanos = lastFetchNanos;
+        /** Null once a consumer has been notified: its session may stay in the cache long after it has left. */
+        private volatile Partition partition;
         private volatile boolean notified;
 
         private Idle(FetchPartition wanted, Partition partition, Follower follower, long logStartOffset) {
@@ -41,20 +44,34 @@ final class IdlePartitions {
             this.logStartOffset = logStartOffset;
         }
 
-        private boolean hasChanged() {
-            return !partition.online() || partition.log().logEndOffset() != wanted.fetchOffset()
-                    || partition.log().logStartOffset() != logStartOffset;
+        private boolean hasChanged(Partition watched) {
+            long end = follower == null ? watched.highWatermark() : watched.log().logEndOffset();
+            return !watched.online() || end != wanted.fetchOffset() || watched.log().logStartOffset() != logStartOffset;
         }
 
         @Override
         public void grown() {
             if (!notified) {
                 notified = true;
+                if (follower == null) {
+                    unregister();
+                }
                 changed.add(this);
-                FetchWait current = waiting;
+                FetchWait current = waiting.get();
                 if (current != null) {
                     current.signal();
                 }
+            }
+        }
+
+        private void unregister() {
+            Partition watched = partition;
+            if (follower != null) {
+                watched.removeFollower(this);
+                watched.markActive(follower, lastFetch);
+            } else if (watched != null) {
+                partition = null;
+                watched.removeWaiter(this);
             }
         }
     }
@@ -65,7 +82,7 @@ final class IdlePartitions {
     private final Consumer<FetchPartition> activated;
     private volatile long lastFetchNanos;
     private final LongSupplier lastFetch = () -> lastFetchNanos;
-    private volatile FetchWait waiting;
+    private final AtomicReference<FetchWait> waiting = new AtomicReference<>();
 
     /** @param activated receives each partition that stops being idle */
     IdlePartitions(Consumer<FetchPartition> activated) {
@@ -76,17 +93,26 @@ final class IdlePartitions {
         return idle.size();
     }
 
-    /** Returns false if the follower is not up to date. The last result must have been sent, or be in the response that is being built. */
+    /**
+     * The last result must have been sent, or be in the response that is being built.
+     *
+     * @param follower null for a consumer
+     * @return false if the follower is not up to date
+     */
     boolean add(FetchPartition wanted, Partition partition, Follower follower, PartitionResult last) {
         Idle entry = new Idle(wanted, partition, follower, last.logStartOffset());
-        partition.addFollower(entry);
-        if (!partition.markIdle(follower, wanted.fetchOffset(), lastFetch)) {
-            partition.removeFollower(entry);
-            return false;
+        if (follower == null) {
+            partition.addWaiter(entry);
+        } else {
+            partition.addFollower(entry);
+            if (!partition.markIdle(follower, wanted.fetchOffset(), lastFetch)) {
+                partition.removeFollower(entry);
+                return false;
+            }
         }
         idle.put(wanted.key(), entry);
         // A change before the registration has notified no waiter.
-        if (entry.hasChanged()) {
+        if (entry.hasChanged(partition)) {
             entry.grown();
         }
         return true;
@@ -96,8 +122,7 @@ final class IdlePartitions {
     void activate(FetchPartition.Key key) {
         Idle entry = idle.remove(key);
         if (entry != null) {
-            entry.partition.removeFollower(entry);
-            entry.partition.markActive(entry.follower, lastFetch);
+            entry.unregister();
             activated.accept(entry.wanted);
         }
     }
@@ -123,7 +148,8 @@ final class IdlePartitions {
 
     private void recheck(Idle entry, long nowNanos) {
         FetchPartition.Key key = entry.wanted.key();
-        if (entry.hasChanged() || !entry.partition.markIdle(entry.follower, entry.wanted.fetchOffset(), lastFetch)) {
+        if (entry.follower == null || entry.hasChanged(entry.partition)
+                || !entry.partition.markIdle(entry.follower, entry.wanted.fetchOffset(), lastFetch)) {
             activate(key);
         } else {
             entry.checkedNanos = nowNanos;
@@ -140,8 +166,13 @@ final class IdlePartitions {
         return !changed.isEmpty();
     }
 
-    /** @param wait signalled when an idle partition changes; null if no fetch is in progress */
+    /** @param wait signalled when an idle partition changes */
     void notifyOnChange(FetchWait wait) {
-        waiting = wait;
+        waiting.set(wait);
+    }
+
+    /** Does nothing if a later fetch of the session waits already, as after a reconnection. */
+    void stopNotifying(FetchWait wait) {
+        waiting.compareAndSet(wait, null);
     }
 }

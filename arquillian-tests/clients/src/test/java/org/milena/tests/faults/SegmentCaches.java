@@ -21,6 +21,7 @@ final class SegmentCaches implements AutoCloseable {
     /** Wiped is the default: a cache is on for most of that time, and off for some. */
     enum Mode { OFF, ON, WIPED }
 
+    private static final String LIMIT = "milena.segment.cache.bytes";
     private static final int PATIENCE_MS = 5_000;
     /** Longer than a broker takes to notice a new limit. */
     private static final long OFF_MS = 2_000;
@@ -37,9 +38,10 @@ final class SegmentCaches implements AutoCloseable {
         this.admin = admin;
         this.nodes = nodes;
         this.random = new Random(seed);
-        if (mode == Mode.OFF) {
-            limit("", "0");
-        } else if (mode == Mode.WIPED) {
+        // Without "always", a warm page cache would keep readers away from what is stored.
+        ConfigEntry forAll = mode == Mode.OFF ? new ConfigEntry(LIMIT, "0") : new ConfigEntry("milena.segment.cache.always", "true");
+        alter("", forAll, new AlterConfigsOptions());
+        if (mode == Mode.WIPED) {
             wiper.execute(this::wipe);
         }
     }
@@ -60,9 +62,12 @@ final class SegmentCaches implements AutoCloseable {
     }
 
     private void limit(String node, String bytes) throws ExecutionException, InterruptedException {
+        alter(node, new ConfigEntry(LIMIT, bytes), new AlterConfigsOptions().timeoutMs(PATIENCE_MS));
+    }
+
+    private void alter(String node, ConfigEntry entry, AlterConfigsOptions options) throws ExecutionException, InterruptedException {
         admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.BROKER, node),
-                List.of(new AlterConfigOp(new ConfigEntry("milena.segment.cache.bytes", bytes), AlterConfigOp.OpType.SET))),
-                new AlterConfigsOptions().timeoutMs(mode == Mode.OFF ? null : PATIENCE_MS)).all().get();
+                List.of(new AlterConfigOp(entry, AlterConfigOp.OpType.SET))), options).all().get();
     }
 
     /** Whether the mode has had its effect. */

@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -28,7 +29,8 @@ import org.milena.broker.log.PartitionLog;
  * The hot end of all logs of a broker. An append is copied into a {@link Chunk} on the heap, where readers find it at once. One worker moves full
  * chunks into stores and evicts the oldest. An append never waits for the worker: when that is behind, batches are left out (rule 5).
  *
- * <p>A broker that is alone fills the cache only while the page cache is cold, because until then the file is as cheap to read.
+ * <p>A store copies a whole chunk for each read, so a file in the page cache is cheaper. Readers therefore use the stores only while the page cache
+ * is cold, and a broker that is alone fills the cache only then. An operator can have both done always.
  */
 public final class SegmentCache implements LogCache {
 
@@ -43,6 +45,12 @@ public final class SegmentCache implements LogCache {
     /** A chunk's array is cut to size if it is emptier than this fraction. */
     private static final int MOST_PADDING = 8;
     private static final int RECENT_CHUNKS = 16;
+
+    /** The most bytes in stores; 0: there is no cache. */
+    public interface Limit {
+        /** @param isRead whether readers use the stores now */
+        long bytes(boolean isRead);
+    }
 
     /** Says where the chunks of a partition belong now. */
     public interface Stores {
@@ -74,7 +82,8 @@ public final class SegmentCache implements LogCache {
     private record Recent(Chunk chunk, byte[] bytes) {
     }
 
-    private final LongSupplier configuredLimit;
+    private final Limit configuredLimit;
+    private final BooleanSupplier configuredAlways;
     private final Executor worker;
     private final PageCacheWatch pageCache;
     private final CacheCounters counters = new CacheCounters();
@@ -92,16 +101,20 @@ public final class SegmentCache implements LogCache {
     private List<Chunk> ageing = new ArrayList<>();
     private volatile Stores stores;
     private volatile long limit;
+    private volatile boolean always;
 
     /**
-     * @param limit       of the bytes in stores; 0: there is no cache. Asked once a second
+     * @param limit       asked once a second
+     * @param always      whether to fill and read the stores while the page cache appears warm too. Asked once a second
      * @param local       takes all chunks until {@link #replicate} is called
      * @param worker      runs one task at a time, in their order
      * @param deviceBytes that this process has read from devices so far
      */
-    public SegmentCache(LongSupplier limit, ChunkStore local, Executor worker, LongSupplier deviceBytes) {
+    public SegmentCache(Limit limit, BooleanSupplier always, ChunkStore local, Executor worker, LongSupplier deviceBytes) {
         this.configuredLimit = limit;
-        this.limit = limit.getAsLong();
+        this.configuredAlways = always;
+        this.always = always.getAsBoolean();
+        this.limit = limit.bytes(this.always);
         this.stores = new Alone(local);
         this.worker = worker;
         this.pageCache = new PageCacheWatch(deviceBytes);
@@ -121,7 +134,11 @@ public final class SegmentCache implements LogCache {
 
     @Override
     public boolean takesAppends() {
-        return limit > 0 && (!stores.isAlone() || pageCache.isCold());
+        return limit > 0 && (!stores.isAlone() || readsStores());
+    }
+
+    private boolean readsStores() {
+        return always || pageCache.isCold();
     }
 
     @Override
@@ -132,7 +149,7 @@ public final class SegmentCache implements LogCache {
     @Override
     public void readFromFile(Use use, long bytes) {
         pageCache.readFromFile(bytes);
-        if (use == Use.SEND ? servesSockets() : takesAppends()) {
+        if (use == Use.SEND ? servesSockets() : limit > 0 && readsStores()) {
             counters.miss(use, bytes);
         }
     }
@@ -186,10 +203,10 @@ public final class SegmentCache implements LogCache {
         dropped.add(chunk);
     }
 
-    /** At least the chunk's bytes; null when they are gone. */
+    /** At least the chunk's bytes; null when they are gone, or cheaper to read from the file. */
     byte[] bytes(Chunk chunk) {
         byte[] bytes = chunk.heap();
-        if (bytes != null) {
+        if (bytes != null || !readsStores()) {
             return bytes;
         }
         int slot = Math.floorMod(chunk.key().hashCode(), RECENT_CHUNKS);
@@ -210,8 +227,9 @@ public final class SegmentCache implements LogCache {
     /** Once a second: follows the limit and the page cache, and stores the chunks of quiet partitions. */
     public void tick() {
         submit(() -> {
-            limit = configuredLimit.getAsLong();
+            always = configuredAlways.getAsBoolean();
             pageCache.tick();
+            limit = configuredLimit.bytes(readsStores());
             ageing.forEach(chunk -> chunk.segment().seal(chunk));
             ageing = new ArrayList<>();
             for (Chunk chunk = opened.poll(); chunk != null; chunk = opened.poll()) {

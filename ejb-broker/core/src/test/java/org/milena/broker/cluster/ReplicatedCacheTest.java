@@ -34,16 +34,18 @@ import org.milena.testing.Wait;
 class ReplicatedCacheTest {
 
     private static final String LIMIT = "milena.segment.cache.bytes";
+    private static final String ALWAYS = "milena.segment.cache.always";
     private static final List<Integer> ALL = List.of(1, 2, 3);
 
     private Brokers brokers;
 
     @Test
-    @Proves(LIMIT)
+    @Proves({LIMIT, ALWAYS})
     void everyReplicaHoldsTheHotEndAndOneThatLostItGetsItFromTheOthers(@TempDir Path dir) throws Exception {
         Set<Thread> before = Thread.getAllStackTraces().keySet();
         try (Brokers three = new Brokers(dir)) {
             brokers = three;
+            alter("", ALWAYS, "true");
             brokers.create("orders");
             brokers.awaitInSync();
             awaitOneCacheOfThree();
@@ -129,15 +131,24 @@ class ReplicatedCacheTest {
 
     private void awaitAllInMemory(int id) throws InterruptedException {
         Wait.until("broker " + id + " holds all its records", () -> cache(id).storedBytes() >= logBytes(id));
+        Wait.until("broker " + id + " reads from its cache", () -> {
+            long hits = cache(id).counters().hitBytes(Use.COPY);
+            broker(id).logs().logs().forEach(CachedBytes::assertEqualToFiles);
+            return cache(id).counters().hitBytes(Use.COPY) - hits >= logBytes(id);
+        });
         long missed = cache(id).counters().missedBytes(Use.COPY);
         assertThat(broker(id).logs().logs().stream().mapToLong(CachedBytes::assertEqualToFiles).sum()).isGreaterThan(6_000_000);
         assertThat(cache(id).counters().missedBytes(Use.COPY)).isEqualTo(missed);
     }
 
     private void limit(int id, String bytes) throws Exception {
+        alter(String.valueOf(id), LIMIT, bytes);
+    }
+
+    private void alter(String broker, String key, String value) throws Exception {
         try (Admin admin = Admin.create(brokers.properties())) {
-            admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.BROKER, String.valueOf(id)),
-                    List.of(new AlterConfigOp(new ConfigEntry(LIMIT, bytes), AlterConfigOp.OpType.SET))))
+            admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.BROKER, broker),
+                    List.of(new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET))))
                     .all().get(Brokers.PATIENCE_S, TimeUnit.SECONDS);
         }
     }

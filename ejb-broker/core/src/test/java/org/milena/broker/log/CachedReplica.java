@@ -17,19 +17,21 @@ final class CachedReplica {
     final LogFixture fixture;
     final SegmentCache cache;
     long limit = 64 << 20;
+    boolean always;
     long deviceBytes;
     long fileReads;
     /** No thread can be started for the worker. */
     boolean lacksThread;
     private final Queue<Runnable> work = new ArrayDeque<>();
 
-    /** One of a cluster. */
+    /** One of a cluster, whose readers always use the cache. */
     CachedReplica(int segmentBytes) {
         this(segmentBytes, true);
     }
 
     CachedReplica(int segmentBytes, boolean replicated) {
-        cache = new SegmentCache(() -> limit, store, this::submit, () -> deviceBytes);
+        always = replicated;
+        cache = new SegmentCache(isRead -> limit, () -> always, store, this::submit, () -> deviceBytes);
         if (replicated) {
             cache.replicate((topicId, partition) -> store);
         }

@@ -46,6 +46,36 @@ class SegmentCacheTest {
     }
 
     @Test
+    void storedChunksAreCopiedOnlyWhileThePageCacheIsCold() {
+        replica.always = false;
+        replica.append(1_500, "order", 0);
+        replica.settle();
+        assertThat(replica.cache.storedBytes()).isGreaterThanOrEqualTo(replica.log().size());
+        assertThat(readAll(replica)).isPositive();
+        assertThat(replica.fileReads(() -> replica.log().offsetForTimestamp(LogFixture.START_MS + 100, 1_500))).isPositive();
+        assertThat(replica.cache.counters().hitBytes(Use.COPY) + replica.cache.counters().hitBytes(Use.LOOKUP)).isZero();
+        assertThat(replica.cache.counters().missedBytes(Use.COPY)).as("the file was the choice, not a miss").isZero();
+
+        replica.append(100, "offer", 0);
+        assertThat(replica.fileReads(() -> LogFixture.contents(replica.log(), 1_550))).as("a reader at the end of the log").isZero();
+
+        replica.deviceBytes += 64 << 20;
+        replica.settle();
+        assertThat(readAll(replica)).as("after readers have waited for the disk").isZero();
+    }
+
+    @Test
+    void aStandaloneBrokerCanBeToldToCacheAlways() {
+        CachedReplica alone = new CachedReplica(LARGE_SEGMENTS, false);
+        alone.always = true;
+        alone.settle();
+        alone.append(500, "order", 0);
+        alone.settle();
+        assertThat(readAll(alone)).isZero();
+        CachedBytes.assertEqualToFiles(alone.log());
+    }
+
+    @Test
     void aConsumerThatIsSentTheFileCostsTheCacheNothing() throws IOException {
         replica.append(2_000, "order", 0);
         replica.settle();

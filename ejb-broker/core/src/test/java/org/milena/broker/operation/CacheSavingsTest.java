@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.Random;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -32,13 +33,16 @@ import org.milena.broker.Broker;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.RecordOperations.RecordQuery;
 import org.milena.broker.cache.CacheCounters;
-import org.milena.broker.cluster.Brokers;
 import org.milena.broker.log.LogCache.Use;
+import org.milena.broker.metadata.InMemoryMetadataStore;
+import org.milena.broker.network.tls.TlsServer;
 import org.milena.broker.resource.DeviceReads;
+import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.testing.CertificateAuthority;
 import org.milena.testing.Wait;
 
 /**
- * What the segment cache saves each kind of reader, in a cluster of three. It prints the table in the performance reference; what it
+ * What the segment cache saves each kind of reader, on a standalone broker. It prints the table in the performance reference; what it
  * asserts is who reads the disk. For a cold page cache the files are really evicted from it, and {@link SlowDisk} adds the waiting.
  */
 @EnabledIfSystemProperty(named = "milena.long", matches = "true")
@@ -47,6 +51,8 @@ class CacheSavingsTest {
 
     private static final Caller BEAN = new Caller("bean", Caller.Origin.APPLICATION, null);
     private static final TopicPartition PARTITION = new TopicPartition("orders", 0);
+    private static final String LIMIT = "milena.segment.cache.bytes";
+    private static final String ALWAYS = "milena.segment.cache.always";
     private static final int RECORDS = 100_000;
     private static final int LOOK_UPS = 1_000;
     private static final int PASSES = 5;
@@ -57,56 +63,63 @@ class CacheSavingsTest {
     }
 
     private final SlowDisk disk = new SlowDisk();
-    private Brokers brokers;
+    private EmbeddedBroker broker;
     private Path logs;
 
     @Test
     void withTheCacheNoReaderOfTheHotEndWaitsForTheDisk(@TempDir Path dir) throws Exception {
-        try (Brokers three = new Brokers(dir, id -> Map.of(), disk)) {
-            brokers = three;
-            logs = dir.resolve("node-1");
-            brokers.create(PARTITION.topic());
-            brokers.awaitInSync();
+        Map<String, String> config = Map.of("listeners", "PLAINTEXT://127.0.0.1:0,SSL://127.0.0.1:0", LIMIT, String.valueOf(256 << 20), ALWAYS, "true",
+                "ssl.keystore.location", CertificateAuthority.writePemKeystore(TlsServer.BROKER, dir.resolve("broker.pem")).toString());
+        String trust = TlsServer.CA.writePemTruststore(dir.resolve("ca.pem")).toString();
+        logs = dir.resolve("data");
+        try (EmbeddedBroker started = EmbeddedBroker.start(logs, new InMemoryMetadataStore(), config, disk)) {
+            broker = started;
             produce();
-            limit(256 << 20);
+            Wait.until("all records are stored", () -> leader().segmentCache().storedBytes() >= leader().logs().log(PARTITION).orElseThrow().size());
             Map<String, Reader> readers = new LinkedHashMap<>();
             readers.put("bean", this::readInTheVm);
             readers.put("console", this::readAsTheConsole);
             readers.put("by time", this::lookUp);
-            readers.put("socket", this::readBySocket);
-            for (int round = 0; round < 8 * PASSES; round++) { // for the compiler
+            readers.put("socket", () -> readBySocket(broker.properties("bootstrap.servers", broker.bootstrap("PLAINTEXT"))));
+            readers.put("TLS", () -> readBySocket(broker.properties("bootstrap.servers", broker.bootstrap("SSL"), "security.protocol", "SSL",
+                    "ssl.truststore.type", "PEM", "ssl.truststore.location", trust)));
+            for (int round = 0; round < 4 * PASSES; round++) { // for the compiler
                 for (Reader reader : readers.values()) {
                     reader.read();
                 }
             }
+            measure("always, warm", readers, false);
+            alter(ALWAYS, "false");
+            Wait.until("readers prefer the file", () -> !leader().segmentCache().takesAppends());
             measure("on, warm", readers, false);
-            limit(0);
-            measure("off, warm", readers, false);
-            assertThat(measure("off, cold", readers, true)).allSatisfy((reader, blocks) -> assertThat(blocks).as(reader).isGreaterThan(100));
-            limit(256 << 20);
+            Wait.until("the broker notices a cold page cache", () -> {
+                makeCold(true);
+                readInTheVm();
+                return leader().segmentCache().isPageCacheCold();
+            });
             assertThat(measure("on, cold", readers, true)).allSatisfy((reader, blocks) -> assertThat(blocks).as(reader).isZero());
+            alter(LIMIT, "0");
+            Wait.until("the cache is empty", () -> leader().segmentCache().storedBytes() == 0);
+            assertThat(measure("off, cold", readers, true)).allSatisfy((reader, blocks) -> assertThat(blocks).as(reader).isGreaterThan(100));
+            measure("off, warm", readers, false);
         }
     }
 
     private Broker leader() {
-        return brokers.broker(1).broker();
+        return broker.broker();
     }
 
     private void produce() {
-        try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(brokers.properties(), new ByteArraySerializer(),
-                new ByteArraySerializer())) {
+        try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(broker.properties("bootstrap.servers", broker.bootstrap("PLAINTEXT")),
+                new ByteArraySerializer(), new ByteArraySerializer())) {
             for (int i = 0; i < RECORDS; i++) {
                 producer.send(new ProducerRecord<>(PARTITION.topic(), PARTITION.partition(), BEGIN_MS + i, null, new byte[1_000]));
             }
         }
     }
 
-    private void limit(int bytes) throws Exception {
-        leader().operations().brokers().alterSettings(BEAN, 1,
-                Map.of("milena.segment.cache.bytes", String.valueOf(bytes))).toCompletableFuture().get();
-        long all = leader().logs().log(PARTITION).orElseThrow().size();
-        Wait.until("the cache has followed its limit", () -> leader().segmentCache().limit() == bytes && (bytes == 0
-                ? leader().cacheMembers().isEmpty() : !leader().cacheMembers().isEmpty() && leader().segmentCache().storedBytes() >= all));
+    private void alter(String key, String value) throws Exception {
+        leader().operations().brokers().alterSettings(BEAN, leader().replicas().broker(), Map.of(key, value)).toCompletableFuture().get();
     }
 
     /** Prints medians, and returns by reader the blocks that it has waited for. */
@@ -134,7 +147,7 @@ class CacheSavingsTest {
             hits += Stream.of(Use.values()).mapToLong(counters::hitBytes).sum();
             misses += Stream.of(Use.values()).mapToLong(counters::missedBytes).sum();
             blocks.put(reader.getKey(), disk.blocks() - before);
-            System.out.printf("CacheSavingsTest: cache %-9s %-7s CPU %4d ms, time %4d ms, from the device %3d MB, hits %s%n", state, reader.getKey(),
+            System.out.printf("CacheSavingsTest: cache %-12s %-7s CPU %4d ms, time %4d ms, from the device %3d MB, hits %s%n", state, reader.getKey(),
                     median(cpu) / 1_000_000, median(time) / 1_000_000, median(device) >> 20,
                     hits == 0 ? "none" : 100 * hits / (hits + misses) + " %");
         }
@@ -187,9 +200,9 @@ class CacheSavingsTest {
         }
     }
 
-    private void readBySocket() {
-        try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(brokers.properties("fetch.max.wait.ms", "10"), new ByteArrayDeserializer(),
-                new ByteArrayDeserializer())) {
+    private void readBySocket(Properties config) {
+        config.put("fetch.max.wait.ms", "10");
+        try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(config, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
             consumer.assign(List.of(PARTITION));
             consumer.seek(PARTITION, 0);
             while (consumer.position(PARTITION) < RECORDS) {

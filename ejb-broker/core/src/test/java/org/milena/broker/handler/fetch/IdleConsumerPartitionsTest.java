@@ -123,9 +123,9 @@ class IdleConsumerPartitionsTest {
     }
 
     private static FetchRequestData full(int partitions) {
-        return new FetchRequestData().setMaxBytes(1 << 20).setTopics(List.of(new FetchRequestData.FetchTopic().setTopic(TOPIC).setPartitions(
-                IntStream.range(0, partitions).mapToObj(index -> new FetchRequestData.FetchPartition().setPartition(index).setPartitionMaxBytes(1 << 20))
-                        .toList())));
+        List<FetchRequestData.FetchPartition> all = IntStream.range(0, partitions)
+                .mapToObj(index -> new FetchRequestData.FetchPartition().setPartition(index).setPartitionMaxBytes(1 << 20)).toList();
+        return new FetchRequestData().setMaxBytes(1 << 20).setTopics(List.of(new FetchRequestData.FetchTopic().setTopic(TOPIC).setPartitions(all)));
     }
 
     /** A session whose client has been told three times that all partitions are empty. */

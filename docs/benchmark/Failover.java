@@ -42,7 +42,8 @@ public final class Failover {
             settings.putAll(Map.of("request.timeout.ms", "1000", "socket.connection.setup.timeout.ms", "1000"));
         }
         try (KafkaProducer<String, String> producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
-            for (int record = 0; record < 300; record++) {
+            long warmUpEnd = System.nanoTime() + TimeUnit.SECONDS.toNanos(5);
+            for (int record = 0; record < 300 && System.nanoTime() - warmUpEnd < 0; record++) {
                 producer.send(new ProducerRecord<>(topic, "before")).get();
             }
             long since = System.nanoTime();

@@ -4,7 +4,8 @@
 # Milena's have ended; KAFKA=0 leaves them out. The targets compare the last COUNT with the first. Exits with 1 if one is missed.
 #
 # Milena's CPU includes its PostgreSQL, as Kafka's includes its controllers. Counts are rounded up to thousands. PEER_SECONDS (10) is the length of a
-# latency measurement, IDLE_SECONDS (15) that of a CPU measurement, and WARM_SECONDS (60) the longest wait for the JIT compilers before the first.
+# latency measurement, IDLE_SECONDS (15) that of a CPU measurement, and WARM_SECONDS (60) the longest wait for the JIT compilers (half of it
+# after the first COUNT).
 counts=(${@:-0 9000}) seconds=${PEER_SECONDS:-10} idle_seconds=${IDLE_SECONDS:-15} SERVERS=3
 . "$(dirname "$0")/cluster-lib.sh"
 . "$here/judge.sh"
@@ -45,7 +46,7 @@ measure() {
     for ((; created < count; created += 1000)); do checked $l create "idle-$created" 1000 3; done
     [ "$count" = 0 ] || echo "$l: $created partitions after $((SECONDS - start)) s"
     warm $l $limit
-    limit=15
+    limit=$((${WARM_SECONDS:-60} / 2))
     measured $l "sync-beside-$count" sync busy "${seconds}s" 100 all >> "$RESULTS"
     sleep 2
     brokers=$(cpu ${BPIDS[$l]}) database=$(database_cpu)

@@ -2,7 +2,7 @@
 # production.sh [SECONDS=300]: an open-loop workload over TLS on one Apache Kafka broker and then on this build: 1,000 partitions, 20 producers with
 # keys, two consumer groups at the log's tail, one that is catching up, and retention. OpenLoop.java describes it. The rate is half of
 # Kafka's maximum. The targets: an end-to-end p99 and a broker CPU of at most half of Kafka's. Exits with 1 if one is missed, if an acknowledged record
-# does not reach both tailing groups, or if retention deletes nothing during the measurement (as with less than 60 SECONDS).
+# does not reach both tailing groups, or if retention deletes nothing during the measurement (as with less than 80 SECONDS).
 #
 # RATE (records per second, instead of half of Kafka's maximum), CLIENT_CONFIG (lines of client configs, such as linger.ms=20), BROKERS ("kafka ours";
 # "ours" needs RATE). With PROFILER=/path/to/libasyncProfiler.so, Milena's CPU samples go to PEER_OUT/production.collapsed. tls-lib.sh lists the other

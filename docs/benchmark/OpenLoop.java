@@ -399,8 +399,9 @@ public final class OpenLoop {
             consumer.resume(remaining.keySet());
             while (!remaining.isEmpty()) {
                 ConsumerRecords<byte[], byte[]> records = poll();
+                remaining.keySet().retainAll(consumer.assignment()); // A rebalance revokes partitions, and assigns others unpaused.
                 for (TopicPartition partition : records.partitions()) {
-                    if (consumer.position(partition) >= remaining.get(partition)) {
+                    if (consumer.position(partition) >= remaining.getOrDefault(partition, 0L)) {
                         remaining.remove(partition);
                         consumer.pause(List.of(partition));
                     }

@@ -1,6 +1,8 @@
 package org.milena.broker.cluster;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.types.Struct;
@@ -19,6 +21,15 @@ public interface Peers {
      * @param broker a member's id; its addresses are those of the metadata image
      */
     CompletableFuture<ApiMessage> send(int broker, ApiKeys api, short version, ApiMessage request);
+
+    /**
+     * Sends a Fetch whose response may be in pooled memory.
+     *
+     * @param consumed the caller must complete it after the returned future, also after a failure, and must not read the records afterwards
+     */
+    default CompletableFuture<ApiMessage> fetch(int broker, short version, FetchRequestData request, CompletionStage<?> consumed) {
+        return send(broker, ApiKeys.FETCH, version, request);
+    }
 
     /** Sends a private request. An {@linkplain PrivateApiKey#isOptional optional} one may fail with UnsupportedVersionException. */
     CompletableFuture<Struct> send(int broker, PrivateApiKey api, Struct request);

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -15,7 +16,6 @@ import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
 import org.apache.kafka.common.message.FetchResponseData;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.cluster.Peers;
@@ -87,6 +87,8 @@ final class ReplicaFetcher {
         private boolean awaitsCommit;
         /** Appends of the present answer that are not done, and one for the answer itself. */
         private int outstanding;
+        /** Completed when those are done, which releases the memory of the response. */
+        private CompletableFuture<Void> consumed;
 
         private Line(LeaderSession session) {
             this.session = session;
@@ -160,6 +162,7 @@ final class ReplicaFetcher {
     private void next() {
         FetchRequestData request;
         Line line;
+        CompletableFuture<Void> consumed = new CompletableFuture<>();
         synchronized (this) {
             line = !all.underWay ? all : newcomers.underWay || all.isBrief ? null : newcomers;
             if (line == null || closed) {
@@ -170,13 +173,14 @@ final class ReplicaFetcher {
                 return;
             }
             line.underWay = true;
+            line.consumed = consumed;
             line.isBrief = newcomers.underWay;
             request = new FetchRequestData().setMaxWaitMs(line.awaitsCommit ? COMMIT_POLL_MS : newcomers.underWay ? JOINING_MS : WAIT_MS)
                     .setMinBytes(1).setMaxBytes(limits.responseBytes())
                     .setReplicaState(new FetchRequestData.ReplicaState().setReplicaId(self.broker()).setReplicaEpoch(self.incarnation()));
             line.session.write(request, wanted);
         }
-        peers.send(leader, ApiKeys.FETCH, VERSION, request).whenComplete((answer, error) -> answered(line, answer, error));
+        peers.fetch(leader, VERSION, request, consumed).whenComplete((answer, error) -> answered(line, answer, error));
     }
 
     /** All that nobody asks for now, but for those that rest. */
@@ -323,6 +327,7 @@ final class ReplicaFetcher {
             if (--line.outstanding > 0) {
                 return;
             }
+            line.consumed.complete(null);
             line.underWay = false;
             long now = clock.nanoTime();
             boolean freesAll = line.session.isFull();

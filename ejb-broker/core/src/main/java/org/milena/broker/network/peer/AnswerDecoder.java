@@ -5,20 +5,26 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.function.IntFunction;
 
-/**
- * Cuts what another broker sends into answers. Each is gathered in one array of its own, of which the records of a Fetch are slices until whoever has
- * asked lets go of them: the garbage collector gives it back.
- */
+/** Splits what another broker sends into responses. Each is gathered in its own buffer, of which the records of a Fetch are slices. */
 final class AnswerDecoder extends ChannelInboundHandlerAdapter {
 
     private final ByteBuffer size = ByteBuffer.allocate(Integer.BYTES);
+    private final IntFunction<ByteBuffer> allocator;
     private int largest;
     private ByteBuffer answer;
+    private boolean stopped;
 
     /** @param largest answer that is taken, without its size, in bytes */
-    AnswerDecoder(int largest) {
+    AnswerDecoder(int largest, IntFunction<ByteBuffer> allocator) {
         this.largest = largest;
+        this.allocator = allocator;
+    }
+
+    /** Discards all further input, so that the buffer of an incomplete response can be reused. */
+    void stop() {
+        stopped = true;
     }
 
     void accept(int bytes) {
@@ -29,11 +35,11 @@ final class AnswerDecoder extends ChannelInboundHandlerAdapter {
     public void channelRead(ChannelHandlerContext context, Object message) throws IOException {
         ByteBuf in = (ByteBuf) message;
         try {
-            while (in.isReadable() || answer != null && !answer.hasRemaining()) {
+            while (!stopped && (in.isReadable() || answer != null && !answer.hasRemaining())) {
                 if (answer == null) {
                     fill(size, in);
                     if (!size.hasRemaining()) {
-                        answer = ByteBuffer.allocate(announced());
+                        answer = allocator.apply(announced());
                         size.clear();
                     }
                 } else {

@@ -2,6 +2,7 @@ package org.milena.broker.network.peer;
 
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.apache.kafka.common.message.RequestHeaderData;
@@ -29,9 +30,10 @@ import org.milena.protocol.StructMessage;
  * @param lane    whom it may share a connection with
  * @param due     by {@link System#nanoTime}: without an answer until then it fails
  * @param reader  of the answer without its header
+ * @param consumed completes when the response's memory may be reused; null if the caller may keep it
  */
 record Call<T>(String name, short key, int number, ByteBuffer frame, ByteBuffer envelope, Lane lane, long due, short responseHeaderVersion,
-               Function<ByteBuffer, T> reader, CompletableFuture<T> answer) {
+               Function<ByteBuffer, T> reader, CompletableFuture<T> answer, CompletionStage<?> consumed) {
 
     private static final AtomicInteger NUMBERS = new AtomicInteger();
 
@@ -57,7 +59,7 @@ record Call<T>(String name, short key, int number, ByteBuffer frame, ByteBuffer 
                     ApiMessage answer = api.messageType.newResponse();
                     answer.read(new ByteBufferAccessor(bytes), version);
                     return answer;
-                }, new CompletableFuture<>());
+                }, new CompletableFuture<>(), null);
     }
 
     static Call<Struct> of(PrivateApiKey api, Struct request, long due) {
@@ -66,7 +68,7 @@ record Call<T>(String name, short key, int number, ByteBuffer frame, ByteBuffer 
         return new Call<>(api.apiName(), api.id(), number,
                 frame(number, api.id(), version, PrivateApiKey.REQUEST_HEADER_VERSION, new StructMessage(api, request)), null,
                 laneOf(api), due,
-                PrivateApiKey.RESPONSE_HEADER_VERSION, api.responseSchema(version)::read, new CompletableFuture<>());
+                PrivateApiKey.RESPONSE_HEADER_VERSION, api.responseSchema(version)::read, new CompletableFuture<>(), null);
     }
 
     private static Lane laneOf(PrivateApiKey api) {
@@ -81,7 +83,11 @@ record Call<T>(String name, short key, int number, ByteBuffer frame, ByteBuffer 
         PrivateApiKey api = PrivateApiKey.ENVELOPE;
         Struct request = new Envelope(principal, frame.slice(Integer.BYTES, frame.remaining() - Integer.BYTES)).toStruct();
         ByteBuffer wrapped = frame(number, api.id(), api.versionOf(request), PrivateApiKey.REQUEST_HEADER_VERSION, new StructMessage(api, request));
-        return new Call<>(name, key, number, frame, wrapped, lane, due, responseHeaderVersion, reader, answer);
+        return new Call<>(name, key, number, frame, wrapped, lane, due, responseHeaderVersion, reader, answer, consumed);
+    }
+
+    Call<T> pooledUntil(CompletionStage<?> done) {
+        return new Call<>(name, key, number, frame, envelope, lane, due, responseHeaderVersion, reader, answer, done);
     }
 
     private static ByteBuffer frame(int number, short api, short version, short headerVersion, Message body) {

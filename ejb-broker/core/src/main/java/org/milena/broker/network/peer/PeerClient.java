@@ -20,6 +20,7 @@ import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.errors.NetworkException;
+import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.types.Struct;
@@ -27,6 +28,7 @@ import org.milena.broker.authorizer.Principal;
 import org.milena.broker.cluster.PeerListener;
 import org.milena.broker.cluster.Peers;
 import org.milena.broker.metadata.MetadataImage;
+import org.milena.broker.network.DirectMemory;
 import org.milena.broker.network.EventLoops;
 import org.milena.broker.network.tls.InterBrokerAcceptor;
 import org.milena.protocol.PrivateApiKey;
@@ -75,6 +77,7 @@ public final class PeerClient implements Peers, PeerLinks, AutoCloseable {
     private final InterBrokerTls tls;
     private final PeerListener listener;
     private final PooledByteBufAllocator allocator = new PooledByteBufAllocator(true);
+    private final FetchBuffers fetchBuffers = new FetchBuffers(DirectMemory.max() / 16);
     private final Map<Integer, Peer> peers = new ConcurrentHashMap<>();
     private volatile boolean closed;
 
@@ -103,6 +106,11 @@ public final class PeerClient implements Peers, PeerLinks, AutoCloseable {
     @Override
     public CompletableFuture<Struct> send(int broker, PrivateApiKey api, Struct request) {
         return send(broker, due -> Call.of(api, request, due));
+    }
+
+    @Override
+    public CompletableFuture<ApiMessage> fetch(int broker, short version, FetchRequestData request, CompletionStage<?> consumed) {
+        return send(broker, due -> Call.of(ApiKeys.FETCH, version, request, due).pooledUntil(consumed));
     }
 
     @Override
@@ -224,5 +232,9 @@ public final class PeerClient implements Peers, PeerLinks, AutoCloseable {
 
     PooledByteBufAllocator allocator() {
         return allocator;
+    }
+
+    FetchBuffers fetchBuffers() {
+        return fetchBuffers;
     }
 }

@@ -47,7 +47,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
 
     private final Peer peer;
     private final Lane lane;
-    private final AnswerDecoder decoder = new AnswerDecoder(Introduction.LARGEST_RESPONSE);
+    private final AnswerDecoder decoder = new AnswerDecoder(Introduction.LARGEST_RESPONSE, this::allocateResponse);
     /** Until the connection is proved. */
     private final Deque<Call<?>> waiting = new ArrayDeque<>();
     private final Deque<Call<?>> underWay = new ArrayDeque<>();
@@ -178,6 +178,11 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
 
     // ---- answers
 
+    private ByteBuffer allocateResponse(int bytes) {
+        Call<?> call = underWay.peek();
+        return call == null || call.consumed() == null ? ByteBuffer.allocate(bytes) : peer.client().fetchBuffers().allocate(bytes, call.consumed());
+    }
+
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         if (state == State.ENDED) {
@@ -225,6 +230,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
             return;
         }
         state = State.ENDED;
+        decoder.stop();
         if (channel == null) {
             closed.complete(null);
         } else {

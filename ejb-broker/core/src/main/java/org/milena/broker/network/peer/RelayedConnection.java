@@ -42,7 +42,7 @@ final class RelayedConnection implements Function<ByteBuffer, CompletionStage<By
     private final Peer peer;
     private final Route route;
     private final Runnable closed;
-    private final AnswerDecoder decoder = new AnswerDecoder(Introduction.LARGEST_RESPONSE);
+    private final AnswerDecoder decoder = new AnswerDecoder(Introduction.LARGEST_RESPONSE, ByteBuffer::allocate);
     private final Queue<Unsent> unsent = new ConcurrentLinkedQueue<>();
     private final Deque<InFlight> inFlight = new ArrayDeque<>();
     /** Set once, when the connection ends. */

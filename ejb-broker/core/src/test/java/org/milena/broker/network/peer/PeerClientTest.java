@@ -337,6 +337,20 @@ class PeerClientTest {
     }
 
     @Test
+    void aFollowersRecordsStayInPooledMemoryUntilTheyAreConsumed() throws Exception {
+        PeerClient client = client();
+        CompletableFuture<Void> consumed = new CompletableFuture<>();
+        FetchResponseData response = (FetchResponseData) get(client.fetch(OTHER, (short) 13, new FetchRequestData().setMaxBytes(300_000), consumed));
+        get(client.fetch(OTHER, (short) 13, new FetchRequestData().setMaxBytes(400_000), consumed));
+        ByteBuffer records = ((MemoryRecords) response.responses().get(0).partitions().get(1).records()).buffer();
+        assertThat(records.isDirect()).isTrue();
+        assertThat(records).isEqualTo(ByteBuffer.allocate(300_000).put(0, (byte) 1));
+        assertThat(client.fetchBuffers().usedBytes()).isGreaterThan(1_400_000);
+        consumed.complete(null);
+        assertThat(client.fetchBuffers().usedBytes()).isZero();
+    }
+
+    @Test
     void anAnswerBeyondTheLimitIsNotTaken() throws Exception {
         assertThat(failure(client().send(OTHER, ApiKeys.FETCH, (short) 13, new FetchRequestData().setMaxBytes(9 << 20))))
                 .isInstanceOf(RetriableException.class).hasMessageContaining("exceeds the limit of 17825792 bytes");

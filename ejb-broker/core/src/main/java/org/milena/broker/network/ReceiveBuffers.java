@@ -22,6 +22,7 @@ final class ReceiveBuffers implements RecvByteBufAllocator {
     }
 
     @Override
+    @SuppressWarnings("deprecation") // Netty's interface requires this return type
     public Handle newHandle() {
         return new DelegatingHandle(adaptive.newHandle()) {
             @Override

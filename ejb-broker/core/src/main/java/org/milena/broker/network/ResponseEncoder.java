@@ -25,6 +25,10 @@ final class ResponseEncoder {
 
     /** Up to this many bytes a positional read into the response is cheaper than a sendfile of its own. */
     static final int COPY_LIMIT = 64 * 1024;
+    /** In a larger response, the records of a partition are copied up to this size, which saves two TCP segments for each. */
+    static final int SMALL_READ_BYTES = 20 * 1024;
+    /** Bounds the memory that those copies take for a client that does not read its response. */
+    static final int MAX_COPIED_BYTES = 256 * 1024;
 
     private ResponseEncoder() {
     }
@@ -50,10 +54,14 @@ final class ResponseEncoder {
         body.addSize(size, cache, version);
         int total = size.totalSize();
         int zeroCopy = total - size.sizeExcludingZeroCopy();
-        int buffered = 4 + (zeroCopy <= COPY_LIMIT ? total : size.sizeExcludingZeroCopy());
+        List<LogRead> regions = zeroCopy <= COPY_LIMIT ? List.of() : regionsOf(body);
+        int buffered = 4 + total;
+        for (LogRead region : regions) {
+            buffered -= region.sizeInBytes();
+        }
 
         ByteBuf buffer = alloc.directBuffer(buffered);
-        Sink sink = new Sink(buffer.internalNioBuffer(0, buffered), zeroCopy > COPY_LIMIT);
+        Sink sink = new Sink(buffer.internalNioBuffer(0, buffered), regions);
         try {
             sink.writeInt(total);
             header.write(sink, cache, headerVersion);
@@ -67,18 +75,31 @@ final class ResponseEncoder {
         return new Encoded(sink.parts(buffer), 4L + total);
     }
 
+    /** The reads of a large response that are not copied. */
+    private static List<LogRead> regionsOf(ApiMessage body) {
+        List<LogRead> regions = new ArrayList<>();
+        int room = MAX_COPIED_BYTES;
+        for (LogRead read : Responses.readsOf(body)) {
+            if (read.sizeInBytes() <= Math.min(SMALL_READ_BYTES, room)) {
+                room -= read.sizeInBytes();
+            } else {
+                regions.add(read);
+            }
+        }
+        return regions;
+    }
+
     /** Writes everything but large record sets, and remembers where those belong. */
     private static final class Sink extends ByteBufferAccessor {
 
-        private final boolean regions;
         /** The pooled memory behind the response is shared: its buffer does not begin at 0. */
         private final int base;
-        private final List<LogRead> reads = new ArrayList<>();
+        private final List<LogRead> reads;
         private final List<Integer> positions = new ArrayList<>();
 
-        Sink(ByteBuffer buffer, boolean regions) {
+        Sink(ByteBuffer buffer, List<LogRead> regions) {
             super(buffer);
-            this.regions = regions;
+            this.reads = regions;
             this.base = buffer.position();
         }
 
@@ -89,8 +110,7 @@ final class ResponseEncoder {
         @Override
         public void writeRecords(BaseRecords records) {
             if (records instanceof LogRead read) {
-                if (regions) {
-                    reads.add(read);
+                if (positions.size() < reads.size() && reads.get(positions.size()) == read) {
                     positions.add(written());
                 } else {
                     copy(read);

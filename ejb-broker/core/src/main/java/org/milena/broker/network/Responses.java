@@ -3,11 +3,15 @@ package org.milena.broker.network;
 import io.netty.buffer.ByteBufAllocator;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.ShareFetchResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.BaseRecords;
 import org.milena.broker.log.LogRead;
 
 /** Encodes the response to a request, and releases a response that will not be sent. */
@@ -53,18 +57,22 @@ final class Responses {
 
     /** Releases the segment files that a fetch response holds. */
     static void discard(ApiMessage response) {
+        readsOf(response).forEach(LogRead::release);
+    }
+
+    /** The ranges of logs in a response, in the order in which they are encoded. */
+    static List<LogRead> readsOf(ApiMessage response) {
+        List<LogRead> reads = new ArrayList<>();
+        Consumer<BaseRecords> add = records -> {
+            if (records instanceof LogRead read) {
+                reads.add(read);
+            }
+        };
         if (response instanceof FetchResponseData fetch) {
-            fetch.responses().forEach(topic -> topic.partitions().forEach(partition -> {
-                if (partition.records() instanceof LogRead read) {
-                    read.release();
-                }
-            }));
+            fetch.responses().forEach(topic -> topic.partitions().forEach(partition -> add.accept(partition.records())));
         } else if (response instanceof ShareFetchResponseData fetch) {
-            fetch.responses().forEach(topic -> topic.partitions().forEach(partition -> {
-                if (partition.records() instanceof LogRead read) {
-                    read.release();
-                }
-            }));
+            fetch.responses().forEach(topic -> topic.partitions().forEach(partition -> add.accept(partition.records())));
         }
+        return reads;
     }
 }

@@ -47,6 +47,7 @@ import org.milena.broker.registry.SchemaAppends;
 import org.milena.broker.replication.Follower;
 import org.milena.broker.replication.LeaderContext;
 import org.milena.broker.replication.LeaderLease;
+import org.milena.broker.replication.Partition;
 import org.milena.broker.replication.PartitionRequests;
 import org.milena.broker.replication.ReplicaFetchers;
 import org.milena.broker.replication.ReplicaManager;
@@ -222,7 +223,7 @@ final class Clustered implements Topology {
 
     @Override
     public void scheduleReviews(Housekeeping housekeeping) {
-        housekeeping.everySecond(() -> replicas.partitions().forEach(partition -> {
+        housekeeping.everySecond(() -> replicas.partitions().stream().filter(Partition::needsReview).forEach(partition -> {
             partition.reviewFollowers();
             partition.expireCommits(COMMIT_TIMEOUT_MS);
         }));

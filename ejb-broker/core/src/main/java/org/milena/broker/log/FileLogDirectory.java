@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -28,6 +29,7 @@ final class FileLogDirectory implements LogDirectory {
     private final DeletedLogSequences deletedSequences;
     private final RecordValidators validators = new RecordValidators(8);
     private final AtomicReference<String> failure = new AtomicReference<>();
+    private final AtomicBoolean flushCheckRequested = new AtomicBoolean(true);
     private volatile LogCleaner cleaner;
     private volatile boolean holdsDamage;
     private volatile boolean closing;
@@ -251,5 +253,15 @@ final class FileLogDirectory implements LogDirectory {
         if (failure.compareAndSet(null, why)) {
             LOG.log(System.Logger.Level.WARNING, why);
         }
+    }
+
+    /** A log has a flush ahead that no append waits for, as by {@code flush.ms}. */
+    void requestFlushCheck() {
+        flushCheckRequested.set(true);
+    }
+
+    /** Whether {@link #requestFlushCheck} was called since the last time. */
+    boolean takeFlushCheckRequest() {
+        return flushCheckRequested.getAndSet(false);
     }
 }

@@ -69,6 +69,7 @@ final class LogFlushes {
                 throw directory.fail("a flush of " + partition, e);
             }
             unfinished = !finished;
+            requestCheckIfPending();
             if (finished) { // else a start would take the indexes for complete
                 recoveryPoint = Math.max(recoveryPoint, end);
             }
@@ -121,6 +122,13 @@ final class LogFlushes {
             lastMark = end;
             markedSize = size;
             flush();
+        }
+    }
+
+    /** Must follow each change that can make this log {@link #due}, because the periodic check runs only on request. */
+    void requestCheckIfPending() {
+        if (unfinished || log.config().flushMs() != Long.MAX_VALUE && recoveryPoint < log.logEndOffset()) {
+            directory.requestFlushCheck();
         }
     }
 

@@ -56,8 +56,12 @@ final class LogUpkeep {
     }
 
     void flushDirty(FileLogDirectory directory) {
+        if (!directory.takeFlushCheckRequest()) {
+            return;
+        }
         long nowMs = clock.millis();
         forEachOnline(directory, "A flush", log -> {
+            log.flushes().requestCheckIfPending();
             if (log.flushes().due(nowMs)) {
                 log.flush();
             }

@@ -118,6 +118,7 @@ final class SegmentedLog implements PartitionLog {
     @Override
     public void updateConfig(LogConfig next) {
         config = next;
+        flushes.requestCheckIfPending();
     }
 
     @Override
@@ -209,6 +210,7 @@ final class SegmentedLog implements PartitionLog {
             throw directory.fail("an append to " + active.log(), e);
         }
         logEndOffset = valid.lastOffset() + 1;
+        flushes.requestCheckIfPending();
         boolean flush = logEndOffset - flushes.recoveryPoint() >= now.flushMessages();
         return new LogAppendInfo(valid.firstOffset(), valid.lastOffset(), valid.logAppendTime(), logStartOffset, false, flush);
     }

@@ -212,6 +212,19 @@ final class InSyncReplicas {
         return wish;
     }
 
+    /** Whether all replicas are in the ISR and have the whole log, so that time alone cannot change the ISR. */
+    boolean isFullyReplicated(long leaderEnd) {
+        if (asked != null || state.isr().size() != state.replicas().size()) {
+            return false;
+        }
+        for (Progress progress : followers.values()) {
+            if (progress.endOffset < leaderEnd) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** Also required for joining: a follower that is at a stalled high watermark would otherwise join and leave the ISR without end. */
     private static boolean keepsUp(Progress progress, long leaderEnd, long maxLagNanos, long nowNanos) {
         return progress.endOffset >= leaderEnd || nowNanos - progress.withIdleFetches().caughtUpNanos <= maxLagNanos;

@@ -175,6 +175,11 @@ final class IsrCommit implements CommitProtocol {
         maybeProposeIsr();
     }
 
+    /** See {@link Partition#needsReview}. */
+    boolean needsReview() {
+        return !commits.isSettled(log.logEndOffset()) || deleted.isAwaited();
+    }
+
     /** See {@link Partition#markIdle}. */
     boolean markIdle(Follower follower, long logEndOffset, LongSupplier lastFetchNanos) {
         return commits.markIdle(follower, logEndOffset, lastFetchNanos);

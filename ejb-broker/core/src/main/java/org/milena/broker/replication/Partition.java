@@ -269,6 +269,11 @@ public final class Partition implements ReadableReplica {
         quota.copied(topicPartition, bytes, logEndOffset < highWatermark());
     }
 
+    /** False if neither {@link #reviewFollowers} nor {@link #expireCommits} has anything to do. Much cheaper than those for an idle partition. */
+    public boolean needsReview() {
+        return protocol instanceof IsrCommit isr && isr.needsReview();
+    }
+
     /** Proposes a new ISR to the controller if a follower has fallen behind or caught up. */
     public void reviewFollowers() {
         protocol.maybeProposeIsr();

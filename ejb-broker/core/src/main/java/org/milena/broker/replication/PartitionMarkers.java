@@ -37,6 +37,8 @@ public final class PartitionMarkers implements TransactionMarkers, HangingTransa
     private final OffsetMarkers offsets;
     /** Once nothing is unconfirmed, nothing will be before the next start. */
     private volatile boolean allConfirmed;
+    /** The election count at the last search that found nothing. Only an election adds a partition with unconfirmed transactions. */
+    private volatile long confirmedElections = -1;
 
     /** @param offsets takes the partitions of {@code offsetsTopic} */
     public PartitionMarkers(ReplicaManager replicas, String offsetsTopic, OffsetMarkers offsets) {
@@ -78,12 +80,19 @@ public final class PartitionMarkers implements TransactionMarkers, HangingTransa
 
     @Override
     public List<Unconfirmed> unconfirmed() {
+        long elections = replicas.elections();
+        if (elections == confirmedElections) {
+            return List.of();
+        }
         List<Unconfirmed> all = new ArrayList<>();
         for (Partition partition : replicas.partitions()) {
             if (partition.online()) {
                 partition.log().unconfirmedTransactions().forEach(each ->
                         all.add(new Unconfirmed(partition.topicPartition(), each.producerId(), each.producerEpoch())));
             }
+        }
+        if (all.isEmpty()) {
+            confirmedElections = elections;
         }
         return all;
     }

@@ -11,6 +11,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
@@ -54,6 +55,7 @@ public final class ReplicaManager implements PartitionLifecycle {
     /** Why the logs of replicas could not be opened. */
     private final Map<TopicPartition, String> unopened = new ConcurrentHashMap<>();
     private final StalledReplicas stalled = new StalledReplicas();
+    private final AtomicLong elections = new AtomicLong();
     private final LeaderContext context;
     private final ReplicationMode mode;
     /** What topics that are gone had counted, so that the broker's totals never go back. Guarded by this. */
@@ -120,6 +122,11 @@ public final class ReplicaManager implements PartitionLifecycle {
         return missing;
     }
 
+    /** How often this broker has become the leader of a partition. It grows after {@link #partitions} has the new one. */
+    long elections() {
+        return elections.get();
+    }
+
     private void lead(Topic topic, PartitionLog log, PartitionImage state) {
         Partition before = topic.partitions.get(state.index());
         if (before != null && before.leaderEpoch() >= state.leaderEpoch()) {
@@ -132,6 +139,7 @@ public final class ReplicaManager implements PartitionLifecycle {
             log.doubtTransactions();
         }
         topic.partitions.put(state.index(), new Partition(topic.id, log, state, gate, topic.counters, context));
+        elections.incrementAndGet();
         if (before != null) {
             before.end(notLeader(log.topicPartition(), before.leaderEpoch()));
         }
@@ -413,6 +421,9 @@ public final class ReplicaManager implements PartitionLifecycle {
 
     /** Finds and logs stalled replicas. Called about once a second, by one thread. No I/O. */
     public void reviewReplication() {
+        if (stalled.skipsReview()) {
+            return;
+        }
         long now = context.clock().nanoTime();
         MetadataImage image = metadata.get();
         Map<TopicPartition, Obstacle> obstacles = new HashMap<>();

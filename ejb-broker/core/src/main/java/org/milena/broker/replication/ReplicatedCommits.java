@@ -36,6 +36,8 @@ final class ReplicatedCommits {
     private long written;
     private volatile long highWatermark;
     private ApiException over;
+    /** The log end offset at which {@link #isSettled} last held; -1 after any change. Written under the lock. */
+    private volatile long settledEnd = -1;
 
     /** @param highWatermark the highest that is known from before this epoch */
     ReplicatedCommits(LeaderContext context, PartitionImage state, long logEnd, long highWatermark, IntSupplier minInSync) {
@@ -99,6 +101,7 @@ final class ReplicatedCommits {
         List<Awaited> done = List.of();
         boolean moved = false;
         synchronized (this) {
+            settledEnd = -1;
             step.run();
             // Within the lock: a replica that is let in now must not find a mark above its end that was reckoned without it.
             long next = over != null ? highWatermark : replicas.committed(written, minInSync.getAsInt(), highWatermark);
@@ -121,6 +124,7 @@ final class ReplicatedCommits {
         synchronized (this) {
             failure = over;
             if (failure == null && end > highWatermark) {
+                settledEnd = -1;
                 awaited.add(new Awaited(end, context.clock().nanoTime(), listener));
                 return;
             }
@@ -136,6 +140,17 @@ final class ReplicatedCommits {
     synchronized List<Follower> wish(long logEnd) {
         return over != null ? null : replicas.wish(highWatermark, logEnd, TimeUnit.MILLISECONDS.toNanos(context.maxLagMs().getAsLong()),
                 context.clock().nanoTime());
+    }
+
+    /** Whether the partition is fully replicated and no append waits. Takes no lock if that was so before, and nothing has changed. */
+    boolean isSettled(long logEnd) {
+        if (settledEnd == logEnd) {
+            return true;
+        }
+        synchronized (this) {
+            settledEnd = awaited.isEmpty() && replicas.isFullyReplicated(logEnd) ? logEnd : -1;
+            return settledEnd == logEnd;
+        }
     }
 
     /** See {@link Partition#markIdle}. */

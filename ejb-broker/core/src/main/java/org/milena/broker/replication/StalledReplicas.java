@@ -21,6 +21,8 @@ final class StalledReplicas {
 
     static final long PATIENCE_MS = 10_000;
 
+    /** While all replicas are up to date, only one of this many reviews looks at them. */
+    private static final int HEALTHY_PERIOD = 3;
     /** Partitions named in one log line. */
     private static final int NAMED = 10;
 
@@ -41,11 +43,17 @@ final class StalledReplicas {
     }
 
     private Map<TopicPartition, Waiting> waiting = Map.of();
+    private long reviews;
     private volatile List<StalledReplica> stalled = List.of();
 
     /** As of the last review, sorted by partition. */
     List<StalledReplica> all() {
         return stalled;
+    }
+
+    /** Called before each {@link #review}, whose obstacles take a visit to every replica. */
+    boolean skipsReview() {
+        return reviews++ % HEALTHY_PERIOD != 0 && waiting.isEmpty();
     }
 
     /** @param obstacles one for each replica that is not up to date */

@@ -129,4 +129,17 @@ class IdleFollowersTest {
 
         assertThat(cluster.nodes).allSatisfy(node -> assertThat(node.log(partition).logStartOffset()).isEqualTo(1));
     }
+
+    @Test
+    void anIdlePartitionIsReviewedAgainWhenItsFollowersFallBehind() {
+        createIdlePartitions();
+        Partition led = cluster.node(1).replicas.led("idle-7", 0);
+        assertThat(led.needsReview()).isFalse();
+        append("idle-7");
+        assertThat(led.needsReview()).as("while the append waits").isTrue();
+        cluster.world.advance(100);
+        assertThat(led.needsReview()).isFalse();
+        led.append(MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(new byte[1])).buffer(), AppendOrigin.CLIENT, 1, error -> { });
+        assertThat(led.needsReview()).as("after an append that waits for no follower").isTrue();
+    }
 }

@@ -94,7 +94,9 @@ final class LogEffects {
                     return first + " " + broker.log(topic).recoveryPoint();
                 }),
                 of("flush.ms", HOUR_MS).shows("not on disk", "on disk", (broker, topic) -> {
+                    broker.flushDirty();
                     append(broker, topic, 1, 10);
+                    broker.flushDirty(); // too early, so the check must be repeated
                     broker.advance(HOUR + 1000);
                     broker.flushDirty();
                     return broker.log(topic).recoveryPoint() == 1 ? "on disk" : "not on disk";

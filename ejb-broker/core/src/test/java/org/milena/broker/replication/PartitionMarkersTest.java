@@ -234,4 +234,13 @@ class PartitionMarkersTest {
         assertThat(write(OFFSETS, 1, 3, true)).isCompleted();
         assertThat(toGroups).containsExactly("0 7/1 3 true v2 true");
     }
+
+    @Test
+    void anElectionRestartsTheSearchForUnconfirmedTransactions() {
+        assertThat(markers.unconfirmed()).isEmpty();
+        partition.log().doubtTransactions();
+        Leaders.lead(replicas, TP, new Uuid(3, 3), 1, partition.log().config());
+        assertThat(markers.unconfirmed()).hasSize(1);
+        assertThat(markers.unconfirmed()).as("until it is ended").hasSize(1);
+    }
 }

@@ -6,6 +6,9 @@ import java.util.function.LongSupplier;
 /**
  * Tells whether the operating system's page cache is cold: readers of logs make this process wait for a device. It is judged by what the system
  * counts, not by how long reads take, which on a busy processor says little.
+ *
+ * <p>Only records that are recent enough to be in the segment cache count. A consumer that lags further reads from the device in any case, and must
+ * not move the other readers from the page cache to the more expensive segment cache.
  */
 final class PageCacheWatch {
 
@@ -14,8 +17,13 @@ final class PageCacheWatch {
     /** For so many seconds it is taken for cold: once the cache serves the readers, the device is quiet. */
     private static final int COLD_SECONDS = 300;
 
+    /** With read-ahead, a byte of old records explains this many from the device. */
+    private static final int READ_AHEAD_FACTOR = 4;
+
     private final LongSupplier deviceBytes;
     private final LongAdder fileBytes = new LongAdder();
+    private final LongAdder oldFileBytes = new LongAdder();
+    private long lastOldBytes;
     private long lastDeviceBytes;
     private int secondsLeft;
     private long lastHitBytes;
@@ -28,15 +36,18 @@ final class PageCacheWatch {
         this.lastDeviceBytes = deviceBytes.getAsLong();
     }
 
-    void readFromFile(long bytes) {
-        fileBytes.add(bytes);
+    /** @param isRecent whether a full segment cache would have had these bytes */
+    void readFromFile(long bytes, boolean isRecent) {
+        (isRecent ? fileBytes : oldFileBytes).add(bytes);
     }
 
     /** Once a second, by one thread. */
     void tick() {
         long device = deviceBytes.getAsLong();
         long files = fileBytes.sumThenReset();
-        boolean waited = files >= COLD_BYTES && device - lastDeviceBytes >= files / 2;
+        long old = oldFileBytes.sumThenReset();
+        boolean waited = files >= COLD_BYTES && device - lastDeviceBytes - READ_AHEAD_FACTOR * Math.max(old, lastOldBytes) >= files / 2;
+        lastOldBytes = old;
         lastDeviceBytes = device;
         secondsLeft = waited ? COLD_SECONDS : Math.max(0, secondsLeft - 1);
         cold = secondsLeft > 0;

@@ -29,8 +29,8 @@ import org.milena.broker.log.PartitionLog;
  * The hot end of all logs of a broker. An append is copied into a {@link Chunk} on the heap, where readers find it at once. One worker moves full
  * chunks into stores and evicts the oldest. An append never waits for the worker: when that is behind, batches are left out (rule 5).
  *
- * <p>A store copies a whole chunk for each read, so a file in the page cache is cheaper. Readers therefore use the stores only while the page cache
- * is cold, and a broker that is alone fills the cache only then. An operator can have both done always.
+ * <p>A store copies a whole chunk for each read, so a file in the page cache is cheaper. The cache is therefore filled and read only while the page
+ * cache is cold, unless an operator has enabled it permanently.
  */
 public final class SegmentCache implements LogCache {
 
@@ -55,28 +55,11 @@ public final class SegmentCache implements LogCache {
     /** Says where the chunks of a partition belong now. */
     public interface Stores {
         ChunkStore of(Uuid topicId, int partition);
-
-        /** Whether the cluster is this broker and no other. Asked for each append. */
-        default boolean isAlone() {
-            return false;
-        }
     }
 
     /** Finds this broker's log of a partition. */
     public interface Logs {
         Optional<PartitionLog> find(Uuid topicId, int partition);
-    }
-
-    private record Alone(ChunkStore store) implements Stores {
-        @Override
-        public ChunkStore of(Uuid topicId, int partition) {
-            return store;
-        }
-
-        @Override
-        public boolean isAlone() {
-            return true;
-        }
     }
 
     private record Recent(Chunk chunk, byte[] bytes) {
@@ -88,6 +71,7 @@ public final class SegmentCache implements LogCache {
     private final PageCacheWatch pageCache;
     private final CacheCounters counters = new CacheCounters();
     private final AtomicBoolean hasComplained = new AtomicBoolean();
+    private final AtomicLong appendedBytes = new AtomicLong();
     private final AtomicLong heapBytes = new AtomicLong();
     private final AtomicInteger openChunks = new AtomicInteger();
     private final AtomicLong bytesSinceWake = new AtomicLong();
@@ -101,6 +85,8 @@ public final class SegmentCache implements LogCache {
     private List<Chunk> ageing = new ArrayList<>();
     private volatile Stores stores;
     private volatile long limit;
+    /** The limit while the stores are read. */
+    private volatile long fullLimit;
     private volatile boolean always;
 
     /**
@@ -115,12 +101,13 @@ public final class SegmentCache implements LogCache {
         this.configuredAlways = always;
         this.always = always.getAsBoolean();
         this.limit = limit.bytes(this.always);
-        this.stores = new Alone(local);
+        this.fullLimit = limit.bytes(true);
+        this.stores = (topicId, partition) -> local;
         this.worker = worker;
         this.pageCache = new PageCacheWatch(deviceBytes);
     }
 
-    /** This broker is one of a cluster: unless it is alone there, all appends are cached from now on, where {@code placement} says. */
+    /** This broker is one of a cluster: from now on, {@code placement} chooses the store of each chunk. */
     public void replicate(Stores placement) {
         stores = placement;
     }
@@ -134,7 +121,12 @@ public final class SegmentCache implements LogCache {
 
     @Override
     public boolean takesAppends() {
-        return limit > 0 && (!stores.isAlone() || readsStores());
+        return limit > 0 && readsStores();
+    }
+
+    @Override
+    public long countAppend(int bytes) {
+        return appendedBytes.getAndAdd(bytes);
     }
 
     private boolean readsStores() {
@@ -147,8 +139,8 @@ public final class SegmentCache implements LogCache {
     }
 
     @Override
-    public void readFromFile(Use use, long bytes) {
-        pageCache.readFromFile(bytes);
+    public void readFromFile(Use use, long bytes, long appendedAt) {
+        pageCache.readFromFile(bytes, appendedAt >= 0 && appendedBytes.get() - appendedAt <= fullLimit);
         if (use == Use.SEND ? servesSockets() : limit > 0 && readsStores()) {
             counters.miss(use, bytes);
         }
@@ -230,6 +222,7 @@ public final class SegmentCache implements LogCache {
             always = configuredAlways.getAsBoolean();
             pageCache.tick();
             limit = configuredLimit.bytes(readsStores());
+            fullLimit = configuredLimit.bytes(true);
             ageing.forEach(chunk -> chunk.segment().seal(chunk));
             ageing = new ArrayList<>();
             for (Chunk chunk = opened.poll(); chunk != null; chunk = opened.poll()) {

@@ -27,7 +27,7 @@ public interface LogCache {
         }
 
         @Override
-        public void readFromFile(Use use, long bytes) {
+        public void readFromFile(Use use, long bytes, long appendedAt) {
             // nobody counts
         }
     };
@@ -48,9 +48,18 @@ public interface LogCache {
     /** Whether it is worth telling the cache of an append now. */
     boolean takesAppends();
 
+    /** Counts an append, whether it is cached or not. Returns the bytes that were appended to all logs before it. */
+    default long countAppend(int bytes) {
+        return 0;
+    }
+
     /** Whether {@link Use#SEND} is to ask the cache. While the operating system has the file in memory, nothing is cheaper than the file. */
     boolean servesSockets();
 
-    /** Counts what the cache did not serve. */
-    void readFromFile(Use use, long bytes);
+    /**
+     * Counts what the cache did not serve.
+     *
+     * @param appendedAt approximately what {@link #countAppend} returned for these bytes; -1 if they were appended before the broker started
+     */
+    void readFromFile(Use use, long bytes, long appendedAt);
 }

@@ -17,6 +17,7 @@ final class SegmentBytes {
     private volatile CachedSegment cached = CachedSegment.NONE;
     /** The last records that were read went from the file to a socket. */
     private volatile boolean isSentFromFile;
+    private volatile AppendHistory history = AppendHistory.NONE;
     /** Guarded by this. */
     private boolean closed;
 
@@ -26,6 +27,7 @@ final class SegmentBytes {
 
     /** Called under the log's lock, when the batches are in the file. */
     void appended(Uuid topicId, TopicPartition partition, ByteBuffer batches, int position) {
+        history = history.with(position, cache.countAppend(batches.remaining()));
         if (cache.takesAppends()) {
             CachedSegment known = cached;
             (known == CachedSegment.NONE ? open(topicId, partition) : known).appended(batches, position);
@@ -58,7 +60,7 @@ final class SegmentBytes {
             ByteBuffer bytes = memory.bytesAt(position + copied);
             if (bytes == null) {
                 int read = file.read(into, (long) position + copied);
-                cache.readFromFile(use, read);
+                cache.readFromFile(use, read, history.countAt(position + copied));
                 return copied + read;
             }
             int length = Math.min(into.remaining(), bytes.remaining());
@@ -76,7 +78,7 @@ final class SegmentBytes {
         sentFromFile(bytes == null && memory != CachedSegment.NONE);
         if (bytes == null) {
             long sent = file.transferTo(position, length, target);
-            cache.readFromFile(Use.SEND, sent);
+            cache.readFromFile(Use.SEND, sent, history.countAt(position));
             return sent;
         }
         int sent = target.write(bytes.limit(bytes.position() + (int) Math.min(length, bytes.remaining())));

@@ -24,10 +24,7 @@ import org.milena.broker.cache.CachedBytes;
 import org.milena.broker.cache.SegmentCache;
 import org.milena.broker.config.Proves;
 import org.milena.broker.log.LogCache.Use;
-import org.milena.broker.log.NioDisk;
 import org.milena.broker.log.PartitionLog;
-import org.milena.broker.metadata.InMemoryMetadataStore;
-import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.testing.Wait;
 
 /** Three whole brokers with Infinispan between them. */
@@ -49,6 +46,7 @@ class ReplicatedCacheTest {
             brokers.create("orders");
             brokers.awaitInSync();
             awaitOneCacheOfThree();
+            Wait.until("all brokers fill their caches", () -> ALL.stream().allMatch(id -> cache(id).takesAppends()));
             produce();
             for (int id : ALL) {
                 awaitAllInMemory(id);
@@ -76,20 +74,6 @@ class ReplicatedCacheTest {
             broker(3).logs().logs().forEach(CachedBytes::assertEqualToFiles);
         }
         Wait.until("the cache's threads have ended", () -> cacheThreads(before).isEmpty());
-    }
-
-    @Test
-    void theOnlyServerOfASharedDatabaseCachesNothingUntilAnotherJoins(@TempDir Path dir) throws Exception {
-        InMemoryMetadataStore store = new InMemoryMetadataStore();
-        try (EmbeddedBroker first = EmbeddedBroker.startMember(dir.resolve("1"), store.forAnother(), Map.of("node.id", "1"), new NioDisk())) {
-            SegmentCache cache = first.broker().segmentCache();
-            assertThat(cache.takesAppends()).isFalse();
-            try (EmbeddedBroker second = EmbeddedBroker.startMember(dir.resolve("2"), store.forAnother(), Map.of("node.id", "2"), new NioDisk())) {
-                Wait.until("both cache", () -> cache.takesAppends() && second.broker().segmentCache().takesAppends());
-            }
-            Wait.until("the second is gone", () -> first.broker().metadata().image().brokers().size() == 1);
-            assertThat(cache.takesAppends()).isTrue();
-        }
     }
 
     private static Set<String> cacheThreads(Set<Thread> before) {

@@ -56,12 +56,19 @@ class SegmentCacheTest {
         assertThat(replica.cache.counters().hitBytes(Use.COPY) + replica.cache.counters().hitBytes(Use.LOOKUP)).isZero();
         assertThat(replica.cache.counters().missedBytes(Use.COPY)).as("the file was the choice, not a miss").isZero();
 
-        replica.append(100, "offer", 0);
-        assertThat(replica.fileReads(() -> LogFixture.contents(replica.log(), 1_550))).as("a reader at the end of the log").isZero();
-
         replica.deviceBytes += 64 << 20;
         replica.settle();
         assertThat(readAll(replica)).as("after readers have waited for the disk").isZero();
+    }
+
+    @Test
+    void aClusterCopiesNoAppendWhileThePageCacheIsWarm() {
+        replica.always = false;
+        replica.settle();
+        replica.append(500, "order", 0);
+        replica.settle();
+        assertThat(replica.cache.storedBytes()).isZero();
+        assertThat(replica.cache.counters().leftOutBytes()).isZero();
     }
 
     @Test
@@ -279,6 +286,25 @@ class SegmentCacheTest {
         alone.log().advanceLogStart(1_600);
         assertThat(alone.fileReads(() -> CachedBytes.assertEqualToFiles(alone.log()))).as("sockets are served from memory too").isZero();
         assertThat(alone.cache.counters().hitBytes(Use.SEND)).isPositive();
+    }
+
+    @Test
+    void aConsumerThatLagsBeyondTheCachesSizeDoesNotSwitchItOn() {
+        CachedReplica alone = new CachedReplica(LARGE_SEGMENTS, false);
+        alone.limit = 4 << 20;
+        alone.settle();
+        for (int i = 0; i < 3_500; i++) { // each log alone would fit
+            alone.append(1, "order", 0);
+            alone.fixture.log(new TopicPartition("offers", 0)).append(alone.fixture.batch("x".repeat(1_000)), AppendOrigin.CLIENT, 0);
+        }
+        alone.deviceBytes += LogFixture.fetch(alone.log(), 0, 1_500_000, 3_500).sizeInBytes();
+        LogFixture.fetch(alone.log(), 2_000, 1_500_000, 3_500);
+        alone.settle();
+        assertThat(alone.cache.takesAppends()).as("only old records came from the disk").isFalse();
+
+        alone.deviceBytes += LogFixture.fetch(alone.log(), 2_000, 1_500_000, 3_500).sizeInBytes();
+        alone.settle();
+        assertThat(alone.cache.takesAppends()).as("recent records came from the disk").isTrue();
     }
 
     @Test

@@ -120,7 +120,7 @@ class CacheSavingsTest {
     }
 
     private void alter(String key, String value) throws Exception {
-        leader().operations().brokers().alterSettings(BEAN, leader().replicas().broker(), Map.of(key, value)).toCompletableFuture().get();
+        leader().operations().brokers().alterSettings(BEAN, leader().metadata().image().controllerId(), Map.of(key, value)).toCompletableFuture().get();
     }
 
     /** Prints medians, and returns by reader the blocks that it has waited for. */

@@ -51,7 +51,6 @@ public final class ReplicaGroups implements SegmentCache.Stores, AutoCloseable {
     private long limit;
     private int rest;
     private boolean hasFailed;
-    private volatile boolean hasSeenOthers;
 
     public ReplicaGroups(SegmentCache cache, ChunkStore local, CacheLink link, Supplier<MetadataImage> metadata, SegmentCache.Logs logs,
             ThreadFactory threads) {
@@ -68,15 +67,6 @@ public final class ReplicaGroups implements SegmentCache.Stores, AutoCloseable {
         TopicImage topic = metadata.get().topic(topicId);
         GroupStore store = topic == null || partition >= topic.partitions().size() ? null : ready.get(group(topic.partitions().get(partition)));
         return store == null ? local : store;
-    }
-
-    /** Not once it has seen another: those that are away come back for its hot end. */
-    @Override
-    public boolean isAlone() {
-        if (!hasSeenOthers && metadata.get().brokers().size() > 1) {
-            hasSeenOthers = true;
-        }
-        return !hasSeenOthers;
     }
 
     /** One that is moving counts as arrived, so that no cache is started for the replicas that it has on the way. */

@@ -16,7 +16,7 @@ record CacheMetrics(SegmentCache cache) implements MultiCollector {
         Snapshots out = new Snapshots()
                 .gauge("milena_segment_cache_bytes", "Bytes that the segment cache holds outside the heap", cache.storedBytes())
                 .gauge("milena_segment_cache_limit_bytes", "Capacity of the segment cache in bytes; 0 while it is disabled", cache.limit())
-                .gauge("milena_page_cache_cold", "1 if a log read has waited for a disk in the last five minutes",
+                .gauge("milena_page_cache_cold", "1 if a read of recent records has waited for a disk in the last five minutes",
                         cache.isPageCacheCold() ? 1 : 0)
                 .counter("milena_segment_cache_left_out_bytes", "Bytes appended but not cached, because the cache was behind or a batch "
                         + "was too large", counters.leftOutBytes())

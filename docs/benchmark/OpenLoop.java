@@ -3,6 +3,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -22,6 +23,7 @@ import org.HdrHistogram.Histogram;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -38,7 +40,8 @@ import org.apache.kafka.common.utils.Utils;
 
 /**
  * The workload of production.sh on one broker. Each of 20 producers writes keyed records of 1 KB to its own topic of 50 partitions, and three groups
- * of two consumers read all topics. The clients have default configs. Segments roll after 30 to 60 seconds and are retained for 60 seconds.
+ * of two consumers read all topics. The clients have default configs. In two topics, segments roll after 30 to 60 seconds and are
+ * retained for 60 seconds. With all topics rolling that often, Kafka stalls for many seconds, and its maximum cannot be measured.
  *
  * <p>A closed loop warms up both JVMs and measures the maximum rate at which records reach all groups. The open loop then sends at a fixed rate.
  * Latency is counted from the time at which a record was due to be sent, so a stall counts for every record that it delays. Two groups stay at the
@@ -56,12 +59,13 @@ public final class OpenLoop {
     private static final int RECORD_BYTES = 1_024;
     /** The closed loop's limit on records that have not reached every group: a full batch for each partition, and a little more. */
     private static final int MAX_OUTSTANDING = 20_000;
-    private static final int CLOSED_WARM_UP_SECONDS = 25;
+    private static final int CLOSED_ROUNDS = 8;
     private static final int CLOSED_SECONDS = 10;
-    private static final int OPEN_WARM_UP_SECONDS = 15;
+    private static final int OPEN_WARM_UP_SECONDS = 30;
     private static final long CATCH_UP_PERIOD_NANOS = TimeUnit.SECONDS.toNanos(20);
     private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
-    private static final Map<String, String> TOPIC_CONFIGS = Map.of("retention.ms", "60000", "segment.ms", "60000", "segment.jitter.ms", "30000");
+    private static final int SHORT_LIVED_TOPICS = 2;
+    private static final Map<String, String> SHORT_RETENTION = Map.of("retention.ms", "60000", "segment.ms", "60000", "segment.jitter.ms", "30000");
     private static final List<String> TOPICS = IntStream.range(0, PRODUCERS).mapToObj(i -> "events-" + i).toList();
 
     private final Properties config;
@@ -77,6 +81,8 @@ public final class OpenLoop {
     private final Histogram sendMicros = new ConcurrentHistogram(3);
     private final Histogram ackMicros = new ConcurrentHistogram(3);
     private final Histogram endToEndMicros = new ConcurrentHistogram(3);
+    /** Assignments that consumers have received during the measurement. */
+    private final AtomicLong rebalances = new AtomicLong();
     private final long origin = System.nanoTime();
     private int sent;
     /** The records that are due in this interval are measured. It is set when the open loop starts. */
@@ -103,8 +109,7 @@ public final class OpenLoop {
         Thread.setDefaultUncaughtExceptionHandler((thread, e) -> fail(e));
         OpenLoop workload = new OpenLoop(clientConfig(args[0], args[1]), ProcessHandle.of(Long.parseLong(args[2])).orElseThrow());
         workload.start();
-        workload.runClosedLoop(CLOSED_WARM_UP_SECONDS);
-        long maximum = workload.runClosedLoop(CLOSED_SECONDS);
+        long maximum = workload.measureMaximum();
         long rate = args[3].equals("half") ? maximum / 2 : Long.parseLong(args[3]);
         System.err.printf("%s: the maximum is %d records/s; sending %d records/s%n", args[0], maximum, rate);
         String results = workload.runOpenLoop(rate, Integer.parseInt(args[4]));
@@ -124,8 +129,8 @@ public final class OpenLoop {
     }
 
     private void start() throws Exception {
-        admin.createTopics(TOPICS.stream().map(topic -> new NewTopic(topic, PARTITIONS_PER_TOPIC, (short) 1).configs(TOPIC_CONFIGS)).toList())
-                .all().get();
+        admin.createTopics(TOPICS.stream().map(topic -> new NewTopic(topic, PARTITIONS_PER_TOPIC, (short) 1)
+                .configs(TOPICS.indexOf(topic) < SHORT_LIVED_TOPICS ? SHORT_RETENTION : Map.of())).toList()).all().get();
         require("all partitions have a leader", this::hasLeaders);
         // An idempotent producer's first batch in a new partition can be lost (KAFKA-15591), so another producer writes first.
         Properties plain = new Properties();
@@ -157,6 +162,13 @@ public final class OpenLoop {
         }
     }
 
+    /** The second best round, so that neither the warm-up, nor a stall, nor the burst after a stall decides. */
+    private long measureMaximum() {
+        List<Long> rates = Stream.generate(() -> runClosedLoop(CLOSED_SECONDS)).limit(CLOSED_ROUNDS).toList();
+        System.err.println("Records/s in the rounds of the closed loop: " + rates);
+        return rates.stream().sorted().toList().get(rates.size() - 2);
+    }
+
     /** Returns the records per second that reached the slowest group. */
     private long runClosedLoop(int seconds) {
         long start = now();
@@ -175,6 +187,7 @@ public final class OpenLoop {
 
     private String runOpenLoop(long rate, int seconds) throws Exception {
         require("the closed loop's records have arrived", () -> receivedByAll() >= sent);
+        require("all groups are stable", () -> groups.stream().allMatch(Group::isBalanced));
         long start = now();
         long from = start + TimeUnit.SECONDS.toNanos(OPEN_WARM_UP_SECONDS);
         measured = new Interval(from, from + TimeUnit.SECONDS.toNanos(seconds));
@@ -191,11 +204,11 @@ public final class OpenLoop {
         await(() -> tailing.stream().allMatch(group -> group.received.get() >= sent)); // checkDelivery reports what is missing
         double nanos = after.time() - before.time();
         return String.format(Locale.ROOT, "\"p50\":%.1f,\"p99\":%.1f,\"p999\":%.1f,\"ackp99\":%.1f,\"sendp99\":%.1f,\"catchup\":%.0f,"
-                + "\"bcores\":%.3f,\"ccores\":%.3f,\"produces\":%.0f,\"fetches\":%.0f,\"deleted\":%d",
+                + "\"bcores\":%.3f,\"ccores\":%.3f,\"produces\":%.0f,\"fetches\":%.0f,\"deleted\":%d,\"rebalances\":%d",
                 millis(endToEndMicros, 50), millis(endToEndMicros, 99), millis(endToEndMicros, 99.9), millis(ackMicros, 99), millis(sendMicros, 99),
                 catchingUp.catchUpRate(), (after.brokerNanos() - before.brokerNanos()) / nanos, (after.clientNanos() - before.clientNanos()) / nanos,
                 (after.produces() - before.produces()) * 1e9 / nanos, (after.fetches() - before.fetches()) * 1e9 / nanos,
-                after.deleted() - before.deleted());
+                after.deleted() - before.deleted(), rebalances.get());
     }
 
     /** Sleeps for at least a millisecond at a time to save CPU, which adds up to a millisecond to each latency. */
@@ -355,7 +368,7 @@ public final class OpenLoop {
     }
 
     /** One consumer, on its own thread until the JVM exits. */
-    private final class Member implements Runnable {
+    private final class Member implements Runnable, ConsumerRebalanceListener {
 
         private final Group group;
         private final KafkaConsumer<byte[], byte[]> consumer;
@@ -372,12 +385,21 @@ public final class OpenLoop {
         }
 
         @Override
-        public void run() {
-            consumer.subscribe(TOPICS);
-            while (group.received.get() == 0) {
-                poll();
-                assigned = consumer.assignment().size();
+        public void onPartitionsRevoked(Collection<TopicPartition> partitions) {
+            assigned = 0;
+        }
+
+        @Override
+        public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
+            assigned = consumer.assignment().size();
+            if (isMeasured(now())) {
+                rebalances.incrementAndGet();
             }
+        }
+
+        @Override
+        public void run() {
+            consumer.subscribe(TOPICS, this);
             while (!group.pauses || measured == null) {
                 poll();
             }

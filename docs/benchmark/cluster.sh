@@ -9,30 +9,14 @@
 workloads=${1:-'^(p12-1k-all-l5-b16|p500-1k-all-l5-b16|sync-all|txn10)$'} rounds=${2:-3} with_kafka=1 SERVERS=3
 . "$(dirname "$0")/cluster-lib.sh"
 . "$here/judge.sh"
+. "$here/rounds.sh"
 client_start ours $bootstrap "$(pids)"
 client_start kafka $kafka_bootstrap "$(kafka_pids)"
 echo "Both clusters are up after $SECONDS s: $("$PEER_JAVA/bin/java" --version | head -1), $PEER_HEAP $PEER_GC" >&2
+echo "Resident memory before any load: $(rss ${BPIDS[ours]}) MiB in Milena's servers, $(rss ${BPIDS[kafka]}) MiB in Kafka's"
 
 RESULTS=$PEER_OUT/cluster.jsonl
-: > "$RESULTS"
-for w in $(pick "$workloads"); do
-  for l in ours kafka; do PEER_SECONDS=${WARM_SECONDS:-15} PEER_PAUSE=0 run_one $l "$w"; done
-done > "$dir/warm-up"
-grep '"err"' "$dir/warm-up" >&2
-for round in $(seq "$rounds"); do
-  for w in $(pick "$workloads"); do
-    for l in $([ $((round % 2)) = 1 ] && echo ours kafka || echo kafka ours); do PEER_SECONDS=${PEER_SECONDS:-10} run_one $l "$w"; done
-  done >> "$RESULTS"
-  echo "round $round done after $SECONDS s" >&2
-done
-"$PEER_DIR/table" "$RESULTS"
-
-echo
-echo "Targets (Milena / Kafka):"
-FAILED=0
-! grep '"err"' "$RESULTS" >&2 || FAILED=1
-# against WORKLOAD FIELD WHAT KIND LIMIT, if the workload has run
-against() { ! grep -q "\"w\":\"$1\"" "$RESULTS" || target "$3" "$(value ours "$1" "$2")" "$(value kafka "$1" "$2")" "$4" "$5"; }
+run_rounds "$workloads" "$rounds"
 against c12-1k-all-l5-b16 rate "consumer, records/s" at-least 1.1
 against c12-1k-all-l5-b16 bus "consumer, broker CPU per record, us" at-most 0.7
 against txn10 rate "transactions of ten records, per second" at-least 12

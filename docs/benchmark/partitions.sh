@@ -15,10 +15,6 @@ declare -A failover_ms
 
 checked() { ask "$@"; case $REPLY in err*) echo "$*: $REPLY" >&2; exit 1 ;; esac; }
 heap_mb() { "$PEER_JAVA/bin/jcmd" "$1" GC.class_histogram | awk '$1 == "Total" { print int($3 / 1048576) }'; } # live objects, after a full collection
-compiler_cpu() {
-  local p
-  for p in "$@"; do cat /proc/$p/task/*/stat 2> /dev/null; done | awk '/\(C[12] CompilerThre\)/ { t += $15 + $16 } END { print t + 0 }'
-}
 # PostgreSQL's processes, and those that have ended
 database_cpu() {
   local postmaster

@@ -2,11 +2,11 @@
 # production.sh [SECONDS=300]: an open-loop workload over TLS on one Apache Kafka broker and then on this build: 1,000 partitions, 20 producers with
 # keys, two consumer groups at the log's tail, one that is catching up, and retention. OpenLoop.java describes it. The rate is half of
 # Kafka's maximum. The targets: an end-to-end p99 and a broker CPU of at most half of Kafka's. Exits with 1 if one is missed, if an acknowledged record
-# does not reach both tailing groups, or if retention deletes nothing during the measurement (as with less than 80 SECONDS).
+# does not reach both tailing groups, or if a group rebalances or retention deletes nothing during the measurement.
 #
 # RATE (records per second, instead of half of Kafka's maximum), CLIENT_CONFIG (lines of client configs, such as linger.ms=20), BROKERS ("kafka ours";
 # "ours" needs RATE). With PROFILER=/path/to/libasyncProfiler.so, Milena's CPU samples go to PEER_OUT/production.collapsed. tls-lib.sh lists the other
-# variables. Needs free disk and memory for three minutes of records.
+# variables. Needs free disk and memory for all records, about 4 GB.
 seconds=${1:-300} rate=${RATE:-}
 [[ $seconds =~ ^[1-9][0-9]*$ && ($rate || ${BROKERS:-kafka} = kafka*) ]] || { sed -n '2,9p' "$0" >&2; exit 2; }
 . "$(dirname "$0")/tls-lib.sh"
@@ -21,7 +21,7 @@ RESULTS=$PEER_OUT/production.jsonl
 for l in ${BROKERS:-kafka ours}; do
   while read -r line; do
     case $line in
-    measuring) profile start,event=itimer,threads ;;
+    measuring) profile start,event=cpu,threads ;;
     measured) profile "stop,collapsed,threads,file=$PEER_OUT/production.collapsed" ;;
     *) echo "{\"label\":\"$l\",\"w\":\"production\",$line,\"rss\":$(rss "${pid[$l]}")}" >> "$RESULTS" ;;
     esac
@@ -62,6 +62,7 @@ target "end to end, p99 in ms" "$(value ours production p99)" "$(value kafka pro
 target "broker CPU, cores" "$(value ours production bcores)" "$(value kafka production bcores)" at-most 0.5
 for l in ${BROKERS:-kafka ours}; do
   [ "$(value $l production missing)" = 0 ] || { echo "  $l: acknowledged records did not reach a tailing group"; FAILED=1; }
+  [ "$(value $l production rebalances)" = 0 ] || { echo "  $l: a group rebalanced during the measurement"; FAILED=1; }
   [ "$(value $l production deleted)" != 0 ] || { echo "  $l: retention deleted nothing during the measurement"; FAILED=1; }
 done
 exit $FAILED

@@ -1,5 +1,5 @@
-# Sourced by security.sh and production.sh: one WildFly with this build and one Apache Kafka, with the same certificate, configs, JDK, collector and
-# heap. Ends both at the exit.
+# Sourced by security.sh, production.sh and single.sh: one WildFly with this build and one Apache Kafka, with the same certificate, configs, JDK,
+# collector and heap. Ends both at the exit.
 #
 # SERVER (the home of a stock WildFly; default: the provisioned one), EAR (the build's), HEAP (1g), PEER_JAVA, KAFKA_PORT (19292), NODE_OPTS (for
 # Milena's JVM, such as -Dmilena.tls.provider=jdk), KEEP=1 keeps the logs. Needs port 19091.
@@ -31,7 +31,7 @@ keytool -exportcert -rfc > "$dir/broker.pem" || exit 1
 trust="ssl.truststore.type=PEM
 ssl.truststore.location=$dir/broker.pem"
 
-# brokers_up SSL|SASL_SSL CONFIGS [KAFKA_CONFIGS]: starts both at the same time, and sets pid and provider
+# brokers_up PLAINTEXT|SSL|SASL_SSL CONFIGS [KAFKA_CONFIGS]: starts both at the same time, and sets pid and provider
 brokers_up() {
   local listeners=$1://${address[kafka]},CONTROLLER://127.0.0.1:$((port + 1)) starting
   mkdir "$dir/milena"

@@ -70,7 +70,7 @@ final class BrokerPages {
         page.navigate(console.url() + "/brokers?q=from-before-2020");
         assertThat(page.locator("#clients")).not().containsText("from-before-2020");
         assertThat(page.locator("#cluster tbody tr")).containsText("Controller");
-        assertThat(page.locator("#caches")).containsText("A standalone broker");
+        assertThat(page.locator("#caches")).containsText("An empty cache is normal");
         assertThat(page.locator("#caches tbody tr")).hasCount(1);
         String[] address = console.bootstrap().split(":");
         try (Socket socket = new Socket(address[0], Integer.parseInt(address[1]))) {

@@ -46,12 +46,6 @@ public final class SegmentCache implements LogCache {
     private static final int MOST_PADDING = 8;
     private static final int RECENT_CHUNKS = 16;
 
-    /** The most bytes in stores; 0: there is no cache. */
-    public interface Limit {
-        /** @param isRead whether readers use the stores now */
-        long bytes(boolean isRead);
-    }
-
     /** Says where the chunks of a partition belong now. */
     public interface Stores {
         ChunkStore of(Uuid topicId, int partition);
@@ -65,7 +59,7 @@ public final class SegmentCache implements LogCache {
     private record Recent(Chunk chunk, byte[] bytes) {
     }
 
-    private final Limit configuredLimit;
+    private final LongSupplier configuredLimit;
     private final BooleanSupplier configuredAlways;
     private final Executor worker;
     private final PageCacheWatch pageCache;
@@ -83,25 +77,24 @@ public final class SegmentCache implements LogCache {
     private final StoredChunks stored = new StoredChunks();
     /** Were open at the last tick. The worker's. */
     private List<Chunk> ageing = new ArrayList<>();
+    /** As last logged. Only the worker uses it. */
+    private boolean wasInUse;
     private volatile Stores stores;
     private volatile long limit;
-    /** The limit while the stores are read. */
-    private volatile long fullLimit;
     private volatile boolean always;
 
     /**
-     * @param limit       asked once a second
+     * @param limit       the most bytes in stores, or 0 for no cache. Asked once a second
      * @param always      whether to fill and read the stores while the page cache appears warm too. Asked once a second
      * @param local       takes all chunks until {@link #replicate} is called
      * @param worker      runs one task at a time, in their order
      * @param deviceBytes that this process has read from devices so far
      */
-    public SegmentCache(Limit limit, BooleanSupplier always, ChunkStore local, Executor worker, LongSupplier deviceBytes) {
+    public SegmentCache(LongSupplier limit, BooleanSupplier always, ChunkStore local, Executor worker, LongSupplier deviceBytes) {
         this.configuredLimit = limit;
         this.configuredAlways = always;
         this.always = always.getAsBoolean();
-        this.limit = limit.bytes(this.always);
-        this.fullLimit = limit.bytes(true);
+        this.limit = limit.getAsLong();
         this.stores = (topicId, partition) -> local;
         this.worker = worker;
         this.pageCache = new PageCacheWatch(deviceBytes);
@@ -140,7 +133,7 @@ public final class SegmentCache implements LogCache {
 
     @Override
     public void readFromFile(Use use, long bytes, long appendedAt) {
-        pageCache.readFromFile(bytes, appendedAt >= 0 && appendedBytes.get() - appendedAt <= fullLimit);
+        pageCache.readFromFile(bytes, appendedAt >= 0 && appendedBytes.get() - appendedAt <= limit);
         if (use == Use.SEND ? servesSockets() : limit > 0 && readsStores()) {
             counters.miss(use, bytes);
         }
@@ -221,18 +214,34 @@ public final class SegmentCache implements LogCache {
         submit(() -> {
             always = configuredAlways.getAsBoolean();
             pageCache.tick();
-            limit = configuredLimit.bytes(readsStores());
-            fullLimit = configuredLimit.bytes(true);
+            limit = configuredLimit.getAsLong();
+            logIfSwitched();
             ageing.forEach(chunk -> chunk.segment().seal(chunk));
             ageing = new ArrayList<>();
             for (Chunk chunk = opened.poll(); chunk != null; chunk = opened.poll()) {
                 ageing.add(chunk);
             }
             drain();
+            if (!readsStores()) {
+                stored.evictDownTo(0);
+            }
             for (int slot = 0; slot < RECENT_CHUNKS; slot++) {
                 recent.set(slot, null);
             }
         });
+    }
+
+    private void logIfSwitched() {
+        if (takesAppends() == wasInUse) {
+            return;
+        }
+        wasInUse = !wasInUse;
+        if (wasInUse) {
+            LOG.log(Level.INFO, "The segment cache is in use, with up to {0} bytes (milena.segment.cache.bytes), because {1}", String.valueOf(limit),
+                    always ? "milena.segment.cache.always is set" : "reads of recent records have waited for the disk");
+        } else {
+            LOG.log(Level.INFO, "The segment cache is not in use any more, and releases its memory");
+        }
     }
 
     private void drain() {

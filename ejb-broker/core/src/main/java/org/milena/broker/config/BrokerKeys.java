@@ -110,10 +110,11 @@ public final class BrokerKeys {
                         + "broker recovers automatically when space is freed.");
         number("milena.segment.cache.bytes", "-1").atLeast(-1).in(BYTES).clusterWide()
                 .add("The off-heap memory that caches the newest records of all logs. -1 means a quarter of the JVM's maximum heap size, at most 1 "
-                        + "GiB, and an eighth of that while the page cache is warm. 0 disables the cache.");
+                        + "GiB. 0 disables the cache.");
         flag("milena.segment.cache.always", false).clusterWide()
                 .add("Whether the segment cache is filled and read even while the page cache appears to be warm. Enable it "
-                        + "for slow disks where the broker cannot detect a cold page cache, such as on other systems than Linux.");
+                        + "for slow disks where the broker cannot detect a cold page cache, such as on other systems than Linux. "
+                        + "Large responses on plaintext listeners are still sent from the files.");
     }
 
     private static void database() {

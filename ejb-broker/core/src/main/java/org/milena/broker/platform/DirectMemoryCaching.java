@@ -23,8 +23,6 @@ final class DirectMemoryCaching implements Caching, AutoCloseable {
     /** By default the JVM allows as much direct memory as heap. */
     private static final long QUARTER_OF_HEAP = Runtime.getRuntime().maxMemory() / 4;
     private static final long LARGEST_DEFAULT = 1 << 30;
-    /** While the page cache is warm, memory serves readers better there, so the default size is this fraction. */
-    private static final int WARM_DIVISOR = 8;
     /** Catching up with the leaders comes first. */
     private static final long FIRST_REVIEW_MS = 3_000;
     private static final long REVIEW_MS = 500;
@@ -38,13 +36,13 @@ final class DirectMemoryCaching implements Caching, AutoCloseable {
     DirectMemoryCaching(Supplier<BrokerConfig> config, Threads threads) {
         this.threads = threads;
         this.worker = threads.pool("cache", 1);
-        this.cache = new SegmentCache(isRead -> disabled ? 0 : limit(config.get(), isRead), () -> config.get().flag("milena.segment.cache.always"),
+        this.cache = new SegmentCache(() -> disabled ? 0 : limit(config.get()), () -> config.get().flag("milena.segment.cache.always"),
                 local, worker, DeviceReads::bytes);
     }
 
-    private static long limit(BrokerConfig config, boolean isRead) {
+    private static long limit(BrokerConfig config) {
         long bytes = config.longValue("milena.segment.cache.bytes");
-        return bytes < 0 ? Math.min(LARGEST_DEFAULT, QUARTER_OF_HEAP) / (isRead ? 1 : WARM_DIVISOR) : bytes;
+        return bytes < 0 ? Math.min(LARGEST_DEFAULT, QUARTER_OF_HEAP) : bytes;
     }
 
     @Override

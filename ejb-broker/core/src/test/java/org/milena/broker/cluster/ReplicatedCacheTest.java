@@ -72,6 +72,11 @@ class ReplicatedCacheTest {
             limit(3, String.valueOf(1 << 20));
             Wait.until("broker 3 keeps within its limit", () -> cache(3).storedBytes() <= 1 << 20);
             broker(3).logs().logs().forEach(CachedBytes::assertEqualToFiles);
+
+            limit(3, "0");
+            Wait.until("broker 3 has left the cache", () -> broker(3).cacheMembers().isEmpty());
+            limit(3, "64");
+            awaitOneCacheOfThree();
         }
         Wait.until("the cache's threads have ended", () -> cacheThreads(before).isEmpty());
     }

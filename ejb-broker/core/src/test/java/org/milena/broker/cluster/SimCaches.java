@@ -69,7 +69,7 @@ final class SimCaches {
     Caching start(int broker) {
         MapStore store = new MapStore();
         Queue<Runnable> work = new ArrayDeque<>();
-        SegmentCache cache = new SegmentCache(isRead -> mode == Mode.OFF ? 0 : LIMIT, () -> true, store, work::add, () -> 0);
+        SegmentCache cache = new SegmentCache(() -> mode == Mode.OFF ? 0 : LIMIT, () -> true, store, work::add, () -> 0);
         caches.put(broker, new Cache(cache, store, work));
         return caches.get(broker);
     }

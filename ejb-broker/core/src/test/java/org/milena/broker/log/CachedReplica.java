@@ -31,7 +31,7 @@ final class CachedReplica {
 
     CachedReplica(int segmentBytes, boolean replicated) {
         always = replicated;
-        cache = new SegmentCache(isRead -> limit, () -> always, store, this::submit, () -> deviceBytes);
+        cache = new SegmentCache(() -> limit, () -> always, store, this::submit, () -> deviceBytes);
         if (replicated) {
             cache.replicate((topicId, partition) -> store);
         }

@@ -46,27 +46,23 @@ class SegmentCacheTest {
     }
 
     @Test
-    void storedChunksAreCopiedOnlyWhileThePageCacheIsCold() {
-        replica.always = false;
+    void theCacheIsEmptiedWhenReadersStopUsingIt() {
         replica.append(1_500, "order", 0);
         replica.settle();
         assertThat(replica.cache.storedBytes()).isGreaterThanOrEqualTo(replica.log().size());
-        assertThat(readAll(replica)).isPositive();
-        assertThat(replica.fileReads(() -> replica.log().offsetForTimestamp(LogFixture.START_MS + 100, 1_500))).isPositive();
-        assertThat(replica.cache.counters().hitBytes(Use.COPY) + replica.cache.counters().hitBytes(Use.LOOKUP)).isZero();
-        assertThat(replica.cache.counters().missedBytes(Use.COPY)).as("the file was the choice, not a miss").isZero();
-
-        replica.deviceBytes += 64 << 20;
+        replica.always = false;
         replica.settle();
-        assertThat(readAll(replica)).as("after readers have waited for the disk").isZero();
+        assertThat(replica.store.chunks()).isEmpty();
+        assertThat(readAll(replica)).isPositive();
+        assertThat(replica.cache.counters().missedBytes(Use.COPY)).as("the file was the choice, not a miss").isZero();
     }
 
     @Test
     void aClusterCopiesNoAppendWhileThePageCacheIsWarm() {
         replica.always = false;
         replica.settle();
-        replica.append(500, "order", 0);
-        replica.settle();
+        replica.append(1_500, "order", 0);
+        replica.work();
         assertThat(replica.cache.storedBytes()).isZero();
         assertThat(replica.cache.counters().leftOutBytes()).isZero();
     }

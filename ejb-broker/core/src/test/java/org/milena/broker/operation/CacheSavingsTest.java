@@ -84,18 +84,15 @@ class CacheSavingsTest {
             readers.put("socket", () -> readBySocket(broker.properties("bootstrap.servers", broker.bootstrap("PLAINTEXT"))));
             readers.put("TLS", () -> readBySocket(broker.properties("bootstrap.servers", broker.bootstrap("SSL"), "security.protocol", "SSL",
                     "ssl.truststore.type", "PEM", "ssl.truststore.location", trust)));
-            for (int round = 0; round < 4 * PASSES; round++) { // for the compiler
+            for (int round = 0; round < 2 * PASSES; round++) { // for the compiler
                 for (Reader reader : readers.values()) {
                     reader.read();
                 }
             }
             measure("always, warm", readers, false);
-            alter(ALWAYS, "false");
-            Wait.until("readers prefer the file", () -> !leader().segmentCache().takesAppends());
-            measure("on, warm", readers, false);
             Wait.until("the broker notices a cold page cache", () -> {
                 makeCold(true);
-                readInTheVm();
+                readers.get("socket").read(); // the only reader that uses the files now
                 return leader().segmentCache().isPageCacheCold();
             });
             assertThat(measure("on, cold", readers, true)).allSatisfy((reader, blocks) -> assertThat(blocks).as(reader).isZero());
@@ -120,7 +117,8 @@ class CacheSavingsTest {
     }
 
     private void alter(String key, String value) throws Exception {
-        leader().operations().brokers().alterSettings(BEAN, leader().metadata().image().controllerId(), Map.of(key, value)).toCompletableFuture().get();
+        int brokerId = leader().metadata().image().controllerId();
+        leader().operations().brokers().alterSettings(BEAN, brokerId, Map.of(key, value)).toCompletableFuture().get();
     }
 
     /** Prints medians, and returns by reader the blocks that it has waited for. */

@@ -29,6 +29,9 @@ public final class ReplicaGroups implements SegmentCache.Stores, AutoCloseable {
 
     /** Those with the most partitions; a cache takes a tenth of a second to start, and some memory. */
     private static final int MOST_GROUPS = 32;
+    /** Infinispan refuses a size that does not hold its own hash table, or that overflows. */
+    private static final long MIN_GROUP_BYTES = 1 << 20;
+    private static final long MAX_GROUP_BYTES = 1L << 40;
     /** Reviews that are left out after a failure. */
     private static final int REST_AFTER_FAILURE = 20;
 
@@ -136,7 +139,7 @@ public final class ReplicaGroups implements SegmentCache.Stores, AutoCloseable {
         if (grid == null) {
             grid = new Grid(link, clusterId, threads);
         }
-        started.put(group, grid.start(group, 2 * limit));
+        started.put(group, grid.start(group, 2 * Math.max(MIN_GROUP_BYTES, Math.min(limit, MAX_GROUP_BYTES))));
     }
 
     /** Returns false while the group's content is on its way. */

@@ -3,6 +3,7 @@
 # the cache on and off in turn. What follows each switch is not measured: Infinispan starts, code is compiled anew, and the cache fills.
 # With PROFILER=/path/to/libasyncProfiler.so it also tells which share of one server's CPU samples is the cache's; noise disturbs that less.
 # With SERVERS=1 there is one server.
+NODE_OPTS="-Dmilena.segment.cache.always=true ${NODE_OPTS:-}"
 . "$(dirname "$0")/cluster-lib.sh"
 client_start on $bootstrap "$(pids)"
 for field in CL_IN CL_OUT CL_PID BPIDS; do eval "$field[off]=\${$field[on]}"; done

@@ -2,23 +2,31 @@ package org.milena.broker.log;
 
 /**
  * Estimates when a position of a segment was written, counted in the bytes appended to all of the broker's logs. It interpolates between the first
- * and the latest append, as if the segment had received a constant share of the traffic. Immutable.
- *
- * @param firstPosition of the first append since the broker started
- * @param firstCount    see {@link LogCache#countAppend}
+ * append since the broker started and the latest one, as if the segment had received a constant share of the traffic. Thread-safe.
  */
-record AppendHistory(int firstPosition, long firstCount, int lastPosition, long lastCount) {
+final class AppendHistory {
 
-    static final AppendHistory NONE = new AppendHistory(Integer.MAX_VALUE, -1, Integer.MAX_VALUE, -1);
+    private int firstPosition = Integer.MAX_VALUE;
+    private long firstCount = -1;
+    private int lastPosition = Integer.MAX_VALUE;
+    private long lastCount = -1;
 
-    /** An append at or before the latest position follows a truncation, and starts a new history. */
-    AppendHistory with(int position, long count) {
-        return position <= lastPosition ? new AppendHistory(position, count, position, count)
-                : new AppendHistory(firstPosition, firstCount, position, count);
+    /**
+     * An append at or before the latest position follows a truncation, and starts a new history.
+     *
+     * @param count see {@link LogCache#countAppend}
+     */
+    synchronized void add(int position, long count) {
+        if (position <= lastPosition) {
+            firstPosition = position;
+            firstCount = count;
+        }
+        lastPosition = position;
+        lastCount = count;
     }
 
     /** Returns -1 for a position before the first append. */
-    long countAt(int position) {
+    synchronized long countAt(int position) {
         if (position < firstPosition) {
             return -1;
         }

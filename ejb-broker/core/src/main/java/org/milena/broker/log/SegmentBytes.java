@@ -17,7 +17,7 @@ final class SegmentBytes {
     private volatile CachedSegment cached = CachedSegment.NONE;
     /** The last records that were read went from the file to a socket. */
     private volatile boolean isSentFromFile;
-    private volatile AppendHistory history = AppendHistory.NONE;
+    private final AppendHistory history = new AppendHistory();
     /** Guarded by this. */
     private boolean closed;
 
@@ -27,7 +27,7 @@ final class SegmentBytes {
 
     /** Called under the log's lock, when the batches are in the file. */
     void appended(Uuid topicId, TopicPartition partition, ByteBuffer batches, int position) {
-        history = history.with(position, cache.countAppend(batches.remaining()));
+        history.add(position, cache.countAppend(batches.remaining()));
         if (cache.takesAppends()) {
             CachedSegment known = cached;
             (known == CachedSegment.NONE ? open(topicId, partition) : known).appended(batches, position);

@@ -2,6 +2,7 @@ package org.milena.broker.network.peer;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.PooledByteBufAllocator;
+import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
@@ -19,13 +20,20 @@ final class FetchBuffers {
     /** Chunks of 16 MiB hold the default {@code replica.fetch.response.max.bytes}. */
     private static final int CHUNK_ORDER = 11;
 
-    /** One direct arena and no thread caches, because one thread allocates a buffer and another releases it. */
-    private final PooledByteBufAllocator pool = new PooledByteBufAllocator(true, 0, 1, PAGE_BYTES, CHUNK_ORDER, 0, 0, false);
+    private static final System.Logger LOG = System.getLogger(FetchBuffers.class.getName());
+
+    private final PooledByteBufAllocator pool;
     private final AtomicLong usedBytes = new AtomicLong();
     private volatile long maxBytes;
 
+    /** The pool has one direct arena and no thread caches, because one thread allocates a buffer and another releases it. */
     FetchBuffers(long maxBytes) {
+        this(maxBytes, new PooledByteBufAllocator(true, 0, 1, PAGE_BYTES, CHUNK_ORDER, 0, 0, false));
+    }
+
+    FetchBuffers(long maxBytes, PooledByteBufAllocator pool) {
         this.maxBytes = maxBytes;
+        this.pool = pool;
     }
 
     /** Returns an empty buffer of exactly this size, which is valid until {@code consumed} completes. */
@@ -50,7 +58,9 @@ final class FetchBuffers {
         try {
             return pool.directBuffer(bytes, bytes);
         } catch (OutOfMemoryError e) {
-            maxBytes = Math.min(maxBytes, pool.metric().usedDirectMemory() / 2); // each failed attempt costs a garbage collection
+            maxBytes = Math.min(maxBytes, pool.metric().usedDirectMemory()) / 2; // each failed attempt costs a garbage collection
+            LOG.log(Level.WARNING, "The JVM has run out of direct memory. Until the broker restarts, replication uses at most {0,number,#} bytes of "
+                    + "it and otherwise the heap, which costs more CPU. Raise -XX:MaxDirectMemorySize", maxBytes);
             return null;
         }
     }

@@ -2,10 +2,13 @@ package org.milena.broker.network.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** The limit of the pool for fetch responses, and the end of a buffer's use. */
@@ -26,6 +29,22 @@ class FetchBuffersTest {
         assertThat(reused.capacity()).isEqualTo(60_001);
         consumed.complete(null);
         assertThat(buffers.usedBytes()).isZero();
+    }
+
+    @Test
+    void responsesGoToTheHeapWithoutFurtherAttemptsOnceDirectMemoryHasRunOut() {
+        AtomicInteger attempts = new AtomicInteger();
+        FetchBuffers exhausted = new FetchBuffers(100_000, new PooledByteBufAllocator() {
+            @Override
+            protected ByteBuf newDirectBuffer(int initialCapacity, int maxCapacity) {
+                attempts.incrementAndGet();
+                throw new OutOfMemoryError("Cannot reserve direct buffer memory");
+            }
+        });
+        assertThat(exhausted.allocate(60_000, consumed).array()).hasSize(60_000);
+        assertThat(exhausted.allocate(10_000, consumed).array()).hasSize(10_000);
+        assertThat(attempts).hasValue(1);
+        assertThat(exhausted.usedBytes()).isZero();
     }
 
     @Test

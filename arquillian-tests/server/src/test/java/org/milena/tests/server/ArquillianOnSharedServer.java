@@ -11,6 +11,9 @@ import org.milena.testing.server.AppServer;
 /** Makes Arquillian deploy to the shared server instead of starting its own. It replaces {@code arquillian.xml}, because ports are not fixed. */
 public final class ArquillianOnSharedServer implements LoadableExtension {
 
+    /** The default of five seconds is too short while other modules' tests use the processors. */
+    private static final String CONNECTION_TIMEOUT_MS = "120000";
+
     @Override
     public void register(ExtensionBuilder builder) {
         builder.observer(ArquillianOnSharedServer.class);
@@ -22,7 +25,7 @@ public final class ArquillianOnSharedServer implements LoadableExtension {
         ContainerDef container = event.getContainer().getContainerConfiguration();
         if (AppServer.isWildFly()) {
             container.property("jbossHome", System.getProperty("milena.test.server.home")).property("managementPort", port)
-                    .property("allowConnectingToRunningServer", "true");
+                    .property("allowConnectingToRunningServer", "true").property("connectionTimeout", CONNECTION_TIMEOUT_MS);
         } else {
             container.property("adminHost", "127.0.0.1").property("adminPort", port);
         }

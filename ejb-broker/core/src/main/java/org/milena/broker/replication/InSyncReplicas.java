@@ -129,7 +129,9 @@ final class InSyncReplicas {
                 || !state.isr().contains(follower.broker())) {
             return false;
         }
-        progress.idleFetchNanos = lastFetchNanos;
+        if (progress.idleFetchNanos != lastFetchNanos) { // G1 rescans an old object after every store of a reference, even of the same one
+            progress.idleFetchNanos = lastFetchNanos;
+        }
         return true;
     }
 

@@ -141,21 +141,25 @@ final class IdlePartitions {
     void fetched(long nowNanos) {
         activateChanged();
         while (!idle.isEmpty() && nowNanos - oldest().checkedNanos >= TimeUnit.MILLISECONDS.toNanos(RECHECK_MS)) {
-            recheck(oldest(), nowNanos);
+            if (oldest().follower == null) {
+                activateOldest();
+            } else {
+                recheckAll(nowNanos);
+            }
         }
         lastFetchNanos = nowNanos;
     }
 
-    private void recheck(Idle entry, long nowNanos) {
-        FetchPartition.Key key = entry.wanted.key();
-        if (entry.follower == null || entry.hasChanged(entry.partition)
-                || !entry.partition.markIdle(entry.follower, entry.wanted.fetchOffset(), lastFetch)) {
-            activate(key);
-        } else {
+    /** Checking all at once keeps their order. Moving each one to the end would cost the garbage collector as much as the check itself. */
+    private void recheckAll(long nowNanos) {
+        for (Idle entry : idle.values()) {
             entry.checkedNanos = nowNanos;
-            idle.remove(key);
-            idle.put(key, entry);
+            if (entry.follower == null || entry.hasChanged(entry.partition)
+                    || !entry.partition.markIdle(entry.follower, entry.wanted.fetchOffset(), lastFetch)) {
+                changed.add(entry);
+            }
         }
+        activateChanged();
     }
 
     private Idle oldest() {

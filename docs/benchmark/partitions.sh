@@ -4,9 +4,10 @@
 # Milena's have ended; KAFKA=0 leaves them out. The targets compare the last COUNT with the first. Exits with 1 if one is missed.
 #
 # Milena's CPU includes its PostgreSQL, as Kafka's includes its controllers. Counts are rounded up to thousands. PEER_SECONDS (10) is the length of a
-# latency measurement, IDLE_SECONDS (15) that of a CPU measurement, and WARM_SECONDS (60) the longest wait for the JIT compilers (half of it
-# after the first COUNT).
-counts=(${@:-0 9000}) seconds=${PEER_SECONDS:-10} idle_seconds=${IDLE_SECONDS:-15} SERVERS=3
+# latency measurement, and WARM_SECONDS (60) the longest wait for the JIT compilers (half of it after the first COUNT). The CPU is measured for
+# IDLE_SECONDS (60, one checkpoint interval), at the earliest SETTLE_SECONDS (90) after the last topic was created, because the first checkpoint
+# flushes a file for every new partition.
+counts=(${@:-0 9000}) seconds=${PEER_SECONDS:-10} idle_seconds=${IDLE_SECONDS:-60} SERVERS=3
 . "$(dirname "$0")/cluster-lib.sh"
 . "$here/judge.sh"
 RESULTS=$PEER_OUT/partitions.jsonl
@@ -34,23 +35,26 @@ warm() {
 }
 # measure LABEL BOOTSTRAP PIDS
 measure() {
-  local l=$1 created=0 limit=${WARM_SECONDS:-60} count start brokers database ms
+  local l=$1 created=0 limit=${WARM_SECONDS:-60} count start settled brokers compilers database ms
   client_start "$@"
   checked $l create busy 1 3
   for count in "${counts[@]}"; do
     start=$SECONDS
     for ((; created < count; created += 1000)); do checked $l create "idle-$created" 1000 3; done
     [ "$count" = 0 ] || echo "$l: $created partitions after $((SECONDS - start)) s"
+    settled=$((count == 0 ? 0 : SECONDS + ${SETTLE_SECONDS:-90}))
     warm $l $limit
     limit=$((${WARM_SECONDS:-60} / 2))
     measured $l "sync-beside-$count" sync busy "${seconds}s" 100 all >> "$RESULTS"
-    sleep 2
-    brokers=$(cpu ${BPIDS[$l]}) database=$(database_cpu)
+    sleep $((settled > SECONDS + 2 ? settled - SECONDS : 2))
+    compilers=$(compiler_cpu ${BPIDS[$l]}) brokers=$(cpu ${BPIDS[$l]}) database=$(database_cpu)
     sleep "$idle_seconds"
     brokers=$((($(cpu ${BPIDS[$l]}) - brokers) * 1000 / HZ / idle_seconds)) database=$((($(database_cpu) - database) * 1000 / HZ / idle_seconds))
+    compilers=$((($(compiler_cpu ${BPIDS[$l]}) - compilers) * 1000 / HZ / idle_seconds))
     echo "{\"label\":\"$l\",\"w\":\"idle-$count\",\"cpu\":$((brokers + database))}" >> "$RESULTS"
     echo "$l, $created idle partitions: p50 $(value $l "sync-beside-$count" p50) ms, p99 $(value $l "sync-beside-$count" p99) ms;" \
-      "idle CPU $brokers ms/s in the three brokers and $database ms/s in a database; $(heap_mb "${BPIDS[$l]%% *}") MB of heap in one broker"
+      "idle CPU $brokers ms/s in the three brokers, of which $compilers in their JIT compilers, and $database ms/s in a database;" \
+      "$(heap_mb "${BPIDS[$l]%% *}") MB of heap in one broker"
   done
   read -r _ ms <<< "$(failover "$2" "$3" KILL controller)"
   failover_ms[$l]=$ms

@@ -109,8 +109,9 @@ class FullDiskTest {
     }
 
     /** To the last byte, and by another program: the broker writes nothing, and yet its checkpoints need space, as does each request below. */
-    @Test
-    void topicsCanBeDeletedAndNotCreatedUntilThereIsSpace() throws Exception {
+    @ParameterizedTest(name = "the released reserve is taken too: {0}")
+    @ValueSource(booleans = {false, true})
+    void topicsCanBeDeletedAndNotCreatedUntilThereIsSpace(boolean reserveTaken) throws Exception {
         TopicPartition t = new TopicPartition("t", 0);
         try (SmallDisk disk = new SmallDisk(dir.resolve("small"), DISK_MB)) {
             Path logs = disk.root().resolve("logs");
@@ -120,10 +121,13 @@ class FullDiskTest {
                 Scene.createTopic(broker.port(), "old", 1, Map.of());
                 Scene.get(Scene.send(producer, t, "0"));
                 LogDirectory directory = broker.broker().logs().directories().get(0);
-                broker.broker().logs().keepSpace(directory, false); // the reserve is complete after this, and frees no space later
+                broker.broker().logs().keepSpace(directory, false); // the reserve is complete after this
                 assertThat(logs.resolve("milena-reserve")).exists();
                 disk.fill();
                 Wait.until("the directory is full", directory::full);
+                if (reserveTaken) {
+                    disk.fill();
+                }
                 Future<RecordMetadata> waiting = Scene.send(producer, t, "1");
                 assertThatThrownBy(() -> Scene.createTopic(broker.port(), "new", 1, Map.of())).hasCauseInstanceOf(KafkaStorageException.class)
                         .hasMessageContaining("Log directory " + logs + " is full: the log of new-0 can't be created until there is space");

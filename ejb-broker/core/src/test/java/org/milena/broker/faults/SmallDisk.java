@@ -1,9 +1,12 @@
 package org.milena.broker.faults;
 
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import org.junit.jupiter.api.Assumptions;
 
 /** A file system of its own, in memory, that can run full. Mounting needs root: elsewhere the test is skipped, and says so. */
@@ -31,17 +34,18 @@ final class SmallDisk implements AutoCloseable {
         Files.write(ballast, new byte[Math.toIntExact(take)]);
     }
 
-    /** As another program may: to the last byte. */
+    /**
+     * Writes until the file system refuses, as another program may. There can be free space again when this returns: a broker releases its
+     * reserve as soon as one of its own writes fails.
+     */
     void fill() throws IOException {
         byte[] page = new byte[4096];
-        try (OutputStream ballast = Files.newOutputStream(root.resolve("ballast"))) {
-            while (true) {
-                ballast.write(page);
-            }
-        } catch (IOException e) {
-            if (Files.getFileStore(root).getUsableSpace() >= page.length) {
-                throw e;
-            }
+        try (OutputStream ballast = Files.newOutputStream(root.resolve("ballast"), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+            assertThatIOException().isThrownBy(() -> {
+                while (true) {
+                    ballast.write(page);
+                }
+            });
         }
     }
 

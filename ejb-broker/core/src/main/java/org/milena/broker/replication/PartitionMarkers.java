@@ -35,8 +35,6 @@ public final class PartitionMarkers implements TransactionMarkers, HangingTransa
     private final ReplicaManager replicas;
     private final String offsetsTopic;
     private final OffsetMarkers offsets;
-    /** Once nothing is unconfirmed, nothing will be before the next start. */
-    private volatile boolean allConfirmed;
     /** The election count at the last search that found nothing. Only an election adds a partition with unconfirmed transactions. */
     private volatile long confirmedElections = -1;
 
@@ -55,12 +53,7 @@ public final class PartitionMarkers implements TransactionMarkers, HangingTransa
 
     @Override
     public boolean hangs(long producerId, Set<TopicPartition> known) {
-        if (allConfirmed) {
-            return false;
-        }
-        List<Unconfirmed> all = unconfirmed();
-        allConfirmed = all.isEmpty();
-        return all.stream().anyMatch(each -> each.producerId() == producerId && !known.contains(each.partition()));
+        return unconfirmed().stream().anyMatch(each -> each.producerId() == producerId && !known.contains(each.partition()));
     }
 
     @Override

@@ -23,7 +23,7 @@ public interface TransactionMarkers {
                                   boolean commit, short transactionVersion, boolean flushed);
 
     /**
-     * Whether a transaction of the producer has been open since the start in a partition other than the given ones, and nobody has confirmed it:
+     * Whether a transaction of the producer has been open since an election in a local partition other than the given ones, and is unconfirmed:
      * {@link HangingTransactions} is about to end it, by what its coordinator says of it. Never blocks.
      */
     boolean hangs(long producerId, Set<TopicPartition> known);

@@ -243,4 +243,17 @@ class PartitionMarkersTest {
         assertThat(markers.unconfirmed()).hasSize(1);
         assertThat(markers.unconfirmed()).as("until it is ended").hasSize(1);
     }
+
+    @Test
+    void aTransactionFoundAtALaterElectionDelaysTheProducersNextOne() {
+        assertThat(markers.hangs(7, Set.of())).isFalse();
+        partition.log().doubtTransactions();
+        Leaders.lead(replicas, TP, new Uuid(3, 3), 1, partition.log().config());
+        assertThat(markers.hangs(7, Set.of())).isTrue();
+        assertThat(markers.hangs(7, Set.of(TP))).as("the coordinator knows the partition").isFalse();
+        assertThat(markers.hangs(8, Set.of())).as("another producer").isFalse();
+        assertThat(markers.end(markers.unconfirmed().get(0), false)).isNotCompletedExceptionally();
+        runDirectoryWork();
+        assertThat(markers.hangs(7, Set.of())).as("after its marker").isFalse();
+    }
 }

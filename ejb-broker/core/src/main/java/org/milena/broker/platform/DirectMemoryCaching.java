@@ -15,6 +15,7 @@ import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.log.LogManager;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.resource.DeviceReads;
+import org.milena.broker.resource.JavaProcess;
 import org.milena.broker.time.Scheduler;
 
 /** The segment cache in direct memory. Infinispan is loaded only in a cluster, and only when a partition has several replicas. */
@@ -75,6 +76,7 @@ final class DirectMemoryCaching implements Caching, AutoCloseable {
 
         private final ReplicaGroups groups;
         private final Scheduler reviewer = threads.scheduler("cache-groups");
+        private final CacheSizeCheck sizeCheck = new CacheSizeCheck(JavaProcess.totalMemory(), Runtime.getRuntime().maxMemory());
         private volatile boolean started;
 
         InfinispanReplication(ReplicaGroups groups) {
@@ -89,6 +91,7 @@ final class DirectMemoryCaching implements Caching, AutoCloseable {
 
         private void review() {
             if (!disabled) {
+                sizeCheck.check(cache.limit());
                 groups.review();
                 reviewer.schedule(REVIEW_MS, this::review);
             }

@@ -13,9 +13,18 @@ public final class JavaProcess {
 
     /** Processor time that the whole process has used, or -1 when it isn't known. */
     public static long cpuNanos() {
+        return systemAttribute("ProcessCpuTime");
+    }
+
+    /** The memory of the machine or the limit of the container, in bytes, or -1 when it isn't known. */
+    public static long totalMemory() {
+        return systemAttribute("TotalPhysicalMemorySize");
+    }
+
+    private static long systemAttribute(String name) {
         try {
             ObjectName os = new ObjectName(ManagementFactory.OPERATING_SYSTEM_MXBEAN_NAME);
-            return ((Number) ManagementFactory.getPlatformMBeanServer().getAttribute(os, "ProcessCpuTime")).longValue();
+            return ((Number) ManagementFactory.getPlatformMBeanServer().getAttribute(os, name)).longValue();
         } catch (JMException | RuntimeException e) {
             return -1;
         }

@@ -14,11 +14,13 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.IntToLongFunction;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.Uuid;
 import org.milena.broker.controller.context.AdminContext;
 import org.milena.broker.controller.context.RegisteredBrokers;
 import org.milena.broker.controller.placement.Placement;
 import org.milena.broker.metadata.MetadataImage;
+import org.milena.broker.metadata.MetadataImage.BrokerImage;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.metadata.MetadataImages;
@@ -195,7 +197,7 @@ public final class PartitionChanges implements PartitionReports {
     private void lead(List<Start> ready) {
         List<TopicImage> led;
         try {
-            led = elections.elect(ready.stream().map(start -> start.planned).toList(),
+            led = elections.elect(ready.stream().map(this::withInitialIsr).toList(),
                     ready.stream().flatMap(start -> start.reported.values().stream()).toList(), 1);
         } catch (RuntimeException | Error e) {
             if (ready.size() > 1) { // one of them takes no other with it
@@ -211,6 +213,23 @@ public final class PartitionChanges implements PartitionReports {
         } catch (RuntimeException | Error e) { // nobody else hears of it
             ready.forEach(start -> start.led.completeExceptionally(new LedUnseenException(e)));
         }
+    }
+
+    /**
+     * Brokers may have failed or returned since the assignment. The first ISR includes the leader and no offline broker: that would delay writes,
+     * and would count as a complete replica in later elections although it has no log.
+     */
+    private TopicImage withInitialIsr(Start start) {
+        Set<Integer> live = context.image().brokers().stream().map(BrokerImage::id).collect(Collectors.toSet());
+        return MetadataImages.withPartitions(start.planned, start.planned.partitions().stream().map(partition -> {
+            Opened log = start.reported.get(partition.index());
+            if (log == null || partition.leaderEpoch() >= 0) {
+                return partition;
+            }
+            List<Integer> isr = partition.replicas().stream()
+                    .filter(replica -> replica == log.broker() || live.contains(replica) && partition.isr().contains(replica)).toList();
+            return new PartitionImage(partition.index(), partition.leader(), partition.leaderEpoch(), partition.replicas(), isr, partition.version());
+        }).toList());
     }
 
     /** The store knows the leaders, but the image could not be shown to all: what was made is not to be taken back. */

@@ -92,6 +92,8 @@ final class ReplicaReporter implements PartitionReports {
                     if (error == null && machine.state().epoch() == sentInEpoch && logDirChanges == sentAfterChanges
                             && ControllerMessages.errors(response).equals(List.of(Errors.NONE))) {
                         onAccepted();
+                        // Reports of single logs carry no epoch, so the controller may have discarded one while it was still in its previous epoch.
+                        context.broker().makePlanned(context.image());
                     }
                 }));
     }

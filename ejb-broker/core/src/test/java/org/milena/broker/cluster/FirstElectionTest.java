@@ -11,7 +11,7 @@ import org.milena.broker.metadata.MetadataStore.PartitionRow;
 import org.milena.broker.metadata.MetadataStore.TopicRow;
 
 /** Brokers fail or return between the assignment of a new partition and its first election. */
-class InitialIsrTest {
+class FirstElectionTest {
 
     private static final String TOPIC = "orders";
 
@@ -20,8 +20,8 @@ class InitialIsrTest {
 
     /** Stores an assignment as a former controller has left it, and runs the cluster until the partition has its first leader. */
     private void resumeCreation(List<Integer> replicas, List<Integer> isr) {
-        cluster.store.createTopic(new TopicRow(new Uuid(7, 7), TOPIC, false, false, List.of(new PartitionRow(0, -1, -1, replicas, isr, 0)),
-                Map.of()));
+        Uuid id = new Uuid(7, cluster.random.nextLong());
+        cluster.store.createTopic(new TopicRow(id, TOPIC, false, false, List.of(new PartitionRow(0, -1, -1, replicas, isr, 0)), Map.of()));
         cluster.nodes.forEach(node -> cluster.store.resign(node.id, node.topics.incarnation()));
         for (int ms = 0; ms < 5_000 && stored().leader() < 0; ms++) {
             cluster.world.advance(1);
@@ -57,5 +57,24 @@ class InitialIsrTest {
 
         assertThat(stored().leader()).isEqualTo(2);
         assertThat(stored().isr()).containsExactly(2, 3, 1);
+    }
+
+    /** The first replica can see the new controller epoch, and report its log, before the controller itself has begun that epoch. */
+    @Test
+    void aControllerThatIsSlowToBeginItsEpochElectsTheFirstLeader() {
+        for (int round = 0; round < 30; round++) {
+            cluster.world.advance(2_000 + cluster.random.nextInt(500));
+            SimNode controller = topics.controller();
+            controller.delayStore(1);
+            List<Integer> replicas = List.of(controller.id % 3 + 1);
+
+            resumeCreation(replicas, replicas);
+            cluster.world.advance(10_000);
+
+            assertThat(stored().leader()).as("round %d", round).isEqualTo(replicas.get(0));
+            controller.delayStore(0);
+            cluster.world.advance(10_000);
+            topics.delete(TOPIC);
+        }
     }
 }

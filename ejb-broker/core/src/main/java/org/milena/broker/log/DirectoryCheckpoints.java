@@ -29,6 +29,8 @@ final class DirectoryCheckpoints {
         private final Reader reader;
         private final Map<TopicPartition, Long> offsets = new HashMap<>();
         private final Set<TopicPartition> written = new HashSet<>();
+        /** The file may have other offsets than {@link #offsets}, because a write has failed or is under way. */
+        private boolean isDirty;
 
         Checkpoint(String name, Reader reader) {
             this.name = name;
@@ -41,6 +43,7 @@ final class DirectoryCheckpoints {
         }
 
         void collect() throws IOException {
+            isDirty = true;
             for (SegmentedLog log : logs.values()) {
                 Long offset = reader.read(log);
                 if (offset == null) {
@@ -51,8 +54,16 @@ final class DirectoryCheckpoints {
             }
         }
 
+        void lower(TopicPartition partition, long offset) {
+            if (offsets.getOrDefault(partition, 0L) > offset) {
+                offsets.put(partition, offset);
+                isDirty = true;
+            }
+        }
+
         void write() throws IOException {
             OffsetCheckpoint.write(directory.disk(), file(), offsets);
+            isDirty = false;
             written.clear();
             written.addAll(offsets.keySet());
         }
@@ -64,6 +75,7 @@ final class DirectoryCheckpoints {
 
     private final FileLogDirectory directory;
     private final Map<TopicPartition, SegmentedLog> logs = new ConcurrentHashMap<>();
+    private final Map<TopicPartition, Long> expectedTruncations = new ConcurrentHashMap<>();
     private final Object writing = new Object();
     private final Checkpoint recoveryPoints = new Checkpoint(LogNames.RECOVERY_POINTS, DirectoryCheckpoints::recoveryPoint);
     private final Checkpoint logStarts = new Checkpoint(LogNames.LOG_STARTS, DirectoryCheckpoints::logStart);
@@ -135,6 +147,7 @@ final class DirectoryCheckpoints {
     void remove(TopicPartition partition) {
         synchronized (writing) {
             logs.remove(partition);
+            expectedTruncations.remove(partition);
             all.forEach(checkpoint -> checkpoint.offsets.remove(partition));
         }
     }
@@ -151,8 +164,32 @@ final class DirectoryCheckpoints {
         }
     }
 
-    void recoveryPoints() {
-        write(recoveryPoints);
+    /** See {@link LogDirectory#expectTruncation}. */
+    void expectTruncation(TopicPartition partition, long offset) {
+        expectedTruncations.merge(partition, offset, Math::min);
+    }
+
+    /**
+     * Makes sure that the stored recovery point is not above the log's. A write also covers the expected truncations. It raises no recovery point,
+     * because that takes two fsyncs for each log with a new leader epoch.
+     */
+    void lowerRecoveryPoint(SegmentedLog log) {
+        directory.ensureOnline();
+        synchronized (writing) {
+            expectedTruncations.remove(log.topicPartition());
+            recoveryPoints.lower(log.topicPartition(), log.recoveryPoint());
+            if (!recoveryPoints.isDirty) {
+                return;
+            }
+            for (TopicPartition partition : List.copyOf(expectedTruncations.keySet())) {
+                recoveryPoints.lower(partition, expectedTruncations.remove(partition));
+            }
+            try {
+                recoveryPoints.write();
+            } catch (IOException e) {
+                throw directory.failed("writing " + recoveryPoints.name, e);
+            }
+        }
     }
 
     void logStarts() {

@@ -186,6 +186,11 @@ final class FileLogDirectory implements LogDirectory {
     }
 
     @Override
+    public void expectTruncation(TopicPartition partition, long offset) {
+        checkpoints.expectTruncation(partition, offset);
+    }
+
+    @Override
     public void keepLogStarts() {
         checkpoints.logStarts();
     }

@@ -44,4 +44,11 @@ public interface LogDirectory {
     default long checkpointedRecoveryPoint(TopicPartition partition) {
         return 0;
     }
+
+    /**
+     * Announces that a log is about to be truncated, so that the truncations of many partitions share one write of the checkpoint. It is only a
+     * hint. Any thread; never blocks.
+     */
+    default void expectTruncation(TopicPartition partition, long offset) {
+    }
 }

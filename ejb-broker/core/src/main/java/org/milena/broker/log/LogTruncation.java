@@ -49,7 +49,7 @@ final class LogTruncation {
     private void change(long kept, Step step) {
         FileLogDirectory directory = log.directory();
         log.flushes().truncating(kept);
-        directory.checkpoints().recoveryPoints(); // first, or the next start would miss what was known to be on disk
+        directory.checkpoints().lowerRecoveryPoint(log); // first, or the next start would miss what was known to be on disk
         try {
             step.run();
             directory.truncated(log.topicPartition(), kept);

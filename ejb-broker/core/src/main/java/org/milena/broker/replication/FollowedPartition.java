@@ -9,6 +9,7 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.NotLeaderOrFollowerException;
 import org.apache.kafka.common.errors.OffsetNotAvailableException;
 import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.milena.broker.log.AppendOrigin;
 import org.milena.broker.log.PartitionLog;
@@ -224,6 +225,15 @@ public final class FollowedPartition implements ReadableReplica {
 
     boolean ended() {
         return ended;
+    }
+
+    /** Tells the log directory if this response is going to truncate the log. Any thread; never blocks. */
+    void announceTruncation(FetchResponseData.PartitionData response) {
+        if (response.divergingEpoch().endOffset() >= 0) {
+            log.directory().expectTruncation(topicPartition(), response.divergingEpoch().endOffset());
+        } else if (response.errorCode() == Errors.OFFSET_OUT_OF_RANGE.code() && log.logEndOffset() < response.logStartOffset()) {
+            log.directory().expectTruncation(topicPartition(), 0);
+        }
     }
 
     /**

@@ -277,6 +277,7 @@ final class ReplicaFetcher {
                     line.touched.add(followed);
                     line.outstanding++;
                 }
+                followed.partition.announceTruncation(data);
                 start(line, followed, followed.asked, data);
             }
         }

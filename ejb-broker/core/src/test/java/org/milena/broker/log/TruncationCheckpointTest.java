@@ -1,0 +1,104 @@
+package org.milena.broker.log;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.milena.broker.log.SimulatedDisk.Operation;
+
+/** A truncation lowers the stored recovery point first, and its fsyncs do not grow with the number of partitions. */
+class TruncationCheckpointTest {
+
+    private static final Path DIRECTORY = Path.of("/logs");
+
+    private final SimulatedDisk disk = new SimulatedDisk();
+    private final LogFixture fixture = new LogFixture(disk, DIRECTORY);
+    private final List<TopicPartition> partitions = IntStream.range(0, 10).mapToObj(index -> new TopicPartition("orders", index)).toList();
+    private final List<Path> forced = new ArrayList<>();
+
+    /** Each log has two records below its stored recovery point, and a third in a leader epoch that is not stored yet. */
+    @BeforeEach
+    void write() {
+        fixture.open();
+        append("a", 0);
+        append("b", 0);
+        partitions.forEach(partition -> fixture.log(partition).flush());
+        fixture.manager.checkpoint();
+        append("c", 1);
+        disk.fault((operation, file) -> {
+            if (operation == Operation.FORCE) {
+                forced.add(file);
+            }
+        });
+    }
+
+    private void append(String value, int epoch) {
+        partitions.forEach(partition -> fixture.log(partition).append(fixture.batch(value), AppendOrigin.CLIENT, epoch));
+    }
+
+    private Map<TopicPartition, Long> stored() throws IOException {
+        return OffsetCheckpoint.read(disk, DIRECTORY.resolve(LogNames.RECOVERY_POINTS));
+    }
+
+    private List<String> forcedCheckpoints() {
+        return forced.stream().map(Path::toString).filter(file -> file.contains("checkpoint")).toList();
+    }
+
+    @Test
+    void aTruncationAtTheRecoveryPointWritesNoCheckpoint() {
+        partitions.forEach(partition -> fixture.log(partition).truncateTo(2));
+
+        assertThat(forcedCheckpoints()).isEmpty();
+    }
+
+    @Test
+    void aTruncationBelowItWritesOnlyTheRecoveryPoints() throws IOException {
+        fixture.log().truncateTo(1);
+
+        assertThat(forcedCheckpoints()).singleElement().asString().contains(LogNames.RECOVERY_POINTS);
+        assertThat(stored()).containsEntry(LogFixture.TP, 1L).containsEntry(partitions.get(1), 2L);
+    }
+
+    @Test
+    void expectedTruncationsShareOneWrite() throws IOException {
+        partitions.forEach(partition -> fixture.log().directory().expectTruncation(partition, 0));
+        partitions.forEach(partition -> fixture.log(partition).restartAt(100));
+
+        assertThat(forcedCheckpoints()).hasSize(1);
+        assertThat(stored().values()).containsOnly(0L);
+    }
+
+    @Test
+    void anExpectedTruncationThatDoesNotHappenLosesNothing() {
+        fixture.log().directory().expectTruncation(partitions.get(1), 0);
+        fixture.log().truncateTo(1);
+        disk.powerCut(new Random(1));
+        fixture.open();
+
+        assertThat(LogFixture.contents(fixture.log(partitions.get(1)))).startsWith("0=a", "1=b");
+    }
+
+    @Test
+    void aFailedWriteIsRepeatedByTheNextAttempt() throws IOException {
+        disk.fault((operation, file) -> {
+            if (operation == Operation.WRITE) {
+                throw new Disk.FullException("No space left on device", null);
+            }
+        });
+        assertThatThrownBy(() -> fixture.log().truncateTo(1)).isInstanceOf(NoSpaceException.class);
+        disk.fault((operation, file) -> { });
+
+        fixture.log().truncateTo(1);
+
+        assertThat(stored()).containsEntry(LogFixture.TP, 1L);
+    }
+}

@@ -13,6 +13,7 @@ import org.milena.broker.log.PartitionLog;
 /**
  * Finds the places in this replica's files of chunks that came from the memory of others. Replicas have the same batches, but cut them into segments
  * and chunks differently. Of chunks that follow each other only the first and the last batch are looked up, so little is read from the disk.
+ * That rules out compacted topics, where a batch in between may have been rewritten at the same size.
  */
 final class Adoption {
 
@@ -35,7 +36,7 @@ final class Adoption {
                 byPartition.computeIfAbsent(new Partition(key.topicId(), key.partition()), any -> new ArrayList<>()).add(key));
         Adoption adoption = new Adoption();
         byPartition.forEach((partition, ofIt) -> logs.find(partition.topicId(), partition.index())
-                .ifPresent(log -> adoption.adopt(ofIt, store, log)));
+                .filter(log -> !log.config().cleanupCompact()).ifPresent(log -> adoption.adopt(ofIt, store, log)));
         adoption.adopted.sort(Comparator.comparingLong((Adopted each) -> each.source().timestamp())
                 .thenComparingLong(each -> each.source().nextOffset()).reversed());
         return adoption.adopted;

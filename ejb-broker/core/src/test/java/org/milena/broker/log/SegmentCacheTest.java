@@ -8,6 +8,7 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.compress.Compression;
@@ -17,6 +18,8 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.cache.CachedBytes;
 import org.milena.broker.cache.MapStore;
+import org.milena.broker.config.BrokerConfig;
+import org.milena.broker.config.LogConfigs;
 import org.milena.broker.log.LogCache.Use;
 import org.milena.testing.Seeds;
 
@@ -234,6 +237,21 @@ class SegmentCacheTest {
         assertThat(other.cache.counters().adoptedBytes()).isPositive().isLessThan(other.log().size() / 3);
         assertThat(other.store.chunks()).hasSize(1);
         CachedBytes.assertEqualToFiles(other.log());
+    }
+
+    /** Compaction can give a batch a delete horizon without changing its size, which the headers at a chunk's ends do not show. */
+    @Test
+    void chunksOfACompactedTopicAreNotAdopted() {
+        replica.append(30, "order", 0);
+        CachedReplica other = new CachedReplica(LARGE_SEGMENTS);
+        other.fixture.config = LogConfigs.of(BrokerConfig.of(Map.of("milena.data.dir", "/data")), Map.of("cleanup.policy", "compact"), false);
+        other.follow(replica, 30);
+        other.settle();
+        other.store.chunks().clear();
+        other.reconcile();
+        other.receiveFrom(replica);
+        assertThat(other.cache.counters().adoptedBytes()).isZero();
+        assertThat(other.store.chunks()).isEmpty();
     }
 
     @Test

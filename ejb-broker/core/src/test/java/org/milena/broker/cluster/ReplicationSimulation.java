@@ -165,6 +165,7 @@ final class ReplicationSimulation {
         }
         history.check();
         replaced.observe();
+        changelog.observe();
     }
 
     /** @param target null gives up what is under way */
@@ -179,7 +180,10 @@ final class ReplicationSimulation {
 
     /** Waits for all that a cluster without faults must come to. */
     void finish() {
-        await("all replicas to be in sync", cluster::isInSync);
+        await("all replicas to be in sync", () -> {
+            changelog.recreateIfLostAtCreation();
+            return cluster.isInSync();
+        });
         await("all replicas of the changelog to catch up", changelog::settles);
         changelog.check();
         if (queue != null) {

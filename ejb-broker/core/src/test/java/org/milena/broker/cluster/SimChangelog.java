@@ -47,6 +47,7 @@ final class SimChangelog {
     /** How the open transaction is to end; null between transactions. */
     private TransactionEnd open;
     private int number;
+    private boolean hasCommitted;
 
     SimChangelog(SimCluster cluster, Supplier<List<Integer>> anyReplicas) {
         this.cluster = cluster;
@@ -60,12 +61,31 @@ final class SimChangelog {
             cluster.store.deleteTopic(id);
             count("re-created topics");
         }
+        hasCommitted = false;
         id = new Uuid(random.nextLong(), random.nextLong());
         List<Integer> replicas = anyReplicas.get();
         cluster.trace(() -> "the changelog is created as " + id + " on " + replicas);
         cluster.store.createTopic(new TopicRow(id, PARTITION.topic(), false, false, List.of(new PartitionRow(0, -1, -1, replicas, replicas, 0)),
                 CONFIGS));
         cluster.nodes.forEach(node -> cluster.store.resign(node.id, node.topics.incarnation()));
+    }
+
+    /**
+     * The first leader can lose its disk before any follower has created a log. The controller cannot tell that from a loss of committed records,
+     * so the partition waits for an operator.
+     */
+    void recreateIfLostAtCreation() {
+        boolean isLost = !hasCommitted && cluster.store.load().topics().stream().filter(topic -> topic.id().equals(id))
+                .map(topic -> topic.partitions().get(0)).anyMatch(row -> row.leader() < 0 && row.leaderEpoch() == 0 && row.eligible().isEmpty()
+                        && row.isr().stream().noneMatch(replica -> cluster.node(replica).holds(PARTITION, id)));
+        if (isLost) {
+            recreate();
+        }
+    }
+
+    /** Called whenever time has passed, and so before each fault. */
+    void observe() {
+        hasCommitted = hasCommitted || leaders().stream().anyMatch(leader -> leader.highWatermark() > 0);
     }
 
     void step() {

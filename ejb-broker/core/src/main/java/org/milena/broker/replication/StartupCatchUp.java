@@ -79,7 +79,7 @@ public final class StartupCatchUp {
         MetadataImage image = replicas.metadata();
         Set<TopicIdPartition> removed = assigned(image);
         removed.removeIf(replica -> !isInIsr(before, replica) || isInIsr(image, replica));
-        if (!removed.isEmpty()) {
+        if (!pending.containsAll(removed)) {
             LOG.log(Level.WARNING, "Broker {0} missed its heartbeats, and {1} of its replicas have left the ISR. It is not ready until they have "
                     + "caught up. Look for a pause of the process, or a lost connection to the metadata database", String.valueOf(replicas.broker()),
                     String.valueOf(removed.size()));

@@ -19,7 +19,10 @@ import org.milena.broker.health.ClusterHealth;
 import org.milena.broker.health.HeartbeatStatus;
 import org.milena.broker.health.MemberHealth;
 import org.milena.broker.log.AppendOrigin;
+import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.operation.BrokerReport;
+import org.milena.broker.replication.StartupCatchUp;
+import org.milena.broker.testing.Logged;
 
 /** A member of a cluster is ready when it serves clients and has caught up after its start, whatever happens to other brokers. */
 class ReadinessTest {
@@ -215,5 +218,27 @@ class ReadinessTest {
         cluster.node(1).goOn();
         cluster.world.run();
         assertThat(report.heartbeatFailure()).isEmpty();
+    }
+
+    /** Each heartbeat rejoins with the same old image until the broker has read the new metadata. */
+    @Test
+    void onePauseIsLoggedOnce() {
+        topics.create("orders", 1, 2, 3);
+        SimNode paused = cluster.node(3);
+        StartupCatchUp catchUp = new StartupCatchUp(paused.replicas);
+        cluster.world.advance(SETTLED_MS);
+        assertThat(catchUp.update()).isEmpty();
+        MetadataImage before = paused.image();
+        paused.hang();
+        cluster.world.advance(SETTLED_MS);
+        cluster.cut(3, 1);
+        paused.goOn();
+        cluster.world.advance(1_000);
+
+        try (Logged logged = new Logged(StartupCatchUp.class.getName())) {
+            catchUp.rejoined(before);
+            catchUp.rejoined(before);
+            assertThat(logged.messages()).singleElement().asString().startsWith("Broker 3 missed its heartbeats");
+        }
     }
 }

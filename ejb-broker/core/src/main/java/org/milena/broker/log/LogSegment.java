@@ -324,6 +324,17 @@ final class LogSegment {
         return null;
     }
 
+    /** The offset after the last batch that {@link #truncateTo} would keep, or the base offset if there is none. */
+    long endAfterTruncation(long offset) throws IOException {
+        long end = baseOffset;
+        BatchPosition batch = walkTo(floorPosition(offset - 1), end, size);
+        while (batch != null && batch.lastOffset() < offset) {
+            end = batch.lastOffset() + 1;
+            batch = walkTo(batch.position(), end, size);
+        }
+        return end;
+    }
+
     /** Cuts the batch that reaches {@code offset} and all behind it; the segment takes appends again. Under the log's lock. */
     void truncateTo(long offset, int indexInterval) throws IOException {
         BatchPosition first = walkTo(floorPosition(offset), offset, size);

@@ -30,10 +30,27 @@ final class LogTruncation {
         synchronized (maintenance) {
             synchronized (lock) {
                 log.ensureOpen();
-                if (offset < log.logEndOffset()) {
-                    change(offset, () -> truncate(offset));
+                if (offset >= log.logEndOffset()) {
+                    return;
+                }
+                long end = endAfterTruncation(offset);
+                long start = Math.min(log.logStartOffset(), offset);
+                if (end < start) {
+                    change(0, () -> restart(start));
+                } else {
+                    change(end, () -> truncate(offset, end));
                 }
             }
+        }
+    }
+
+    /** Below the offset if that is inside a batch or a gap. A log end offset beyond the files would look like damage after a crash. */
+    private long endAfterTruncation(long offset) {
+        Long floor = segments.lowerKey(offset);
+        try {
+            return floor == null ? offset : segments.get(floor).endAfterTruncation(offset);
+        } catch (IOException e) {
+            throw log.directory().fail("a truncation of " + log.topicPartition(), e);
         }
     }
 
@@ -58,7 +75,7 @@ final class LogTruncation {
         }
     }
 
-    private void truncate(long offset) throws IOException {
+    private void truncate(long offset, long end) throws IOException {
         Long floor = segments.lowerKey(offset);
         if (floor == null) {
             begin(offset);
@@ -69,7 +86,7 @@ final class LogTruncation {
         removed.forEach(segment -> segments.remove(segment.baseOffset()));
         log.discard(removed, log.nowMs());
         segments.get(floor).truncateTo(offset, log.config().indexIntervalBytes());
-        log.endAt(log.logStartOffset(), offset);
+        log.endAt(log.logStartOffset(), end);
     }
 
     private void restart(long offset) throws IOException {

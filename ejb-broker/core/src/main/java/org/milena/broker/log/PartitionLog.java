@@ -195,7 +195,10 @@ public interface PartitionLog {
      */
     void advanceLogStart(long newStart);
 
-    /** Gives up everything from {@code offset} on, as a follower does with what its leader doesn't have. */
+    /**
+     * Gives up everything from {@code offset} on, as a follower does with what its leader doesn't have. If the offset is inside a batch or a gap, the
+     * log ends before it.
+     */
     void truncateTo(long offset);
 
     /** Gives up everything, and goes on at {@code offset}: the leader has nothing before it any more. */

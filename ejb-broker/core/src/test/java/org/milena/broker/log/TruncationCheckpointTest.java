@@ -11,8 +11,13 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.milena.broker.log.SimulatedDisk.Operation;
 
 /** A truncation lowers the stored recovery point first, and its fsyncs do not grow with the number of partitions. */
@@ -100,5 +105,39 @@ class TruncationCheckpointTest {
         fixture.log().truncateTo(1);
 
         assertThat(stored()).containsEntry(LogFixture.TP, 1L);
+    }
+
+    /** A leader's epoch can end at any offset of a diverged follower, because DeleteRecords moves the start of the leader's next epoch. */
+    @ParameterizedTest
+    @CsvSource({"0, 5, 3", "0, 6, 3", "3, 5, 3", "4, 5, 4", "5, 5, 5"})
+    void aTruncationInsideABatchEndsTheLogWhereARestartDoes(long logStart, long offset, long expectedEnd) {
+        fixture.append("d", "e", "f", "g");
+        fixture.log().advanceLogStart(logStart);
+        fixture.log().flush();
+        fixture.manager.checkpoint();
+
+        fixture.log().truncateTo(offset);
+        long end = fixture.log().logEndOffset();
+        disk.kill();
+        fixture.open();
+
+        assertThat(fixture.manager.failure(LogFixture.TP)).isEmpty();
+        assertThat(fixture.log().logEndOffset()).isEqualTo(end).isEqualTo(expectedEnd);
+        assertThat(fixture.log().logStartOffset()).isEqualTo(logStart);
+    }
+
+    @Test
+    void aTruncationInsideAGapEndsTheLogAfterItsLastBatch() {
+        fixture.log().append(MemoryRecords.withRecords(10, Compression.NONE, 1, new SimpleRecord(LogFixture.START_MS, new byte[1])).buffer(),
+                AppendOrigin.REPLICATION, 1);
+        fixture.log().flush();
+        fixture.manager.checkpoint();
+
+        fixture.log().truncateTo(7);
+        disk.kill();
+        fixture.open();
+
+        assertThat(fixture.manager.failure(LogFixture.TP)).isEmpty();
+        assertThat(LogFixture.contents(fixture.log())).containsExactly("0=a", "1=b", "2=c");
     }
 }

@@ -1,5 +1,7 @@
 package org.milena.persistence;
 
+import java.security.AccessController;
+import java.security.PrivilegedAction;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
@@ -42,10 +44,12 @@ final class ConnectionGuard implements AutoCloseable {
 
     /**
      * Not a managed thread: any caller may need a new one, and Payara gives a managed thread the context of its creator. One that is created
-     * during a request to /health ends without running. This one inherits neither thread locals nor the context class loader.
+     * during a request to /health ends without running. This one inherits no thread locals, context class loader or protection domains, each of
+     * which could keep the calling application in memory.
      */
+    @SuppressWarnings("removal")
     static Thread newThread(Runnable task) {
-        Thread thread = new Thread(null, task, "milena-database", 0, false);
+        Thread thread = AccessController.doPrivileged((PrivilegedAction<Thread>) () -> new Thread(null, task, "milena-database", 0, false));
         thread.setContextClassLoader(ConnectionGuard.class.getClassLoader());
         thread.setDaemon(true);
         return thread;

@@ -25,6 +25,7 @@ final class LogOpening {
     private final Parts parts;
     private final ThreadFactory threads;
     private final TransactionSynchronizationRegistry transactions;
+    private FixedContextThreadFactory brokerThreads;
     private Broker broker;
 
     /** @param transactions of the server */
@@ -57,8 +58,9 @@ final class LogOpening {
     private void open(Runnable first) {
         StartPhase.run(parts, "logs", () -> {
             first.run();
+            brokerThreads = new FixedContextThreadFactory(threads);
             broker = parts.put(Broker.class, new Broker(new BrokerEnvironment(parts.get(BrokerConfig.class),
-                    new JvmPlatform(threads, BrokerClock.SYSTEM, new NioDisk()), () -> parts.get(MetadataStore.class), this::members,
+                    new JvmPlatform(brokerThreads, BrokerClock.SYSTEM, new NioDisk()), () -> parts.get(MetadataStore.class), this::members,
                     needsDatabase(parts.get(Settings.class)) ? ServerName.of(parts.get(Settings.class), transactions) : null)));
             broker.openLogs();
         }, this::close);
@@ -106,8 +108,14 @@ final class LogOpening {
 
     /** May be called when nothing was opened, and twice. */
     void close() {
-        if (broker != null) {
-            broker.close();
+        try {
+            if (broker != null) {
+                broker.close();
+            }
+        } finally {
+            if (brokerThreads != null) {
+                brokerThreads.close();
+            }
         }
     }
 }

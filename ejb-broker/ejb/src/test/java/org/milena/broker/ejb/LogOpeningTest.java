@@ -62,6 +62,7 @@ class LogOpeningTest {
 
         private final Parts parts = new Parts();
         private final Database database;
+        private final LogOpening logs = new LogOpening(parts, Thread::new, null);
         private Broker broker;
 
         Server(String name, Map<String, String> more) throws IOException {
@@ -71,7 +72,6 @@ class LogOpeningTest {
             Settings settings = parts.put(Settings.class, new Settings(new Settings.PlainSource(properties::get, variable -> null),
                     Optional.of(dir.resolve(name))));
             parts.put(BrokerConfig.class, settings.brokerConfig());
-            LogOpening logs = new LogOpening(parts, Thread::new, null);
             logs.begin();
             database = Database.open(settings.database());
             parts.put(MetadataStore.class, new DatabaseMetadataStore(database));
@@ -102,7 +102,7 @@ class LogOpeningTest {
 
         @Override
         public void close() {
-            broker.close();
+            logs.close();
             database.close();
         }
     }

@@ -51,8 +51,9 @@ class ReleasedApplicationIT {
     void applicationRoutesAndMetricsOfTheFirstReleaseGoOnWorking() throws Exception {
         server = Servers.SHARED.withMilena();
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", server.bootstrap()))) {
+            // The first record has a fixed timestamp, which is older than the default retention.
             admin.createTopics(Stream.of("released-in", "released-out", "released-batches", "released-other")
-                    .map(topic -> new NewTopic(topic, 1, (short) 1)).toList()).all().get();
+                    .map(topic -> new NewTopic(topic, 1, (short) 1).configs(Map.of("retention.ms", "-1"))).toList()).all().get();
         }
         Servers.deploy(server, released());
         assertThat(get("/released/send?value=hello").lines()).containsExactly("released-in", "1", "MESSAGE_TOO_LARGE false");

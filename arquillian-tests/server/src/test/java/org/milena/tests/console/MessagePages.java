@@ -138,10 +138,11 @@ final class MessagePages {
         page.context().close();
     }
 
+    /** Without retention, because some records have fixed timestamps. */
     private static String createTopic(Console console) throws Exception {
         String topic = "messages-" + Uuid.randomUuid();
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", console.bootstrap()))) {
-            admin.createTopics(List.of(new NewTopic(topic, 2, (short) 1))).all().get();
+            admin.createTopics(List.of(new NewTopic(topic, 2, (short) 1).configs(Map.of("retention.ms", "-1")))).all().get();
         }
         return topic;
     }

@@ -13,6 +13,8 @@ import org.milena.broker.log.clean.CleanedSegment;
  */
 final class LogRemovals {
 
+    private static final System.Logger LOG = System.getLogger(LogRemovals.class.getName());
+
     private final SegmentedLog log;
     private final ConcurrentSkipListMap<Long, LogSegment> segments;
     private final Object maintenance;
@@ -63,6 +65,7 @@ final class LogRemovals {
 
     /** Takes segments from the front of the log. Holds {@code maintenance}. */
     private int removeDue(LogConfig config, long nowMs, long bound) throws IOException {
+        long oldStart = log.logStartOffset();
         List<LogSegment> due;
         synchronized (lock) {
             // Chosen and removed at once: a record that came in between would go with its segment.
@@ -84,7 +87,16 @@ final class LogRemovals {
         log.flushes().frontRemoved(segments.firstKey());
         log.discard(due, nowMs);
         deleteSnapshots(0, segments.firstKey());
+        logDeletion(due.size(), oldStart, config);
         return due.size();
+    }
+
+    private void logDeletion(int count, long oldStart, LogConfig config) {
+        long start = log.logStartOffset();
+        String reason = start == oldStart ? "below the log start offset " + start
+                : "by retention (retention.ms=" + config.retentionMs() + ", retention.bytes=" + config.retentionBytes()
+                        + "). The log start offset moved from " + oldStart + " to " + start;
+        LOG.log(System.Logger.Level.INFO, "Deleted " + count + " segment(s) of " + log.topicPartition() + " " + reason);
     }
 
     /** Producer snapshots from {@code from} on, below {@code to}: where no segment begins any more, no start needs one. */

@@ -12,4 +12,13 @@
       <module name="jdk.unsupported"/>
     </dependencies>
   </deployment>
+  <sub-deployment name="milena-ejb-broker.jar">
+    <!-- Replaces the list above. With jaxrs, the broker's managed threads share RESTEasy's context with the thread that deployed the broker,
+         and keep any REST application that this thread deploys, earlier or later, in memory. -->
+    <exclude-subsystems>
+      <subsystem name="datasources"/>
+      <subsystem name="jaxrs"/>
+      <subsystem name="jpa"/>
+    </exclude-subsystems>
+  </sub-deployment>
 </jboss-deployment-structure>

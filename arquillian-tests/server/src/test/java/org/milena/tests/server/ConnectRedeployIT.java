@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.milena.persistence.testing.PostgreSql;
 import org.milena.testing.SecondTier;
 import org.milena.testing.Seeds;
 import org.milena.testing.Wait;
@@ -24,16 +25,21 @@ class ConnectRedeployIT {
     private static final String PHASES = "org.milena.connect.runtime.WorkerState$Phase";
     private static final int PHASES_PER_CLASS_LOADER = 5;
     private static final String PLUGIN_LOADER = "org.milena.connect.isolation.ReleasablePluginClassLoader";
+    /** Keeps the WAR only if WildFly happens to deploy both archives on the same thread, so the test looks for the cause as well. */
+    private static final String SHARED_REST_CONTEXT = "org.jboss.as.jaxrs.deployment.ResteasyContextHandleFactory$ResteasySetupContextHandle";
     private static final Pattern THREADS = Pattern.compile(
         "milena-connect.*|kafka-.*|.*Herder.*|StartAndStop.*|ForwardRequest.*|(task|connector)-thread.*|KafkaBasedLog.*|HttpClient@.*");
 
     @Test
     void fiveRedeploymentsLeaveNothingBehind() throws Exception {
         assumeTrue(AppServer.isWildFly() || Seeds.isLongRun(), "on Payara only with -Plong");
-        try (AppServer server = AppServer.underTest("connect-redeploy")) {
+        try (PostgreSql database = PostgreSql.startOrSkip(); AppServer server = AppServer.underTest("connect-redeploy")) {
             server.jvmOptions().add("-XX:SoftRefLRUPolicyMSPerMB=0"); // soft references are no leak
             server.config().put("group.initial.rebalance.delay.ms", "0");
             server.config().put("milena.admin.password", PASSWORD);
+            // With a shared database, a login makes the broker start threads from within Connect's request.
+            server.config().put("milena.datasource.url", database.url());
+            server.config().put("milena.datasource.user", database.user());
             ConnectOnServer connect = new ConnectOnServer(server, PASSWORD);
             Path plugins = server.data().resolve("connect/plugins");
             connect.installPlugins(plugins);
@@ -48,6 +54,7 @@ class ConnectRedeployIT {
             connect.await("GET", "/connectors", null, 503);
             server.deploy(AppServer.ear());
             connect.createPipeline("lines");
+            assertThat(server.instances(SHARED_REST_CONTEXT)).as("managed threads with RESTEasy's context").isZero();
             for (int round = 0; round < ROUNDS; round++) {
                 connect.assertCopies("lines", "round " + round);
                 assertThat(connect.pluginSees("org.postgresql.Driver")).isTrue();

@@ -29,7 +29,8 @@ class SearchesTest {
 
     private final MemoryTopic topic = orders(1, 10_000);
     private final AtomicLong nanos = new AtomicLong();
-    private final Semaphore pages = new Semaphore(0);
+    /** Fair, so that a thread that starts its next search cannot take the permit of one that is already waiting. */
+    private final Semaphore pages = new Semaphore(0, true);
     private final AtomicInteger atATime = new AtomicInteger();
     private final AtomicInteger mostAtATime = new AtomicInteger();
     private final ConcurrentLinkedQueue<Thread> threads = new ConcurrentLinkedQueue<>();
@@ -58,7 +59,7 @@ class SearchesTest {
         for (int i = 0; i < 4; i++) {
             all.add(start("kim", NOWHERE));
         }
-        Wait.until("two searches are running", () -> atATime.get() == 2);
+        Wait.until("two searches are running", () -> pages.getQueueLength() == 2);
         assertThat(all.stream().map(Search::state))
                 .containsExactly(Search.State.RUNNING, Search.State.RUNNING, Search.State.WAITING, Search.State.WAITING);
         assertThat(all.stream().map(searches::place)).containsExactly(0, 0, 1, 2);

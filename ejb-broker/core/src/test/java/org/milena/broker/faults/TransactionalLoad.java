@@ -13,7 +13,7 @@ import org.milena.broker.history.Workload;
 
 /**
  * Writers that consume from two topics and write to both in one transaction, with the group's offsets, while some of their transactions are aborted.
- * Their settings are Kafka's defaults. One that doesn't learn an outcome is replaced by another with the same transactional id.
+ * Most settings are Kafka's defaults. One that doesn't learn an outcome is replaced by another with the same transactional id.
  */
 public final class TransactionalLoad implements AutoCloseable {
 

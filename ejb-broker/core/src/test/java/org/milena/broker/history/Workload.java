@@ -40,6 +40,12 @@ public final class Workload implements AutoCloseable {
     /** Of the clients: for all of them, and for producers and consumers alone. */
     private record Settings(Map<String, Object> all, Map<String, Object> producer, Map<String, Object> consumer) { }
 
+    /**
+     * A consumer waits this long, plus five seconds, for a JoinGroup response. With the default of five minutes, a request that a network partition
+     * swallows would outlast the test's timeout.
+     */
+    private static final int MAX_POLL_INTERVAL_MS = 40_000;
+
     private final String group;
     private final List<TopicPartition> partitions;
     private final Settings settings;
@@ -67,9 +73,14 @@ public final class Workload implements AutoCloseable {
                 impatient(bootstrap, protocol, sessionMs), patience, seed);
     }
 
-    /** Clients that keep Kafka's own defaults. @param partitions all those of some topics, which are empty */
+    /**
+     * Clients with Kafka's defaults, except for {@link #MAX_POLL_INTERVAL_MS}.
+     *
+     * @param partitions all those of some topics, which are empty
+     */
     public Workload(String bootstrap, List<TopicPartition> partitions, int clients, String protocol, Duration patience, long seed) {
-        this(partitions, clients, new Settings(Map.of("bootstrap.servers", bootstrap), Map.of(), Map.of("group.protocol", protocol)), patience, seed);
+        this(partitions, clients, new Settings(Map.of("bootstrap.servers", bootstrap), Map.of(),
+                Map.of("group.protocol", protocol, "max.poll.interval.ms", MAX_POLL_INTERVAL_MS)), patience, seed);
     }
 
     private Workload(List<TopicPartition> partitions, int clients, Settings settings, Duration patience, long seed) {

@@ -75,6 +75,7 @@ class TransactionsTest {
 
     /** All that a new consumer reads of the topic, up to the end it may see. */
     private List<String> read(String isolation) {
+        broker.awaitMarkers();
         var properties = broker.properties("isolation.level", isolation, "enable.auto.commit", "false");
         try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(properties, new StringDeserializer(), new StringDeserializer())) {
             List<TopicPartition> partitions = List.of(new TopicPartition("out", 0), new TopicPartition("out", 1), new TopicPartition("out", 2));

@@ -22,7 +22,6 @@ import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.RecordOperations.RecordQuery;
 import org.milena.broker.operation.Operations;
 import org.milena.broker.testing.EmbeddedBroker;
-import org.milena.testing.Wait;
 import org.milena.web.page.Answers;
 import org.milena.web.transactions.DeadLetterReader.Letters;
 import org.milena.web.transactions.Replay.Place;
@@ -69,6 +68,7 @@ class ReplayTest {
         connector.send(letter);
         connector.flush();
         connector.commitTransaction();
+        broker.awaitMarkers();
     }
 
     private Replay replay(List<Place> chosen) {
@@ -155,7 +155,7 @@ class ReplayTest {
         }
         connector.flush();
         connector.commitTransaction();
-        Wait.until("the marker", () -> !read(false, "", 2).letters().isEmpty());
+        broker.awaitMarkers();
         Letters first = read(false, "", 2);
         assertThat(values(first)).containsExactly("v0", "v1");
         assertThat(values(read(false, first.next(), 2))).containsExactly("v2");
@@ -164,7 +164,6 @@ class ReplayTest {
     @Test
     void aHeaderCannotDirectAReplayToAnInternalTopic() {
         putAside(0, "forged", "__consumer_offsets");
-        Wait.until("the marker", () -> !read(false, "", 2).letters().isEmpty());
         Replay replay = replay(null);
         assertThat(replay.getState()).isEqualTo(Replay.State.FAILED);
         assertThat(replay.getSent()).isZero();
@@ -175,7 +174,6 @@ class ReplayTest {
         broker.broker().access().users().save(ANNA, new User("only-letters", Role.OPERATOR, List.of(LETTERS), List.of(LETTERS), false));
         broker.broker().access().users().save(ANNA, new User("reader", Role.READER, List.of(), List.of(), false));
         putAside(0, "a", "orders");
-        Wait.until("the marker", () -> !read(false, "", 2).letters().isEmpty());
         for (String user : List.of("only-letters", "reader")) {
             Replay replay = new Replay(operations().topics(), operations().records(), operations().groups(),
                     new Caller(user, Caller.Origin.CONSOLE, null), LETTERS, null);

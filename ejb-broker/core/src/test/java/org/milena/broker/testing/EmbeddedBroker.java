@@ -3,12 +3,17 @@ package org.milena.broker.testing;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.BiFunction;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListTransactionsOptions;
+import org.apache.kafka.clients.admin.TransactionState;
 import org.milena.broker.Broker;
 import org.milena.broker.BrokerEnvironment;
 import org.milena.broker.access.InMemoryAccessStore;
@@ -21,6 +26,7 @@ import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.metadata.MetadataStore;
 import org.milena.broker.platform.JvmPlatform;
 import org.milena.broker.time.BrokerClock;
+import org.milena.testing.Wait;
 
 /**
  * The whole broker in this JVM, on plain threads, a free port and metadata in memory: everything but the server around it.
@@ -150,6 +156,15 @@ public final class EmbeddedBroker implements AutoCloseable {
             properties.put(more[i], more[i + 1]);
         }
         return properties;
+    }
+
+    /** Waits until {@code read_committed} consumers see the outcome of every ended transaction: markers follow the response to a commit. */
+    public void awaitMarkers() {
+        ListTransactionsOptions ending = new ListTransactionsOptions()
+                .filterStates(List.of(TransactionState.PREPARE_COMMIT, TransactionState.PREPARE_ABORT));
+        try (Admin admin = Admin.create(properties())) {
+            Wait.forValue("the markers of all ended transactions", () -> admin.listTransactions(ending).all().get(), Collection::isEmpty);
+        }
     }
 
     @Override

@@ -228,6 +228,7 @@ class ResourceAdapterTest {
     }
 
     private static List<String> committed(String topic) {
+        broker.awaitMarkers();
         List<String> values = new ArrayList<>();
         try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(broker.properties("isolation.level", "read_committed"),
                 new StringDeserializer(), new StringDeserializer())) {

@@ -209,6 +209,28 @@ class BranchFaultsTest {
         }
     }
 
+    @Test
+    void aDuplicateNameIsReportedEvenIfTheLastAttemptTimesOut() throws Exception {
+        try (EmbeddedBroker broker = start(0); Cluster cluster = new Cluster(Way.IN_VM.to(broker), ClientConfig.DEFAULT)) {
+            manager.begin(cluster, ResourceManagerTest.xid(), 60_000).send(List.of(OutboundRecord.to("t").value("open")));
+            AtomicInteger responses = new AtomicInteger();
+            Dialer stalling = new Tampering(Way.IN_VM.to(broker)) {
+                @Override
+                CompletionStage<ByteBuffer> send(ByteBuffer frame, Transport to) {
+                    boolean stalls = key(frame) == PrivateApiKey.XA_BRANCHES.id() && responses.decrementAndGet() < 0;
+                    return stalls ? new CompletableFuture<>() : to.send(frame);
+                }
+            };
+            Wait.untilAsserted("a refusal within the short timeout", () -> {
+                responses.set(2); // to the listing, and to the first attempt to take the name
+                try (Cluster hasty = new Cluster(stalling, new ClientConfig("c", 30_000, 400, 10, 300_000, 1_000_000))) {
+                    assertThatThrownBy(() -> new ResourceManager(new ServerProcess("rm", "p2"), "i").recover(hasty))
+                            .hasMessageContaining("goes by the name rm");
+                }
+            });
+        }
+    }
+
     /** Gives no answers about branches, once it is told to. */
     private static final class Unheard extends Tampering {
 
@@ -255,6 +277,7 @@ class BranchFaultsTest {
                 });
                 holding.held.await();
                 manager.rollback(cluster, xid);
+                broker.awaitMarkers();
                 holding.release.countDown();
                 assertThatThrownBy(sending::get).isInstanceOf(ExecutionException.class)
                         .hasStackTraceContaining(acknowledged ? "The transaction has ended" : "The broker refused ");

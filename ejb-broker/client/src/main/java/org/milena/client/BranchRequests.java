@@ -152,10 +152,19 @@ final class BranchRequests {
     /** Takes the resource manager's name for this process. @throws ClientException another keeps it, or nobody can be asked now */
     void takeName(Deadline patience) throws ClientException {
         Struct request = BranchMessages.request(Action.TAKE_NAME, process);
-        for (int i = 0; relayed(patience, deadline -> send(cluster.relay(deadline), request, deadline)).code() == XAException.XAER_DUPID; i++) {
+        ClientException taken = null;
+        for (int i = 0; ; i++) {
+            try {
+                if (relayed(patience, deadline -> send(cluster.relay(deadline), request, deadline)).code() != XAException.XAER_DUPID) {
+                    return;
+                }
+            } catch (ClientException e) {
+                throw e.orBefore(taken);
+            }
+            taken = ClientException.nameTaken(process.server());
             patience.pause(cluster.config().backoff(i));
             if (patience.over()) {
-                throw ClientException.nameTaken(process.server());
+                throw taken;
             }
         }
     }

@@ -223,9 +223,10 @@ class ProducerTest {
     @EnumSource
     void aTopicThatDoesNotExistIsNamed(Way way) {
         try (Cluster cluster = cluster(way, new ClientConfig("c", 30_000, 300, 10, 300_000, 1_000_000))) {
-            assertThatThrownBy(() -> new Producer(cluster).send(List.of(OutboundRecord.to("nowhere").value("v"))))
+            List<OutboundRecord> records = List.of(OutboundRecord.to("nowhere").value("v"));
+            Wait.untilAsserted("a response within the short timeout", () -> assertThatThrownBy(() -> new Producer(cluster).send(records))
                     .isInstanceOfSatisfying(ClientException.class, e -> assertThat(e.error()).isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION))
-                    .hasMessageContaining("Topic nowhere does not exist and was not created within 300 ms");
+                    .hasMessageContaining("Topic nowhere does not exist and was not created within 300 ms"));
         }
     }
 

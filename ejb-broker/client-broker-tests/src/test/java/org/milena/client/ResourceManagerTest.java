@@ -404,8 +404,10 @@ class ResourceManagerTest {
                 send(first, cluster, xid(), topic, "left behind");
             }
             Xid next = xid();
-            send(second, others, next, topic, "the first is gone");
-            second.commit(others, next, true);
+            try (Cluster patient = cluster(way)) {
+                send(second, patient, next, topic, "the first is gone");
+                second.commit(patient, next, true);
+            }
             assertThat(committed(topic, 2)).containsExactly("open", "the first is gone");
         }
     }

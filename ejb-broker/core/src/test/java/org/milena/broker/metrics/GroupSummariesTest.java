@@ -41,6 +41,7 @@ class GroupSummariesTest {
 
     private final AtomicLong nanos = new AtomicLong();
     private volatile CountDownLatch coordinatorMayGoOn = new CountDownLatch(0);
+    private volatile boolean coordinatorHangs;
     private LeaderOffsets leaders = LeaderOffsets.STANDALONE;
     private EmbeddedBroker embedded;
     private Admin admin;
@@ -48,7 +49,7 @@ class GroupSummariesTest {
 
     @BeforeEach
     void start() throws Exception {
-        embedded = EmbeddedBroker.start(dir, new InMemoryMetadataStore(), Map.of(), Thread::new, new BrokerClock() {
+        embedded = EmbeddedBroker.start(dir, new InMemoryMetadataStore(), Map.of("group.coordinator.threads", "1"), Thread::new, new BrokerClock() {
             @Override
             public long millis() {
                 return System.currentTimeMillis();
@@ -56,7 +57,8 @@ class GroupSummariesTest {
 
             @Override
             public long nanoTime() {
-                if (Thread.currentThread().getName().startsWith("milena-coordinator")) {
+                if (Thread.currentThread().getName().startsWith("milena-coordinator") && coordinatorMayGoOn.getCount() > 0) {
+                    coordinatorHangs = true;
                     awaitUninterruptibly(coordinatorMayGoOn);
                 }
                 return System.nanoTime();
@@ -151,6 +153,10 @@ class GroupSummariesTest {
         commit(4);
         await(summaries, billing(4, 6));
         coordinatorMayGoOn = new CountDownLatch(1);
+        Wait.until("the coordinator hangs", () -> {
+            summaries.groups();
+            return coordinatorHangs;
+        });
         produce(10);
         for (int i = 0; i < 1000; i++) {
             assertThat(summaries.groups()).as("offset and end are still of one moment").containsExactly(billing(4, 6));

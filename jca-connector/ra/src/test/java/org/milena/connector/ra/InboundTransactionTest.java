@@ -234,14 +234,16 @@ class InboundTransactionTest {
         InboundFixture.send(running.get(), "restart", 0, "a");
         try (InboundFixture server = new InboundFixture(running.get(), new RecordActivationSpec(), "restart")) {
             server.spec.setDeliveryCountLimit("1");
-            MilenaManagedConnectionFactory factory = new MilenaManagedConnectionFactory();
-            factory.setResourceAdapter(server.adapter);
-            factory.setBootstrapServers(address);
-            factory.setResourceManager("this-server");
-            factory.setDeliveryTimeoutMs(1_000);
             AtomicReference<FakeEndpoints> endpoints = new AtomicReference<>();
             endpoints.set(new FakeEndpoints((RecordListener<String, String>) record -> {
                 bean.onRecord(record);
+                MilenaManagedConnectionFactory factory = new MilenaManagedConnectionFactory();
+                factory.setResourceAdapter(server.adapter);
+                factory.setBootstrapServers(address);
+                factory.setResourceManager("this-server");
+                if (noticed && record.deliveryCount() == 1) { // only the delivery that is meant to time out
+                    factory.setDeliveryTimeoutMs(1_000);
+                }
                 MilenaManagedConnection connection = (MilenaManagedConnection) factory.createManagedConnection(null, null);
                 endpoints.get().enlist(connection.getXAResource());
                 MilenaConnection handle = (MilenaConnection) connection.getConnection(null, null);

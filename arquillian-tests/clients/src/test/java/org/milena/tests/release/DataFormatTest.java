@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.milena.client.Cluster;
 import org.milena.client.ResourceManager;
 import org.milena.testing.SecondTier;
+import org.milena.testing.Wait;
 import org.milena.tests.broker.Standalone;
 
 /**
@@ -127,7 +128,7 @@ class DataFormatTest {
             successor.flush();
             successor.commitTransaction();
         }
-        assertThat(read("accounts", true)).extracting(ConsumerRecord::value).containsExactly("committed", "of the successor");
+        awaitCommitted("accounts", "committed", "of the successor");
     }
 
     @Test
@@ -141,7 +142,7 @@ class DataFormatTest {
             assertThat(prepared[0].getGlobalTransactionId()).containsExactly(1, 2, 3);
             manager.commit(connector, prepared[0], false);
         }
-        assertThat(read("doubted", true)).extracting(ConsumerRecord::value).containsExactly("in doubt");
+        awaitCommitted("doubted", "in doubt");
     }
 
     @Test
@@ -169,6 +170,11 @@ class DataFormatTest {
     private static String setting(ConfigResource.Type type, String name, String key) throws Exception {
         ConfigResource resource = new ConfigResource(type, name);
         return admin.describeConfigs(Set.of(resource)).all().get(60, TimeUnit.SECONDS).get(resource).get(key).value();
+    }
+
+    /** Markers follow the response to a commit. */
+    private static void awaitCommitted(String topic, String... values) {
+        Wait.untilAsserted("the records of " + topic, () -> assertThat(read(topic, true)).extracting(ConsumerRecord::value).containsExactly(values));
     }
 
     /** All records from the beginning up to the end as of now. */

@@ -109,10 +109,9 @@ class ApplicationIT {
             TopicPartition partition = new TopicPartition("orders", 0);
             consumer.assign(List.of(partition));
             consumer.seekToBeginning(List.of(partition));
-            long end = consumer.endOffsets(List.of(partition)).get(partition);
-            Wait.until("the end of " + partition, () -> {
+            Wait.until("the last record of " + partition, () -> {
                 consumer.poll(Duration.ofMillis(200)).forEach(r -> values.add(r.key() + "=" + r.value() + new String(r.headers().lastHeader("from").value())));
-                return consumer.position(partition) >= end;
+                return values.contains("k=c1orders") && consumer.position(partition) >= consumer.endOffsets(List.of(partition)).get(partition);
             });
         }
         List<String> expected = new ArrayList<>(List.of("k=a0orders"));

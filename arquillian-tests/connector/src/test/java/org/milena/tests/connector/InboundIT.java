@@ -222,6 +222,7 @@ class InboundIT {
         List<String> rows = new ArrayList<>(awaitRows(expected.size() * 3));
         assertThat(rows).containsExactlyInAnyOrderElementsOf(
                 expected.stream().flatMap(id -> Stream.of("single:" + id, "batch:" + id, "queue:" + id)).toList());
+        Wait.until("the last marker", () -> read("orders-out").size() >= expected.size());
         assertThat(read("orders-out")).extracting(ConsumerRecord::value).containsExactlyInAnyOrderElementsOf(expected);
     }
 
@@ -288,7 +289,8 @@ class InboundIT {
         send("zstd", 1, List.of(order("later", false)));
         Servers.deploy(server, inbound());
         assertThat(awaitRows(3)).contains("single:later", "batch:later", "queue:later").doesNotHaveDuplicates();
-        assertThat(read("orders-out")).extracting(ConsumerRecord::value).contains("later").doesNotHaveDuplicates();
+        Wait.untilAsserted("the last marker",
+                () -> assertThat(read("orders-out")).extracting(ConsumerRecord::value).contains("later").doesNotHaveDuplicates());
     }
 
     @Test

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.eclipse.jetty.ee10.servlet.FilterHolder;
 import org.eclipse.jetty.ee10.servlet.ServletContextHandler;
 import org.eclipse.jetty.ee10.servlet.ServletHolder;
@@ -47,6 +48,8 @@ public final class TestWorker implements AutoCloseable {
     public static final String ADMIN = basic("admin", "test-password-1");
 
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Pattern REBALANCING = Pattern.compile(
+        "Cannot complete request (momentarily|because of a conflicting operation)|Request cannot be completed because a rebalance");
     private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     private final Server server = new Server();
@@ -162,8 +165,17 @@ public final class TestWorker implements AutoCloseable {
         return send("GET", path, null);
     }
 
-    /** @param body null, JSON text, or an object to be written as JSON */
+    /**
+     * Repeats the request while Connect refuses it because of a rebalance, which follows every change of a connector.
+     *
+     * @param body null, JSON text, or an object to be written as JSON
+     */
     public Reply send(String method, String path, Object body) {
+        return Wait.forValue(method + " " + path, () -> sendOnce(method, path, body),
+            reply -> reply.status() < 400 || !REBALANCING.matcher(reply.text()).find());
+    }
+
+    private Reply sendOnce(String method, String path, Object body) {
         try {
             HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url + path)).header("Content-Type", "application/json")
                 .method(method, body == null ? HttpRequest.BodyPublishers.noBody()

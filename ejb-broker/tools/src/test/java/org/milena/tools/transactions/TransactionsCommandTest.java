@@ -87,7 +87,7 @@ class TransactionsCommandTest {
         BranchRequest branch = prepared();
         PreparedBranches.prepare(broker, "stock", 1, "erp-1", OTHER, "erp");
         String one = run("describe", "--xid", XID.toUpperCase(Locale.ROOT)).ok();
-        assertThat(one.replaceAll("(?m)^Prepared at:.*$", "Prepared at: T")).isEqualTo("""
+        assertThat(withoutTimes(one)).isEqualTo("""
                 Xid:               131077:00016e6f64652d37:0378
                   Format id:       131077 (Narayana)
                   Global id:       00016e6f64652d37 "..node-7"
@@ -100,8 +100,13 @@ class TransactionsCommandTest {
                 Holds back:        orders-0, orders-1
                 """.formatted(branch.producerId(), branch.producerEpoch()));
         assertThat(one).containsPattern("Prepared at:       20\\d\\d-\\d\\d-\\d\\dT[0-9:.]+Z, (\\d+m )?\\d+s ago\n");
-        assertThat(run("describe").ok()).startsWith(one + "\nXid:               1:09:\n").contains("  Qualifier:       none\n");
+        assertThat(withoutTimes(run("describe").ok())).startsWith(withoutTimes(one) + "\nXid:               1:09:\n")
+                .contains("  Qualifier:       none\n");
         assertThat(run("describe", "--xid", "1:0a:").failed()).isEqualTo("No branch 1:0a: waits for its transaction manager; list shows those that do.\n");
+    }
+
+    private static String withoutTimes(String description) {
+        return description.replaceAll("(?m)^Prepared at:.*$", "Prepared at: T");
     }
 
     @Test

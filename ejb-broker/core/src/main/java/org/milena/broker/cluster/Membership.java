@@ -26,9 +26,10 @@ public final class Membership {
     /**
      * Of this build: what it says to other brokers and keeps in the metadata store and the logs. It grows when an older build could not follow. What
      * is new in a level begins when {@link ClusterView#level} has reached it. Level 1 is release 700cb6f2; level 2 stores all of Kafka's
-     * topic configs; level 3 has {@link SecurityLevel security}; level 4 has {@link FeatureLevel share groups and the schema registry}.
+     * topic configs; level 3 has {@link SecurityLevel security}; level 4 has {@link FeatureLevel share groups and the schema registry}, and
+     * is release 1b58640c; level 5 has {@link LevelGate#AFTER_1B58640C what that release would misread}.
      */
-    public static final int LEVEL = 4;
+    public static final int LEVEL = 5;
 
     /** From one {@link #beat} to the next. */
     public static final long INTERVAL_MS = 500;

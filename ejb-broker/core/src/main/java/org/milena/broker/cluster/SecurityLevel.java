@@ -1,31 +1,11 @@
 package org.milena.broker.cluster;
 
-import java.util.List;
-import org.apache.kafka.common.errors.InvalidRequestException;
-
 /**
  * Whether all brokers know ACLs, quotas, SCRAM credentials and TLS between brokers. An earlier release would ignore or misread them, so they are
  * refused during a rolling upgrade. Thread-safe, and answered from memory.
  */
-public interface SecurityLevel {
+public interface SecurityLevel extends LevelGate {
 
     /** The {@link Membership#LEVEL} that introduced them. */
     int LEVEL = 3;
-
-    /** The registered brokers that run an earlier release; empty on a standalone broker. */
-    List<Integer> olderBrokers();
-
-    /**
-     * Whether no broker of an earlier release can join the cluster any more; true on a standalone broker. Only then may stored data be converted
-     * without an operator's request.
-     */
-    boolean isFinal();
-
-    /**
-     * @param action what is refused, as the subject of a sentence: "Creating ACLs"
-     * @throws InvalidRequestException while there are {@link #olderBrokers}
-     */
-    default void require(String action) {
-        RollingUpgrade.requireFinished(olderBrokers(), action);
-    }
 }

@@ -46,6 +46,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 import org.milena.broker.authorizer.Authorization;
 import org.milena.broker.cluster.FeatureLevel;
+import org.milena.broker.cluster.LevelGate;
 import org.milena.broker.cluster.Member;
 import org.milena.broker.cluster.Peers;
 import org.milena.broker.cluster.SecurityLevel;
@@ -268,6 +269,10 @@ public final class TopicAdministration {
 
     public FeatureLevel featureLevel() {
         return () -> registered.olderThan(FeatureLevel.LEVEL);
+    }
+
+    public LevelGate levelGate(int level) {
+        return registered.gate(level);
     }
 
     /** Forwards requests to the active controller; final after {@link #start} or {@link #join}. */

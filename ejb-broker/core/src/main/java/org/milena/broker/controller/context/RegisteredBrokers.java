@@ -4,6 +4,7 @@ import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Map;
 import org.milena.broker.cluster.ClusterView;
+import org.milena.broker.cluster.LevelGate;
 import org.milena.broker.cluster.Member;
 import org.milena.broker.cluster.Membership;
 import org.milena.broker.cluster.SecurityLevel;
@@ -55,8 +56,26 @@ public final class RegisteredBrokers implements SecurityLevel {
 
     @Override
     public boolean isFinal() {
+        return hasReached(LEVEL);
+    }
+
+    public LevelGate gate(int level) {
+        return new LevelGate() {
+            @Override
+            public List<Integer> olderBrokers() {
+                return olderThan(level);
+            }
+
+            @Override
+            public boolean isFinal() {
+                return hasReached(level);
+            }
+        };
+    }
+
+    private boolean hasReached(int level) {
         ClusterView now = view;
-        return now == null ? !clustered : now.level() >= LEVEL;
+        return now == null ? !clustered : now.level() >= level;
     }
 
     /** The broker joins a cluster, whose level is unknown until the first heartbeat. */

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -25,8 +27,8 @@ import org.milena.protocol.schema.BacklogSchemas;
 class PrivateApiKeyTest {
 
     /** One line per API and version, written from the classes of that release: key, version, sender, and the field types in wire order. */
-    private static List<String> released() throws IOException {
-        try (InputStream in = PrivateApiKeyTest.class.getResourceAsStream("/release/700cb6f2-private-apis.txt")) {
+    private static List<String> released(String commit) throws IOException {
+        try (InputStream in = PrivateApiKeyTest.class.getResourceAsStream("/release/" + commit + "-private-apis.txt")) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
         }
     }
@@ -51,14 +53,17 @@ class PrivateApiKeyTest {
 
     @Test
     void releasedVersionsAreUnchanged() throws IOException {
-        assertThat(released()).hasSize(19).isSubsetOf(current());
+        Files.write(Files.createDirectories(Path.of("target", "release")).resolve("private-apis.txt"), current()); // to freeze a new release
+
+        assertThat(released("700cb6f2")).hasSize(19).isSubsetOf(current());
+        assertThat(released("1b58640c")).isNotEmpty().isSubsetOf(current());
     }
 
     /** A broker closes the connection when it receives a key that it does not know. */
     @ParameterizedTest
     @EnumSource
-    void anApiThatTheLastReleaseLacksIsOptional(PrivateApiKey api) throws IOException {
-        assertThat(api.isOptional() || released().stream().anyMatch(line -> line.startsWith(api.id() + " "))).isTrue();
+    void anApiThatAReleaseLacksIsOptional(PrivateApiKey api) throws IOException {
+        assertThat(api.isOptional() || released("700cb6f2").stream().anyMatch(line -> line.startsWith(api.id() + " "))).isTrue();
     }
 
     @ParameterizedTest

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.milena.broker.testing.FrozenList;
 
 /**
- * Scripts that were written against the REST API of release 700cb6f2 keep working. This test reads {@code openapi.json}, and {@link OpenApiTest}
+ * Scripts that were written against the REST API of a release keep working. This test reads {@code openapi.json}, and {@link OpenApiTest}
  * ensures that the document matches the resources. Schemas are expanded in place, so their names are free to change.
  */
 class ReleasedRestApiTest {
@@ -41,6 +41,7 @@ class ReleasedRestApiTest {
         }));
 
         today.assertCompatibleWith("rest-api", "700cb6f2");
+        today.assertCompatibleWith("rest-api", "1b58640c");
     }
 
     private void describeOperation(String name, JsonObject path, JsonObject operation) {

@@ -9,8 +9,11 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -20,11 +23,11 @@ import org.milena.broker.config.GroupKeys;
 import org.milena.broker.config.TopicKeys;
 import org.milena.broker.testing.FrozenList;
 
-/** Code that was written against {@code org.milena.broker.api} of release 700cb6f2 compiles and links, and its config keys remain. */
+/** Code that was written against {@code org.milena.broker.api} of a release compiles and links, and its config keys and metrics remain. */
 class ReleasedBrokerApiTest {
 
-    private static final String RELEASE = "700cb6f2";
     private static final String API = "org.milena.broker.api";
+    private static final Pattern METRIC_ROW = Pattern.compile("(?m)^\\| `(\\w+)` \\| (\\w+) \\|([^|]*)\\|");
 
     private final FrozenList today = new FrozenList();
 
@@ -34,7 +37,8 @@ class ReleasedBrokerApiTest {
         new ClassFileImporter().importPackages(API).stream().filter(type -> !type.getPackageName().equals(API + ".health"))
                 .map(JavaClass::reflect).filter(type -> Modifier.isPublic(type.getModifiers())).forEach(this::describe);
 
-        today.assertCompatibleWith("broker-api", RELEASE);
+        today.assertCompatibleWith("broker-api", "700cb6f2");
+        today.assertCompatibleWith("broker-api", "1b58640c");
     }
 
     @Test
@@ -47,7 +51,21 @@ class ReleasedBrokerApiTest {
             }
         }));
 
-        today.assertCompatibleWith("config-keys", RELEASE);
+        today.assertCompatibleWith("config-keys", "700cb6f2");
+        today.assertCompatibleWith("config-keys", "1b58640c");
+    }
+
+    /** {@code MetricsDocumentTest} ensures that the reference matches what brokers export. A metric without labels is a total, and gains none. */
+    @Test
+    void metricsKeepTheirTypesAndLabels() throws IOException {
+        METRIC_ROW.matcher(Files.readString(Path.of("../../docs/reference/metrics.md"))).results().forEach(row -> {
+            today.offer(row.group(1) + ": " + row.group(2));
+            for (String label : row.group(3).replace("`", "").split(",")) {
+                today.offer(row.group(1) + (label.isBlank() ? " has no labels" : " has the label " + label.strip()));
+            }
+        });
+
+        today.assertCompatibleWith("metrics", "1b58640c");
     }
 
     private void describe(Class<?> type) {

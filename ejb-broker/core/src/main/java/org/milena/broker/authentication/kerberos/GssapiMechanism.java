@@ -126,6 +126,10 @@ public final class GssapiMechanism implements Mechanism {
             }
         }
 
+        /**
+         * As in Kafka, the ticket alone names the principal, and the authorization id is ignored. Clients fill it in without the user's doing:
+         * kafka-python with service@host, and librdkafka on Windows with the account's name in the ANSI code page and a closing NUL.
+         */
         private Step conclude() {
             String proved = ids.getAuthenticationID();
             String name;
@@ -137,12 +141,6 @@ public final class GssapiMechanism implements Mechanism {
             if (name.isEmpty()) {
                 return new Step.Refusal("Authentication failed: the broker has no rule that maps " + proved + " to a user name",
                         "no rule in " + RULES + " maps " + proved + " to a user name");
-            }
-            String requested = ids.getAuthorizationID();
-            boolean namesTheBroker = requested.startsWith(identity.service() + "@"); // kafka-python sends service@host; it is ignored
-            if (!requested.equals(proved) && !requested.equals(name) && !namesTheBroker) {
-                return new Step.Refusal("Authentication failed: the authorization id differs from the Kerberos principal",
-                        proved + " requested the authorization id " + requested);
             }
             return new Step.Success(null, Login.external(name, Login.NEVER));
         }

@@ -92,6 +92,16 @@ class GssapiTest {
     }
 
     @Test
+    void theTicketNamesThePrincipalWhateverTheAuthorizationId() {
+        kdc.kinit("alice", aliceKeytab);
+        List<String> command = CheapJvm.command("-Djava.security.krb5.conf=" + kdc.krb5Conf(), "-Djavax.security.auth.useSubjectCredsOnly=false",
+                "-cp", System.getProperty("java.class.path"), AuthorizationIdClient.class.getName(), SERVICE, serviceKeytab.toString());
+        try (ExternalProcess client = ExternalProcess.start(command, kdc.environment())) {
+            assertThat(client.awaitSuccess(ExternalProcess.PATIENCE)).hasSameSizeAs(AuthorizationIdClient.IDS).containsOnly("User:alice");
+        }
+    }
+
+    @Test
     void kcatLogsIn() {
         kdc.kinit("alice", aliceKeytab);
         List<String> command = List.of(Kdc.require("kcat"), "-L", "-m", "120", "-b", address("JAAS"), "-X", "security.protocol=SASL_PLAINTEXT",

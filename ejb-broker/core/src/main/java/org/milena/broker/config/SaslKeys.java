@@ -13,13 +13,13 @@ final class SaslKeys {
 
     private static final String KAFKA = "org.apache.kafka.common.security.";
     /**
-     * With these keys a Kafka broker logs in to other brokers, which Milena's do not. The scope claim is only for custom authorizers, and issuer and
-     * audience are required whatever {@code allow.unverified} says.
+     * With these keys a Kafka broker logs in to other brokers, which Milena's do not. The scope claim is only for custom authorizers, and the issuer
+     * is required whatever {@code allow.unverified.issuer} says.
      */
     private static final Pattern WITHOUT_EFFECT = Pattern.compile("(listener\\.name\\..+\\.)?sasl\\.(login\\..+|client\\.callback\\.handler\\.class"
             + "|mechanism(\\.controller\\.protocol)?|kerberos\\.(kinit\\.cmd|ticket\\.renew\\..+|min\\.time\\.before\\.relogin)"
             + "|oauthbearer\\.(token\\.endpoint\\.url|scope(\\.claim\\.name)?|jwt\\.retriever\\.class|header\\.urlencode"
-            + "|(client\\.credentials|assertion|allow\\.unverified)\\..+))");
+            + "|(client\\.credentials|assertion)\\..+|allow\\.unverified\\.(?!audience$).+))");
 
     private SaslKeys() {
     }
@@ -53,7 +53,11 @@ final class SaslKeys {
         keys.securityKey("sasl.oauthbearer.expected.issuer", Type.STRING, null).perMechanism()
                 .add("The required value of a JWT's iss claim. It must be set if sasl.oauthbearer.jwks.endpoint.url is set.");
         keys.securityKey("sasl.oauthbearer.expected.audience", Type.LIST, null).perMechanism()
-                .add("The aud claim of a JWT must contain one of these values. It must be set if sasl.oauthbearer.jwks.endpoint.url is set.");
+                .add("The aud claim of a JWT must contain one of these values. It must be set if sasl.oauthbearer.jwks.endpoint.url is set, "
+                        + "unless sasl.oauthbearer.allow.unverified.audience is true.");
+        keys.securityKey("sasl.oauthbearer.allow.unverified.audience", Type.BOOLEAN, "false").perMechanism().low()
+                .add("Whether sasl.oauthbearer.expected.audience may be left out, so that a JWT with any audience or none is accepted. An expected "
+                        + "audience that is set is always checked.");
         keys.securityKey("sasl.oauthbearer.sub.claim.name", Type.STRING, "sub").perMechanism().check(new ConfigDef.NonEmptyString())
                 .add("The claim of a JWT that holds the user name.");
         keys.securityKey("sasl.oauthbearer.clock.skew.seconds", Type.INT, "30").perMechanism().atLeast(0).low()

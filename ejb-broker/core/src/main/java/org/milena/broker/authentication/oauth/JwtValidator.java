@@ -36,7 +36,7 @@ final class JwtValidator {
     /**
      * What the claims must be.
      *
-     * @param audiences the token must name one of them
+     * @param audiences the token must name one of them; empty if its audience is not checked
      * @param nameClaim holds the name of the principal
      */
     record Expectations(String issuer, List<String> audiences, String nameClaim, int clockSkewSeconds) {
@@ -93,9 +93,10 @@ final class JwtValidator {
     private Step checkClaims(String payload) {
         try {
             JwtClaims claims = JwtClaims.parse(payload);
-            new JwtConsumerBuilder().setDisableRequireSignature() // it has been verified
+            JwtConsumerBuilder checks = expected.audiences().isEmpty() ? new JwtConsumerBuilder().setSkipDefaultAudienceValidation()
+                    : new JwtConsumerBuilder().setExpectedAudience(expected.audiences().toArray(String[]::new));
+            checks.setDisableRequireSignature() // it has been verified
                     .setExpectedIssuer(expected.issuer())
-                    .setExpectedAudience(expected.audiences().toArray(String[]::new))
                     .setRequireExpirationTime()
                     .setAllowedClockSkewInSeconds(expected.clockSkewSeconds())
                     .setEvaluationTime(NumericDate.fromMilliseconds(clock.millis()))

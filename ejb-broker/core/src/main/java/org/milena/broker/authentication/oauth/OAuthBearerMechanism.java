@@ -1,6 +1,7 @@
 package org.milena.broker.authentication.oauth;
 
 import java.io.IOException;
+import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -22,14 +23,16 @@ import org.milena.broker.time.BrokerClock;
 import org.milena.broker.time.Timer;
 
 /**
- * OAUTHBEARER on one listener. It accepts the tokens of stored users over TLS, and JWTs if a JWKS is configured. A JWT's signature, issuer, audience
- * and expiry are always checked; no config turns a check off.
+ * OAUTHBEARER on one listener. It accepts the tokens of stored users over TLS, and JWTs if a JWKS is configured. A JWT's signature, issuer and
+ * expiry are always checked, and so is its audience unless none is configured and the operator has opted out.
  */
 public final class OAuthBearerMechanism implements Mechanism {
 
     private static final String JWKS_URL = "sasl.oauthbearer.jwks.endpoint.url";
     private static final String ISSUER = "sasl.oauthbearer.expected.issuer";
     private static final String AUDIENCE = "sasl.oauthbearer.expected.audience";
+    private static final String ANY_AUDIENCE = "sasl.oauthbearer.allow.unverified.audience";
+    private static final System.Logger LOG = System.getLogger(OAuthBearerMechanism.class.getName());
     private static final String INVALID_TOKEN = "{\"status\":\"invalid_token\"}";
 
     /**
@@ -81,9 +84,15 @@ public final class OAuthBearerMechanism implements Mechanism {
 
     private static JwtValidator.Expectations expectations(ListenerConfig config) {
         List<String> audiences = config.list(AUDIENCE).stream().filter(audience -> !audience.isBlank()).toList();
-        if (isBlank(config.text(ISSUER)) || audiences.isEmpty()) {
-            throw new ConfigException("OAUTHBEARER on listener " + config.name() + " needs " + (audiences.isEmpty() ? AUDIENCE : ISSUER)
-                    + ". Without it, a token that was issued for another service would be accepted");
+        boolean lacksAudience = audiences.isEmpty() && !config.flag(ANY_AUDIENCE);
+        if (isBlank(config.text(ISSUER)) || lacksAudience) {
+            throw new ConfigException("OAUTHBEARER on listener " + config.name() + " needs " + (lacksAudience ? AUDIENCE : ISSUER)
+                    + ". Without it, a token that was issued for another service would be accepted"
+                    + (lacksAudience ? ". If the provider's tokens have no audience, set " + ANY_AUDIENCE + " to true" : ""));
+        }
+        if (audiences.isEmpty()) {
+            LOG.log(Level.WARNING, "Listener {0} accepts tokens that {1} has issued for any service, because {2} is true. Set {3} if the tokens "
+                    + "have an audience.", config.name(), config.text(ISSUER), config.decidingName(ANY_AUDIENCE), AUDIENCE);
         }
         return new JwtValidator.Expectations(config.text(ISSUER), audiences, config.text("sasl.oauthbearer.sub.claim.name"),
                 config.intValue("sasl.oauthbearer.clock.skew.seconds"));

@@ -158,6 +158,23 @@ class OAuthBearerMechanismTest {
     }
 
     @Test
+    @Proves("sasl.oauthbearer.allow.unverified.audience")
+    void theAudienceIsUncheckedOnlyAfterAnOptOutAndIfNoneIsExpected() {
+        String optOut = "listener.name.sasl_ssl.oauthbearer.sasl.oauthbearer.allow.unverified.audience";
+        String without = ISSUER.token("a", claims -> claims.unsetClaim("aud"));
+        String foreign = ISSUER.token("a", claims -> claims.setAudience("other"));
+        Mechanism expecting = start(optOut, "true");
+        assertThat(refusal(expecting, without)).contains("no claim \"aud\"");
+        assertThat(refusal(expecting, foreign)).contains("audience other");
+
+        config.remove("sasl.oauthbearer.expected.audience");
+        assertThatThrownBy(this::start).hasMessageContaining("set sasl.oauthbearer.allow.unverified.audience to true");
+        Mechanism open = start(optOut, "true");
+        assertThat(List.of(login(open, without), login(open, foreign))).allMatch(login -> login.principal().getName().equals("a"));
+        assertThat(refusal(open, ISSUER.token("a", claims -> claims.setIssuer("other")))).contains("issuer other");
+    }
+
+    @Test
     @Proves({"sasl.server.callback.handler.class", "sasl.oauthbearer.jwt.validator.class"})
     void aConfigurationThatWouldSkipACheckStopsTheStart() {
         String kafka = "org.apache.kafka.common.security.oauthbearer.";
@@ -165,7 +182,7 @@ class OAuthBearerMechanismTest {
                 "listener.name.sasl_ssl.oauthbearer.sasl.server.callback.handler.class", kafka + "OAuthBearerValidatorCallbackHandler",
                 "listener.name.sasl_ssl.oauthbearer.sasl.login.callback.handler.class", kafka + "OAuthBearerLoginCallbackHandler",
                 "listener.name.sasl_ssl.oauthbearer.sasl.jaas.config", kafka + "OAuthBearerLoginModule required clientId=\"broker\";",
-                "sasl.oauthbearer.jwt.validator.class", kafka + "BrokerJwtValidator", "sasl.oauthbearer.allow.unverified.audience", "true");
+                "sasl.oauthbearer.jwt.validator.class", kafka + "BrokerJwtValidator", "sasl.oauthbearer.allow.unverified.issuer", "true");
         BrokerConfig.refuseUnknown(accepted);
         config.putAll(accepted);
         assertThat(login(start(), ISSUER.token("alice"))).isNotNull();

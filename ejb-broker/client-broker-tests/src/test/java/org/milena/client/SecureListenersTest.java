@@ -3,7 +3,9 @@ package org.milena.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.netty.pkitesting.X509Bundle;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -149,6 +151,14 @@ class SecureListenersTest {
     void clientCertificateInPem(String protocol) throws Exception {
         Path keystore = CertificateAuthority.writePemKeystore(AUTHORITY.issue("CN=shop"), dir.resolve("shop.pem"));
         assertSends(client("SSL", tls("ssl.keystore.type", "PEM", "ssl.keystore.location", keystore.toString(), "ssl.enabled.protocols", protocol)));
+    }
+
+    @Test
+    void clientCertificateInSeparateFilesWithTheAuthorityFirst() throws Exception {
+        X509Bundle shop = AUTHORITY.issue("CN=shop");
+        Path chain = Files.writeString(dir.resolve("tls.crt"), AUTHORITY.root().getCertificatePEM() + shop.getCertificatePEM());
+        Path key = Files.writeString(dir.resolve("tls.key"), shop.getPrivateKeyPEM());
+        assertSends(client("SSL", tls("ssl.keystore.location", chain.toString(), "ssl.key.location", key.toString())));
     }
 
     @ParameterizedTest

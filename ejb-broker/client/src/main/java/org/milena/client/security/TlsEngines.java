@@ -2,9 +2,9 @@ package org.milena.client.security;
 
 import java.lang.System.Logger.Level;
 import java.nio.channels.SocketChannel;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLEngine;
@@ -15,6 +15,8 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.SslConfigs;
 import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
+import org.milena.protocol.tls.Pem;
+import org.milena.protocol.tls.PemClientConfig;
 
 /** Creates TLS connections with Kafka's own engine factory. New connections use a keystore or truststore file that has changed. Thread-safe. */
 public final class TlsEngines {
@@ -26,47 +28,59 @@ public final class TlsEngines {
     private static final Pattern HOST_NAME = Pattern.compile("(?:\\p{Alnum}(?:[\\p{Alnum}-]{0,61}\\p{Alnum})?\\.)*"
             + "\\p{Alpha}(?:[\\p{Alnum}-]{0,61}\\p{Alnum})?");
 
-    private final Map<String, Object> config;
+    private final Map<String, String> ssl;
     private final boolean verifiesHost;
     private DefaultSslEngineFactory factory;
+    /** What {@link #factory} was built from. */
+    private Map<String, Object> config;
+    private List<Long> keystoreTimes;
     private boolean reloadFailed;
 
     /** @throws IllegalArgumentException if a key is unknown, or a store cannot be loaded */
     TlsEngines(Map<String, String> ssl) {
-        ConfigDef known = new ConfigDef().withClientSslSupport();
+        this.ssl = Map.copyOf(ssl);
+        Set<String> known = new ConfigDef().withClientSslSupport().names();
         for (String key : ssl.keySet()) {
-            SecurityConfig.check(known.names().contains(key) && !key.equals(SslConfigs.SSL_ENGINE_FACTORY_CLASS_CONFIG),
+            SecurityConfig.check(key.equals(Pem.KEY_LOCATION) || known.contains(key) && !key.equals(SslConfigs.SSL_ENGINE_FACTORY_CLASS_CONFIG),
                     key + " is not supported. Correct or remove it");
         }
         String identification = ssl.getOrDefault(IDENTIFICATION, "https");
         SecurityConfig.check(identification.matches("(?i)https|none|"), IDENTIFICATION + " must be https, none or empty, not " + identification);
         verifiesHost = identification.equalsIgnoreCase("https");
         try {
-            config = new HashMap<>(known.parse(ssl));
-            factory = load();
+            load();
         } catch (KafkaException | IllegalArgumentException e) {
-            throw new IllegalArgumentException("The ssl.* configuration is invalid: " + reasons(e) + ". Check the paths, types and passwords."
-                    + " A PEM key must be PKCS#8, which \"openssl pkcs8 -topk8 -nocrypt\" writes", e);
+            throw new IllegalArgumentException("The ssl.* configuration is invalid: " + reasons(e) + ". Check the paths, types and passwords", e);
         }
     }
 
-    private DefaultSslEngineFactory load() {
+    /** Changes nothing if it fails. */
+    private void load() {
+        List<Long> times = keystoreTimes();
+        Map<String, Object> parsed = new ConfigDef().withClientSslSupport().parse(PemClientConfig.normalize(ssl));
         DefaultSslEngineFactory loaded = new DefaultSslEngineFactory();
-        loaded.configure(config);
+        loaded.configure(parsed);
         loaded.createClientSslEngine("localhost", 0, null); // rejects unknown protocols and cipher suites
-        return loaded;
+        factory = loaded;
+        config = parsed;
+        keystoreTimes = times;
+    }
+
+    /** Kafka's factory receives a PEM keystore as text, so it cannot notice that the files change. */
+    private List<Long> keystoreTimes() {
+        return PemClientConfig.files(ssl).stream().map(file -> file.toFile().lastModified()).toList();
     }
 
     private static String reasons(Throwable failure) {
         return failure.getCause() == null ? failure.toString() : failure.getMessage() + ": " + reasons(failure.getCause());
     }
 
-    private synchronized DefaultSslEngineFactory current() {
-        if (factory.shouldBeRebuilt(config)) {
+    synchronized DefaultSslEngineFactory current() {
+        if (factory.shouldBeRebuilt(config) || !keystoreTimes().equals(keystoreTimes)) {
             try {
-                factory = load();
+                load();
                 reloadFailed = false;
-            } catch (KafkaException e) {
+            } catch (KafkaException | IllegalArgumentException e) {
                 LOG.log(reloadFailed ? Level.DEBUG : Level.WARNING, "A changed keystore or truststore cannot be loaded, so the previous one stays in"
                         + " use. Replace the file: " + reasons(e));
                 reloadFailed = true;

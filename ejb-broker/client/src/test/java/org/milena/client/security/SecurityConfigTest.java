@@ -30,6 +30,7 @@ class SecurityConfigTest {
             SSL | security.providers=x | is not supported
             SSL | ssl.endpoint.identification.algorithm=false | must be https, none or empty
             SSL | ssl.keystore.type=PEM&ssl.keystore.key=hush&ssl.keystore.certificate.chain=x | ssl.* configuration is invalid
+            SSL | ssl.key.location=tls.key | needs a PEM file with the certificates
             SASL_SSL | sasl.mechanism=DIGEST-MD5 | sasl.mechanism must be
             SASL_SSL | sasl.username=u&sasl.password=hush | not supported with sasl.mechanism=GSSAPI
             SASL_SSL | sasl.mechanism=PLAIN&sasl.jaas.config=a.JndiLoginModule required password=hush; | does not match

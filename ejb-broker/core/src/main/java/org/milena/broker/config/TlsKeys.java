@@ -21,6 +21,9 @@ final class TlsKeys {
         keys.securityKey(KEYSTORE_LOCATION, Type.STRING, null).perListener().perBroker().high()
                 .add("The file with a listener's private key and certificate chain. It is reloaded when it changes. A dynamic value needs the "
                         + "listener's prefix, and must name a file in the directory of the configured one.");
+        keys.securityKey("ssl.key.location", Type.STRING, null).perListener()
+                .add("The PEM file with the private key, such as tls.key, if ssl.keystore.location contains only the certificates, such as tls.crt. "
+                        + "It is reloaded when it changes. Kafka's broker does not have this config.");
         keys.securityKey("ssl.keystore.type", Type.STRING, "JKS").perListener().check(storeTypes())
                 .add("The format of the keystore. A file in another of these formats is recognized by its content.");
         keys.securityKey("ssl.keystore.password", Type.PASSWORD, null).perListener()
@@ -30,7 +33,7 @@ final class TlsKeys {
         keys.securityKey("ssl.keystore.key", Type.PASSWORD, null).perListener()
                 .add("The private key as PEM text, instead of ssl.keystore.location.");
         keys.securityKey("ssl.keystore.certificate.chain", Type.PASSWORD, null).perListener()
-                .add("The certificate chain of ssl.keystore.key as PEM text, the broker's own certificate first.");
+                .add("The certificate chain of ssl.keystore.key as PEM text, in any order.");
         keys.securityKey("ssl.keymanager.algorithm", Type.STRING, "SunX509").perListener().low()
                 .add("The name of the JDK's KeyManagerFactory algorithm, which selects a key from the keystore.");
         keys.securityKey("ssl.allow.dn.changes", Type.BOOLEAN, "false").perListener().low()

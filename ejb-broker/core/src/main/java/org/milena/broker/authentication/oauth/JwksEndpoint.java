@@ -25,6 +25,8 @@ import org.jose4j.jwk.PublicJsonWebKey;
 import org.jose4j.lang.JoseException;
 import org.milena.broker.config.UrlCredentials;
 import org.milena.broker.time.BrokerClock;
+import org.milena.protocol.tls.Pem;
+import org.milena.protocol.tls.PemClientConfig;
 
 /**
  * Reads a JSON Web Key Set from an https, http or file URL, within limits on size and time. It uses {@link HttpURLConnection}, because the threads
@@ -35,7 +37,7 @@ final class JwksEndpoint implements SigningKeys.Source {
     static final int MAX_BYTES = 1024 * 1024;
 
     private static final int TIMEOUT_MS = 5_000;
-    private static final List<String> TLS_OPTIONS = List.of("ssl.truststore.", "ssl.keystore.", "ssl.key.password", "ssl.protocol");
+    private static final List<String> TLS_OPTIONS = List.of("ssl.truststore.", "ssl.keystore.", "ssl.key.password", Pem.KEY_LOCATION, "ssl.protocol");
 
     private final URI uri;
     /** Null for the JVM's default. */
@@ -83,9 +85,9 @@ final class JwksEndpoint implements SigningKeys.Source {
             }
         }
         try (DefaultSslEngineFactory factory = new DefaultSslEngineFactory()) {
-            factory.configure(new ConfigDef().withClientSslSupport().parse(options));
+            factory.configure(new ConfigDef().withClientSslSupport().parse(PemClientConfig.normalize(options)));
             return factory.sslContext().getSocketFactory();
-        } catch (KafkaException e) {
+        } catch (KafkaException | IllegalArgumentException e) {
             throw new ConfigException("The ssl options in sasl.jaas.config of OAUTHBEARER cannot be used: " + e.getMessage());
         }
     }

@@ -10,6 +10,7 @@ import java.security.cert.X509Certificate;
 import java.util.Collections;
 import javax.net.ssl.TrustManagerFactory;
 import org.milena.broker.config.ListenerConfig;
+import org.milena.protocol.tls.Pem;
 
 /** Reads PKCS#12, JKS and PEM stores. The message of each exception is a clause that names the cause. */
 final class KeyStores {

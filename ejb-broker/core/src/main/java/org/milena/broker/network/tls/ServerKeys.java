@@ -5,13 +5,9 @@ import java.security.KeyException;
 import java.security.KeyStore;
 import java.security.KeyStoreException;
 import java.security.PrivateKey;
-import java.security.PublicKey;
-import java.security.Signature;
-import java.security.SignatureException;
 import java.security.UnrecoverableKeyException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
-import java.security.interfaces.RSAKey;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,6 +20,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import javax.net.ssl.KeyManagerFactory;
 import org.milena.broker.config.ListenerConfig;
+import org.milena.protocol.tls.CertifiedKey;
+import org.milena.protocol.tls.Pem;
 
 /** The private keys and certificate chains of a listener. Each key matches its certificate, which was valid when it was loaded. Immutable. */
 final class ServerKeys {
@@ -55,15 +53,9 @@ final class ServerKeys {
     }
 
     private KeyStore fromPem(Pem pem, String password) throws GeneralSecurityException {
-        List<X509Certificate> chain = pem.certificates();
-        PrivateKey key = pem.privateKey(chain.get(0).getPublicKey(), password);
-        requireMatch(key, chain.get(0));
+        CertifiedKey certified = pem.certifiedKey(password);
         KeyStore converted = KeyStores.empty();
-        try {
-            converted.setKeyEntry("key", key, keyPassword, chain.toArray(X509Certificate[]::new));
-        } catch (KeyStoreException e) {
-            throw new CertificateException("its certificates are not a chain: each must be followed by its issuer");
-        }
+        converted.setKeyEntry("key", certified.key(), keyPassword, certified.chain().toArray(X509Certificate[]::new));
         return converted;
     }
 
@@ -71,7 +63,7 @@ final class ServerKeys {
         List<X509Certificate> chain = Arrays.stream(store.getCertificateChain(alias)).map(X509Certificate.class::cast).toList();
         X509Certificate own = chain.get(0);
         try {
-            requireMatch((PrivateKey) store.getKey(alias, keyPassword), own);
+            CertifiedKey.requireMatch((PrivateKey) store.getKey(alias, keyPassword), own);
         } catch (UnrecoverableKeyException e) {
             throw new KeyException("ssl.key.password is wrong or missing for the key " + alias);
         }
@@ -82,29 +74,6 @@ final class ServerKeys {
             throw new CertificateException("the certificate " + subject(own) + " is not valid before " + own.getNotBefore().toInstant());
         }
         chains.add(chain);
-    }
-
-    private static void requireMatch(PrivateKey key, X509Certificate certificate) throws GeneralSecurityException {
-        PublicKey certified = certificate.getPublicKey();
-        boolean matches = key instanceof RSAKey rsa ? certified instanceof RSAKey other && rsa.getModulus().equals(other.getModulus())
-                : key.getAlgorithm().equals(certified.getAlgorithm()) && verifies(key, certified);
-        if (!matches) {
-            throw new KeyException("the private key does not match the certificate " + subject(certificate));
-        }
-    }
-
-    private static boolean verifies(PrivateKey key, PublicKey certified) throws GeneralSecurityException {
-        Signature signature = Signature.getInstance(key.getAlgorithm().equals("EC") ? "SHA256withECDSA" : key.getAlgorithm());
-        try {
-            signature.initSign(key);
-            signature.update(certified.getEncoded());
-            byte[] signed = signature.sign();
-            signature.initVerify(certified);
-            signature.update(certified.getEncoded());
-            return signature.verify(signed);
-        } catch (SignatureException e) { // the curves differ
-            return false;
-        }
     }
 
     /** Returns its argument. */

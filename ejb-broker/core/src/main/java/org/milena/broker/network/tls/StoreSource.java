@@ -6,6 +6,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import org.milena.protocol.tls.Pem;
 
 /** Where the bytes of a keystore or truststore come from. {@code toString} names the key and the file, and never a secret. */
 sealed interface StoreSource {
@@ -14,6 +15,16 @@ sealed interface StoreSource {
 
     /** @throws IOException its message is a clause that names the cause */
     byte[] read() throws IOException;
+
+    /** Whether a dynamic config has selected it. */
+    default boolean isDynamic() {
+        return this instanceof DynamicFile;
+    }
+
+    /** The keystore that a dynamic config selects in place of this configured one. */
+    default StoreSource replacedBy(String key, String location) {
+        return new DynamicFile(key, location, this);
+    }
 
     private static byte[] read(Path file) throws IOException {
         if (!Files.isRegularFile(file)) {
@@ -62,6 +73,45 @@ sealed interface StoreSource {
         @Override
         public String toString() {
             return key + " (" + location + ")";
+        }
+    }
+
+    /**
+     * PEM certificates whose private key is in another file. Both are read as one content, so a renewal is loaded only when they match.
+     *
+     * @param inherited whether the key file was configured for a more general keystore, so that this one may have its own key instead
+     */
+    record WithKeyFile(StoreSource certificates, ConfiguredFile keyFile, boolean inherited) implements StoreSource {
+
+        @Override
+        public byte[] read() throws IOException {
+            byte[] content = certificates.read();
+            if (!Pem.lacksKey(content)) {
+                if (inherited) {
+                    return content;
+                }
+                throw new IOException("with a separate key file, the keystore must be a PEM file that contains only certificates");
+            }
+            try {
+                return Pem.join(content, keyFile.read());
+            } catch (IOException e) {
+                throw new IOException("the key cannot be read: " + e.getMessage(), e);
+            }
+        }
+
+        @Override
+        public boolean isDynamic() {
+            return certificates.isDynamic();
+        }
+
+        @Override
+        public StoreSource replacedBy(String key, String location) {
+            return new WithKeyFile(certificates.replacedBy(key, location), keyFile, true);
+        }
+
+        @Override
+        public String toString() {
+            return certificates + (inherited ? " with its own key or " : " and ") + keyFile;
         }
     }
 

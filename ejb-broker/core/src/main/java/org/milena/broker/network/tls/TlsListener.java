@@ -103,7 +103,7 @@ final class TlsListener implements AutoCloseable {
 
     private StoreSource selectedKeystore(BrokerConfig current) {
         String location = current.perBroker().get(dynamicKey());
-        return location == null ? configuredKeystore : new StoreSource.DynamicFile(dynamicKey(), location.trim(), configuredKeystore);
+        return location == null ? configuredKeystore : configuredKeystore.replacedBy(dynamicKey(), location.trim());
     }
 
     /**
@@ -142,7 +142,7 @@ final class TlsListener implements AutoCloseable {
 
     private ServerKeys successor(StoreSource source, byte[] content) throws GeneralSecurityException {
         ServerKeys next = new ServerKeys(content, config, now());
-        if (source instanceof StoreSource.DynamicFile) {
+        if (source.isDynamic()) {
             keys.checkSuccessor(next, config);
         }
         return next;
@@ -151,7 +151,7 @@ final class TlsListener implements AutoCloseable {
     /** A dynamic keystore is compared with the configured one, so that a restart does not activate a keystore that was refused. */
     private ServerKeys firstKeys(StoreSource source, byte[] content) throws GeneralSecurityException {
         ServerKeys first = new ServerKeys(content, config, now());
-        Optional<ServerKeys> configured = source instanceof StoreSource.DynamicFile ? configuredKeys() : Optional.empty();
+        Optional<ServerKeys> configured = source.isDynamic() ? configuredKeys() : Optional.empty();
         if (configured.isPresent()) {
             configured.get().checkSuccessor(first, config);
         }

@@ -23,6 +23,7 @@ import javax.net.ssl.TrustManagerFactory;
 import org.apache.kafka.common.config.ConfigException;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.ListenerConfig;
+import org.milena.protocol.tls.Pem;
 
 /** The static TLS configuration of one listener, checked. It builds the listener's contexts. Immutable. */
 final class TlsSettings {
@@ -132,10 +133,20 @@ final class TlsSettings {
             throw new ConfigException("Listener " + config.name() + " uses TLS and needs either " + KEYSTORE_LOCATION + ", or both " + key + " and "
                     + chain + ". Set them in milena.properties, or with the prefix milena.");
         }
-        return hasSecret(key)
+        StoreSource store = hasSecret(key)
                 ? new StoreSource.Inline(config.decidingName(key) + " and " + config.decidingName(chain),
                         config.password(key) + config.password(chain))
                 : new StoreSource.ConfiguredFile(config.decidingName(KEYSTORE_LOCATION), config.text(KEYSTORE_LOCATION));
+        if (!hasText(Pem.KEY_LOCATION)) {
+            return store;
+        }
+        return new StoreSource.WithKeyFile(store,
+                new StoreSource.ConfiguredFile(config.decidingName(Pem.KEY_LOCATION), config.text(Pem.KEY_LOCATION)),
+                isOverridden(hasSecret(key) ? key : KEYSTORE_LOCATION) && !isOverridden(Pem.KEY_LOCATION));
+    }
+
+    private boolean isOverridden(String key) {
+        return !config.decidingName(key).equals(key);
     }
 
     Optional<StoreSource> truststore() {

@@ -68,6 +68,20 @@ class ReloadTest {
     }
 
     @Test
+    void separateFilesAreLoadedWhenBothHaveBeenRenewed() throws Exception {
+        Path chain = Files.writeString(dir.resolve("tls.crt"), BROKER.getCertificatePathPEM());
+        Path key = Files.writeString(dir.resolve("tls.key"), BROKER.getPrivateKeyPEM());
+        try (TlsServer server = new TlsServer(LOCATION, chain.toString(), "ssl.key.location", key.toString())) {
+            Files.writeString(chain, RENEWED.getCertificatePathPEM());
+            server.poll(2);
+            assertThat(server.presented()).isEqualTo("CN=broker");
+            Files.writeString(key, RENEWED.getPrivateKeyPEM());
+            server.poll(2);
+            assertThat(server.presented()).isEqualTo("CN=renewed");
+        }
+    }
+
+    @Test
     void aBadKeystoreIsLoggedOnceAndDoesNotHoldUpANewTruststore() throws Exception {
         Path file = writePemKeystore(BROKER, dir.resolve("broker.pem"));
         Path trusted = CA.writePemTruststore(dir.resolve("ca.pem"));

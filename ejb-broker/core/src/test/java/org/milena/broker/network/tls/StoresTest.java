@@ -10,6 +10,7 @@ import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
+import java.util.stream.Collectors;
 import javax.crypto.Cipher;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
@@ -31,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.milena.broker.config.Proves;
+import org.milena.protocol.tls.Pem;
 import org.milena.testing.CertificateAuthority;
 
 /** The formats of keystores and truststores, and the errors at the start. */
@@ -128,6 +131,36 @@ class StoresTest {
                 .hasMessage("Listener SSL cannot use ssl.keystore.key and ssl.keystore.certificate.chain: the private key does not match the "
                         + "certificate CN=broker");
         assertThatThrownBy(() -> presented("ssl.keystore.key", key)).hasMessageStartingWith("Listener SSL uses TLS and needs either");
+    }
+
+    @Test
+    void aChainWithMixedAlgorithmsIsSortedFromAnyOrder() throws Exception {
+        CertificateBuilder template = new CertificateBuilder().notAfter(Instant.now().plus(Duration.ofDays(365)));
+        X509Bundle intermediate = template.copy().subject("CN=intermediate").rsa2048().setIsCertificateAuthority(true).buildIssuedBy(CA.root());
+        X509Bundle leaf = template.copy().subject("CN=leaf").algorithm(CertificateBuilder.Algorithm.ecp384).buildIssuedBy(intermediate);
+        String key = pem("EC PRIVATE KEY", PrivateKeyInfo.getInstance(leaf.getKeyPair().getPrivate().getEncoded()).getPrivateKey().getOctets());
+        List<X509Bundle> chain = List.of(leaf, intermediate, CA.root());
+        String text = "";
+        for (String order : List.of("012", "021", "102", "120", "201", "210", "21021")) {
+            text = order.chars().mapToObj(index -> chain.get(index - '0').getCertificatePEM()).collect(Collectors.joining()) + key;
+            assertThat(new Pem(text.getBytes(StandardCharsets.US_ASCII)).certifiedKey(null).chain()).as(order)
+                    .isEqualTo(chain.stream().map(X509Bundle::getCertificate).toList());
+        }
+        assertThat(presented(LOCATION, file(text))).isEqualTo("CN=leaf");
+        assertRefused("missing intermediate", LOCATION, file(CA.root().getCertificatePEM() + leaf.getCertificatePEM() + key));
+    }
+
+    @Test
+    @Proves("ssl.key.location")
+    void aSeparateKeyFile() throws Exception {
+        String key = Files.writeString(dir.resolve("tls.key"), BROKER.getPrivateKeyPEM()).toString();
+        String chain = file(BROKER.getCertificatePathPEM());
+        String complete = CertificateAuthority.writePemKeystore(CA.issue("CN=own"), dir.resolve("own.pem")).toString();
+        assertThat(presented(LOCATION, chain, Pem.KEY_LOCATION, key)).isEqualTo("CN=broker");
+        assertThat(presented(LOCATION, chain, Pem.KEY_LOCATION, key, "listener.name.ssl." + LOCATION, complete)).isEqualTo("CN=own");
+        assertRefused("name that file in ssl.key.location", LOCATION, chain);
+        assertRefused("the key cannot be read", Pem.KEY_LOCATION, dir.resolve("missing").toString(), LOCATION, chain);
+        assertRefused("contains only certificates", Pem.KEY_LOCATION, key, LOCATION, complete);
     }
 
     @Test

@@ -1,9 +1,10 @@
-package org.milena.broker.network.tls;
+package org.milena.protocol.tls;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.AlgorithmParameters;
 import java.security.GeneralSecurityException;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.crypto.Cipher;
@@ -33,7 +35,10 @@ import javax.crypto.spec.PBEKeySpec;
  * The certificates and the private key in PEM text. Text outside the blocks and whitespace within them are ignored, so any line ending, a byte
  * order mark and a value on one line of a properties file are read. No exception quotes the text.
  */
-final class Pem {
+public final class Pem {
+
+    /** The config that names a separate file with the private key. The name is librdkafka's; Kafka's Java code has no such config. */
+    public static final String KEY_LOCATION = "ssl.key.location";
 
     private static final Pattern BEGIN = Pattern.compile("-----BEGIN ([A-Z0-9 ]{1,40})-----");
     private static final String CONVERT = "Convert it with: openssl pkcs8 -topk8 -v2 aes-256-cbc";
@@ -46,7 +51,7 @@ final class Pem {
 
     private final List<Block> blocks = new ArrayList<>();
 
-    Pem(byte[] content) throws GeneralSecurityException {
+    public Pem(byte[] content) throws GeneralSecurityException {
         String text = new String(content, StandardCharsets.ISO_8859_1);
         for (Matcher begin = BEGIN.matcher(text); begin.find(); ) {
             String label = begin.group(1);
@@ -58,8 +63,18 @@ final class Pem {
         }
     }
 
-    static boolean isPem(byte[] content) {
+    public static boolean isPem(byte[] content) {
         return BEGIN.matcher(new String(content, StandardCharsets.ISO_8859_1)).find();
+    }
+
+    /** Whether the content is PEM text without a private key. */
+    public static boolean lacksKey(byte[] content) {
+        return isPem(content) && !new String(content, StandardCharsets.ISO_8859_1).contains("PRIVATE KEY-----");
+    }
+
+    /** The content of a certificate file and a key file as one text. */
+    public static byte[] join(byte[] certificates, byte[] key) {
+        return ByteBuffer.allocate(certificates.length + key.length).put(certificates).put(key).array();
     }
 
     private static byte[] decode(String label, String body) throws GeneralSecurityException {
@@ -74,11 +89,11 @@ final class Pem {
     }
 
     /** At least one, in the order of the text. */
-    List<X509Certificate> certificates() throws CertificateException {
+    public List<X509Certificate> certificates() throws CertificateException {
         CertificateFactory factory = CertificateFactory.getInstance("X.509");
         List<X509Certificate> certificates = new ArrayList<>();
         for (Block block : blocks) {
-            if (block.label().equals("CERTIFICATE")) {
+            if (block.label().matches("(X509 )?CERTIFICATE")) {
                 certificates.add((X509Certificate) factory.generateCertificate(new ByteArrayInputStream(block.der())));
             }
         }
@@ -89,27 +104,46 @@ final class Pem {
     }
 
     /**
-     * @param certified the public key of the certificate, which determines the algorithm
-     * @param password  may be null
+     * The private key with its certificate chain, whatever the order of the blocks.
+     *
+     * @param password may be null
      */
-    PrivateKey privateKey(PublicKey certified, String password) throws GeneralSecurityException {
+    public CertifiedKey certifiedKey(String password) throws GeneralSecurityException {
+        List<X509Certificate> certificates = certificates();
+        Function<PublicKey, PKCS8EncodedKeySpec> encoding = keyEncoding(password);
+        for (X509Certificate certificate : certificates) {
+            PublicKey certified = certificate.getPublicKey();
+            PrivateKey key;
+            try {
+                key = KeyFactory.getInstance(certified.getAlgorithm()).generatePrivate(encoding.apply(certified));
+            } catch (InvalidKeySpecException | NoSuchAlgorithmException otherAlgorithm) {
+                continue;
+            }
+            if (CertifiedKey.matches(key, certificate)) {
+                return CertifiedKey.ordered(key, certificate, certificates);
+            }
+        }
+        throw CertifiedKey.mismatch(certificates.stream().filter(each -> each.getBasicConstraints() < 0).findFirst().orElse(certificates.get(0)));
+    }
+
+    /** OpenSSL's traditional formats take their algorithm from the public key of a certificate. */
+    private Function<PublicKey, PKCS8EncodedKeySpec> keyEncoding(String password) throws GeneralSecurityException {
         List<Block> keys = blocks.stream().filter(block -> block.label().endsWith("PRIVATE KEY")).toList();
         if (keys.size() != 1) {
-            throw new KeyException("it contains " + keys.size() + " PRIVATE KEY blocks instead of one");
+            throw new KeyException("it contains " + keys.size() + " PRIVATE KEY blocks instead of one"
+                    + (keys.isEmpty() ? ". If the key is in a separate PEM file, name that file in " + KEY_LOCATION : ""));
         }
         Block key = keys.get(0);
-        PKCS8EncodedKeySpec spec = switch (key.label()) {
-            case "PRIVATE KEY" -> new PKCS8EncodedKeySpec(key.der());
-            case "ENCRYPTED PRIVATE KEY" -> decrypt(key.der(), password);
-            case "RSA PRIVATE KEY", "EC PRIVATE KEY" -> new PKCS8EncodedKeySpec(
+        return switch (key.label()) {
+            case "PRIVATE KEY" -> certified -> new PKCS8EncodedKeySpec(key.der());
+            case "ENCRYPTED PRIVATE KEY" -> {
+                PKCS8EncodedKeySpec decrypted = decrypt(key.der(), password);
+                yield certified -> decrypted;
+            }
+            case "RSA PRIVATE KEY", "EC PRIVATE KEY" -> certified -> new PKCS8EncodedKeySpec(
                     der(DER_SEQUENCE, DER_VERSION_0, algorithmIdentifier(certified), der(DER_OCTET_STRING, key.der())));
             default -> throw new KeyException("the format " + key.label() + " is not supported. Use PKCS#8");
         };
-        try {
-            return KeyFactory.getInstance(certified.getAlgorithm()).generatePrivate(spec);
-        } catch (InvalidKeySpecException e) {
-            throw new KeyException("the private key does not match the certificate: it is not a valid " + certified.getAlgorithm() + " key");
-        }
     }
 
     private static PKCS8EncodedKeySpec decrypt(byte[] der, String password) throws GeneralSecurityException {

@@ -30,6 +30,7 @@ public final class AccessCopy {
         List<ConsoleUser> users = from.call(entities -> new AccessRepository(entities).users());
         List<AccessToken> tokens = from.call(entities -> new AccessRepository(entities).tokens());
         List<UserCredential> credentials = from.call(entities -> new AccessRepository(entities).credentials());
+        List<UserIdentity> identities = from.call(entities -> new AccessRepository(entities).identities());
         List<SharedSecret> secrets = from.call(entities -> Rows.of(SharedSecret.class, entities).toList());
         return to.callDurably(entities -> {
             AccessRepository repository = new AccessRepository(entities);
@@ -40,6 +41,7 @@ public final class AccessCopy {
             }
             entities.flush();
             credentials.forEach(entities::merge);
+            identities.forEach(entities::merge);
             secrets.forEach(entities::merge);
             tokens.forEach(token -> repository.add(new AccessToken(token.getKey(), token.getHash(), token.getCreatedAt(), token.getExpiresAt(),
                 token.getUsedAt())));

@@ -57,6 +57,29 @@ public record AccessRepository(EntityManager entities) {
         entities.merge(credential);
     }
 
+    public List<UserIdentity> identities() {
+        return Rows.of(UserIdentity.class, entities).toList();
+    }
+
+    /** Null if the user is not bound. */
+    public UserIdentity findIdentity(String user) {
+        return entities.find(UserIdentity.class, user);
+    }
+
+    /** Adds or replaces the row. Its user must exist in this transaction. */
+    public void bind(UserIdentity identity) {
+        entities.flush();
+        entities.merge(identity);
+    }
+
+    /** Does nothing if the user is not bound. */
+    public void unbind(String user) {
+        UserIdentity stored = findIdentity(user);
+        if (stored != null) {
+            entities.remove(stored);
+        }
+    }
+
     /** Null if there is no such user. */
     public ConsoleUser findUser(String name) {
         return entities.find(ConsoleUser.class, name);

@@ -28,7 +28,7 @@ final class Migrations {
      * the last step leaves a database without it.
      */
     static final List<String> SCRIPTS = List.of("V1__metadata.sql", "V2__deleted_topics.sql", "V3__access.sql", "V4__cluster.sql",
-        "V5__credentials.sql");
+        "V5__credentials.sql", "V6__identities.sql");
 
     /** Another than that of {@link EarlierReleases}. */
     private static final String HISTORY = "milena_migration";

@@ -23,7 +23,8 @@ final class PersistenceUnit {
 
     private static final List<Class<?>> MANAGED = List.of(Cluster.class, Counter.class, Broker.class, Topic.class, DeletedTopic.class, Partition.class,
         Partition.Key.class, Config.class, Config.Key.class, Controller.class, Change.class, RegisteredMember.class,
-        ConsoleUser.class, AccessToken.class, AccessToken.Key.class, AuditEntry.class, UserCredential.class, SharedSecret.class);
+        ConsoleUser.class, AccessToken.class, AccessToken.Key.class, AuditEntry.class, UserCredential.class, SharedSecret.class,
+        UserIdentity.class);
 
     private PersistenceUnit() {
     }

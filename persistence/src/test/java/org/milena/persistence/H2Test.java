@@ -152,8 +152,8 @@ class H2Test extends DatabaseContract {
             });
             database.call(e -> {
                 e.createNativeQuery("update \"milena_migration\" set \"checksum\" = 1").executeUpdate(); // the scripts' text may change
-                List.of("milena_deleted_topic", "milena_token", "milena_credential", "milena_secret", "milena_user", "milena_audit",
-                        "milena_controller", "milena_change", "milena_member")
+                List.of("milena_deleted_topic", "milena_token", "milena_credential", "milena_identity", "milena_secret", "milena_user",
+                        "milena_audit", "milena_controller", "milena_change", "milena_member")
                     .forEach(table -> e.createNativeQuery("drop table " + table).executeUpdate());
                 return e.createNativeQuery(toEarlierHistory).executeUpdate();
             });

@@ -8,6 +8,7 @@ import org.milena.broker.access.AccessControl;
 import org.milena.broker.access.AccessStore;
 import org.milena.broker.authorizer.AclAuthorizer;
 import org.milena.broker.authorizer.Service;
+import org.milena.broker.cluster.LevelGate;
 import org.milena.broker.config.AuthorizerKeys;
 import org.milena.broker.group.RequestInfo;
 import org.milena.broker.handler.audit.FormerState;
@@ -23,7 +24,8 @@ record AccessStage(AccessControl control) {
         FormerState former = new FormerState(context.metadata()::image, group -> groups.coordinator().fetchOffsets(internal, group, false),
                 partition -> logStartOffset(partitions.replicas(), partition));
         AccessControl control = context.resources().add(new AccessControl(store, context.config().get(), context.clock(),
-                context.threads().factory("access"), former, consolePath, partitions.topics().securityLevel()));
+                context.threads().factory("access"), former, consolePath, partitions.topics().securityLevel(),
+                partitions.topics().levelGate(LevelGate.AFTER_1B58640C)));
         enforceAcls(context, control.authorizer());
         context.observe((before, after) -> protectReservedNames(control.authorizer(), before, after));
         control.start();

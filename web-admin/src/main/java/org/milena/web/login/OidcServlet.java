@@ -103,7 +103,7 @@ public class OidcServlet extends HttpServlet {
         Identity identity = client.complete(login, request::getParameter, consoleUrl(request));
         User user;
         try {
-            user = users.loginByOidc(identity.name(), identity.groups().orElse(Set.of()), request.getRemoteAddr());
+            user = users.loginByOidc(identity.person(), identity.name(), identity.groups().orElse(Set.of()), request.getRemoteAddr());
         } catch (LoginRefusedException e) {
             throw identity.groups().isPresent() ? e : new LoginRefusedException("The identity provider sent no claim " + settings.groupsClaim()
                     + " (see milena.login.oidc.groups.claim). " + e.getMessage(), e.getWait());

@@ -25,8 +25,20 @@ record Claims(Map<String, Object> values) {
         return name;
     }
 
+    /** Refuses claims that only say where the groups can be fetched, so that unknown groups are not taken for none. */
+    void checkNoGroupsOverage(String path) throws OidcException {
+        boolean elsewhere = values.get("_claim_names") instanceof Map<?, ?> names && names.containsKey(path)
+                || path.equals("groups") && String.valueOf(values.get("hasgroups")).equals("true");
+        if (elsewhere && !has(path)) {
+            throw OidcException.refused("The identity provider left out the claim " + path + ", as Entra ID does for a user with too many groups "
+                    + "(groups overage). The user's role and tokens are unchanged. An administrator can configure the provider to send only the "
+                    + "groups that are assigned to this application, or use app roles with milena.login.oidc.groups.claim=roles.");
+        }
+    }
+
     /** Empty if the claim is missing. */
     Optional<Set<String>> groups(String path) throws OidcException {
+        checkNoGroupsOverage(path);
         Object value = find(values, path);
         if (value == null) {
             return Optional.empty();

@@ -44,6 +44,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.milena.broker.api.access.OidcIdentity;
 import org.milena.broker.api.access.OidcSettings;
 
 /**
@@ -68,10 +69,11 @@ public final class OidcClient {
     /**
      * An authenticated user.
      *
+     * @param person    identifies the user, whereas the name may change or be reused
      * @param groups    empty if the provider sent no groups claim
      * @param logoutUrl ends the user's session at the provider; null if the provider has no such endpoint
      */
-    public record Identity(String name, Optional<Set<String>> groups, URI logoutUrl) {
+    public record Identity(OidcIdentity person, String name, Optional<Set<String>> groups, URI logoutUrl) {
 
         /** Omits the logout URL, which contains the ID token. */
         @Override
@@ -113,13 +115,17 @@ public final class OidcClient {
                 new AuthorizationCodeGrant(new AuthorizationCode(code), URI.create(consoleUrl + CALLBACK), new CodeVerifier(login.verifier())));
         Claims claims = validate(provider, tokens.getIDToken(), login);
         String groupsClaim = settings.groupsClaim();
+        if (groupsClaim != null) {
+            claims.checkNoGroupsOverage(groupsClaim);
+        }
         boolean complete = claims.has(settings.nameClaim()) && (groupsClaim == null || claims.has(groupsClaim));
         if (!complete && provider.getUserInfoEndpointURI() != null) {
             claims = withUserInfo(claims, provider, tokens);
         }
         URI logout = provider.getEndSessionEndpointURI() == null ? null : new LogoutRequest(provider.getEndSessionEndpointURI(),
                 tokens.getIDToken(), null, clientId, URI.create(consoleUrl + "/"), null, null).toURI();
-        return new Identity(claims.name(settings.nameClaim()), groupsClaim == null ? Optional.of(Set.of()) : claims.groups(groupsClaim), logout);
+        return new Identity(new OidcIdentity(settings.issuer(), (String) claims.values().get("sub")), claims.name(settings.nameClaim()),
+                groupsClaim == null ? Optional.of(Set.of()) : claims.groups(groupsClaim), logout);
     }
 
     private OIDCProviderMetadata discover() throws OidcException {

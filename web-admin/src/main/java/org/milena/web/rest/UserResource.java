@@ -18,6 +18,7 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import java.util.Optional;
+import org.milena.broker.api.access.OidcIdentity;
 import org.milena.broker.api.access.User;
 import org.milena.broker.api.access.Users;
 import org.milena.broker.api.operation.OperationException;
@@ -25,8 +26,10 @@ import org.milena.web.login.CurrentUser;
 import org.milena.web.page.InputException;
 import org.milena.web.rest.view.CreatedTokenView;
 import org.milena.web.rest.view.GeneratedPasswordView;
+import org.milena.web.rest.view.IdentityView;
 import org.milena.web.rest.view.Listed;
 import org.milena.web.rest.view.NewApplicationUserInput;
+import org.milena.web.rest.view.NewIdentityInput;
 import org.milena.web.rest.view.NewTokenInput;
 import org.milena.web.rest.view.PasswordInput;
 import org.milena.web.rest.view.TokenView;
@@ -53,7 +56,8 @@ public class UserResource {
     }
 
     private UserView view(User user) {
-        return UserView.of(user, users.loginMethods(me.caller(), user.name()));
+        return UserView.of(user, users.loginMethods(me.caller(), user.name()),
+                users.oidcIdentity(me.caller(), user.name()).map(IdentityView::of).orElse(null));
     }
 
     /** Creates a user without a role, and returns its generated password. */
@@ -128,6 +132,18 @@ public class UserResource {
     @Path("{name}/link")
     public void unlink(@PathParam("name") String name) {
         users.setLinked(me.caller(), name, false);
+    }
+
+    @PUT
+    @Path("{name}/identity")
+    public void bind(@PathParam("name") String name, NewIdentityInput wanted) {
+        users.setOidcIdentity(me.caller(), name, new OidcIdentity(wanted.issuer(), wanted.subject()), me.loginExpiry());
+    }
+
+    @DELETE
+    @Path("{name}/identity")
+    public void unbind(@PathParam("name") String name) {
+        users.setOidcIdentity(me.caller(), name, null, me.loginExpiry());
     }
 
     @GET

@@ -20,6 +20,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.milena.broker.api.access.OidcIdentity;
 import org.milena.broker.api.access.OidcSettings;
 import org.milena.testing.Ports;
 import org.milena.testing.Wait;
@@ -71,7 +73,8 @@ class OidcClientTest {
     @Test
     void identifiesAUserByTheIdToken() throws Exception {
         assertThat(client.authorizationUrl(login, CONSOLE).getQuery()).contains("code_challenge_method=S256").doesNotContain(login.verifier());
-        Identity identity = logIn("claims", "{'preferred_username':'Jürgen 하늘','realm_access':{'roles':['a','b']}}");
+        Identity identity = logIn("claims", "{'sub':'s-1','preferred_username':'Jürgen 하늘','realm_access':{'roles':['a','b']}}");
+        assertThat(identity.person()).isEqualTo(new OidcIdentity(provider.issuer(), "s-1"));
         assertThat(identity.name()).isEqualTo("Jürgen 하늘");
         assertThat(identity.groups()).contains(Set.of("a", "b"));
         assertThat(identity.logoutUrl().getQuery()).contains("id_token_hint=", "post_logout_redirect_uri=" + CONSOLE + "/");
@@ -91,6 +94,16 @@ class OidcClientTest {
     void refusesTokensThatDoNotIdentifyAUser(String parameter, String value, String cause) {
         assertThatThrownBy(() -> logIn(parameter, value)).hasMessageContaining(cause)
                 .isInstanceOfSatisfying(OidcException.class, refused -> assertThat(refused.isProviderFailure()).isFalse());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"'hasgroups':true", "'_claim_names':{'groups':'src1'}"})
+    void refusesAGroupsOverageIfTheRoleDependsOnGroups(String marker) throws Exception {
+        String claims = "{'preferred_username':'kim','realm_access':{'roles':['a']}," + marker + "}";
+        assertThat(logIn("claims", claims).groups()).contains(Set.of("a"));
+        client = new OidcClient(new OidcSettings(provider.issuer(), "console", MockOidcProvider.CLIENT_SECRET, List.of("openid"),
+                "preferred_username", "groups", null, Wait.TIMEOUT));
+        assertThatThrownBy(() -> logIn("claims", claims)).isInstanceOf(OidcException.class).hasMessageContaining("groups overage");
     }
 
     @Test

@@ -2,6 +2,7 @@ package org.milena.tests.console;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
+import com.google.gson.JsonObject;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.Cookie;
 import com.microsoft.playwright.options.SameSiteAttribute;
@@ -64,6 +65,48 @@ public final class OidcPages {
         assertThat(page.locator("[role=alert]")).containsText("no claim realm_access.roles");
         assertThat(page.locator("[role=alert]")).containsText("<b>kim</b>");
         page.context().close();
+    }
+
+    public static void bindsUsersToSubjects(Console console) throws Exception {
+        String claims = "{\"sub\":\"%s\",\"preferred_username\":\"%s\",\"realm_access\":{\"roles\":[\"%s\"]}}";
+        RestClient admin = RestClient.byPassword(console, "admin", console.password());
+        Page person = console.stranger();
+        logIn(person, console, claims.formatted("first", "sso-sam", "kafka-operators"));
+        assertThat(person.locator("header")).containsText("sso-sam");
+        JsonObject first = admin.call("GET", "/users/sso-sam", null, 200).getAsJsonObject("identity");
+        RestClient token = RestClient.byToken(console,
+                admin.call("POST", "/users/sso-sam/tokens", "{\"name\":\"ci\"}", 201).get("token").getAsString());
+        logIn(person, console, claims.formatted("second", "sso-sam", "kafka-operators"));
+        assertThat(person.locator("[role=alert]")).containsText("subject=second");
+
+        Page page = console.admin();
+        page.navigate(console.url() + "/user?name=sso-sam");
+        assertThat(page.locator("#bound-subject")).hasText("first");
+        page.click("[id='identity:unbind']");
+        assertThat(page.locator("#single-sign-on")).containsText("Not bound");
+        page.fill("[id='identity:subject']", "second");
+        page.click("[id='identity:bind']");
+        assertThat(page.locator("#bound-subject")).hasText("second");
+        page.context().close();
+        logIn(person, console, claims.formatted("second", "sso-renamed", "kafka-operators"));
+        assertThat(person.locator("header")).containsText("sso-sam");
+
+        token.call("DELETE", "/users/sso-sam/identity", null, 403);
+        admin.call("DELETE", "/users/sso-sam/identity", null, 204);
+        admin.call("PUT", "/users/sso-sam/identity", first.toString(), 204);
+        logIn(person, console, "{\"sub\":\"first\",\"preferred_username\":\"sso-sam\",\"_claim_names\":{\"realm_access.roles\":\"src1\"}}");
+        assertThat(person.locator("[role=alert]")).containsText("groups overage");
+        Assertions.assertThat(token.call("GET", "/users/sso-sam", null, 200).get("identity")).isEqualTo(first);
+        logIn(person, console, claims.formatted("first", "sso-sam", "unmapped"));
+        assertThat(person.locator("[role=alert]")).containsText("milena.login.roles");
+        token.call("GET", "/users/sso-sam", null, 401);
+        person.context().close();
+        admin.call("DELETE", "/users/sso-sam", null, 204);
+    }
+
+    private static void logIn(Page page, Console console, String claims) {
+        page.navigate(console.url() + "/login/oidc?from=%2Faccount");
+        submitClaims(page, claims);
     }
 
     public static void passwordsWorkWhileTheProviderIsDown(Console console) {

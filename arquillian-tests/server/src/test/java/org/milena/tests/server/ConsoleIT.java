@@ -46,6 +46,7 @@ class ConsoleIT {
             OidcPages.logsInAndOut(console, OidcPages.MOCK_FORM);
             OidcPages.refusesAUserWithoutARole(console, OidcPages.MOCK_FORM);
             OidcPages.namesMissingClaims(console);
+            OidcPages.bindsUsersToSubjects(console);
         }
         OidcPages.passwordsWorkWhileTheProviderIsDown(console);
     }

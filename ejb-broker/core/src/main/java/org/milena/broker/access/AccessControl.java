@@ -21,6 +21,7 @@ import org.milena.broker.api.operation.NameLimits;
 import org.milena.broker.authorizer.AclAuthorizer;
 import org.milena.broker.authorizer.Authorization;
 import org.milena.broker.authorizer.Principal;
+import org.milena.broker.cluster.LevelGate;
 import org.milena.broker.cluster.SecurityLevel;
 import org.milena.broker.config.AuthorizerKeys;
 import org.milena.broker.config.BrokerConfig;
@@ -70,7 +71,7 @@ public final class AccessControl implements AutoCloseable {
      * @throws org.apache.kafka.common.config.ConfigException names key, value and what is allowed
      */
     public AccessControl(AccessStore store, BrokerConfig config, BrokerClock clock, ThreadFactory threads, FormerState former, String consolePath,
-                         SecurityLevel level) {
+                         SecurityLevel level, LevelGate after1b58640c) {
         this.store = store;
         this.config = config;
         this.clock = clock;
@@ -86,7 +87,7 @@ public final class AccessControl implements AutoCloseable {
         trail = new StoredAudit(store, authorizer, thread);
         audit = new AuditLog(former, trail::add);
         Passwords passwords = new Passwords();
-        users = new UserDirectory(store, clock, audit, company, passwords, level, credentialChanges, administrator::changed);
+        users = new UserDirectory(store, clock, audit, company, passwords, level, after1b58640c, credentialChanges, administrator::changed);
         mechanisms = new PasswordMechanisms(store, users, passwords, hashing);
     }
 

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.milena.broker.api.access.AuditTrail.Entry;
 import org.milena.broker.api.access.AuditTrail.Query;
+import org.milena.broker.api.access.OidcIdentity;
+import org.milena.broker.api.access.Role;
 import org.milena.broker.api.access.User;
 import org.milena.broker.api.access.Users.Token;
 import org.milena.broker.handler.audit.AuditedChange;
@@ -84,12 +86,22 @@ public interface AccessStore {
      * A user with its credentials.
      *
      * @param password          the legacy hash of its {@link Password}, or null
-     * @param passwordChangedAt also when the user was created
+     * @param passwordChangedAt also when the user was created, and when its sessions were ended
      * @param id                distinguishes the user from a deleted one of the same name
      * @param linked            whether external logins of the same name have this user's role
      * @param scram             the keys of its {@link Password}, or null
+     * @param binding           null unless it is a company user that is bound to a person
      */
-    record StoredUser(User user, String password, Instant passwordChangedAt, long id, boolean linked, String scram) {
+    record StoredUser(User user, String password, Instant passwordChangedAt, long id, boolean linked, String scram, Binding binding) {
+
+        public StoredUser {
+            binding = user.company() ? binding : null;
+        }
+
+        /** A user as release 1b58640c stores it. */
+        public StoredUser(User user, String password, Instant passwordChangedAt, long id, boolean linked, String scram) {
+            this(user, password, passwordChangedAt, id, linked, scram, null);
+        }
 
         /** A user as release 700cb6f2 stores it. The time of its password stands in for the id. */
         public StoredUser(User user, String password, Instant passwordChangedAt) {
@@ -97,15 +109,28 @@ public interface AccessStore {
         }
 
         StoredUser withUser(User next) {
-            return new StoredUser(next, password, passwordChangedAt, id, linked, scram);
+            return new StoredUser(next, password, passwordChangedAt, id, linked, scram, binding);
         }
 
         StoredUser withLink(boolean next) {
-            return new StoredUser(user, password, passwordChangedAt, id, next, scram);
+            return new StoredUser(user, password, passwordChangedAt, id, next, scram, binding);
         }
 
         StoredUser withPassword(String legacyHash, String keys, Instant changedAt) {
-            return new StoredUser(user, legacyHash, changedAt, id, linked, keys);
+            return new StoredUser(user, legacyHash, changedAt, id, linked, keys, binding);
+        }
+
+        StoredUser withBinding(Binding next) {
+            return new StoredUser(user, password, passwordChangedAt, id, linked, scram, next);
+        }
+
+        StoredUser withSessionsEnded(Instant now) {
+            return withPassword(password, scram, now);
+        }
+
+        /** Null if the user is not bound. */
+        OidcIdentity identity() {
+            return binding == null ? null : binding.identity();
         }
 
         /** Omits the credentials. */
@@ -113,6 +138,14 @@ public interface AccessStore {
         public String toString() {
             return "StoredUser[" + user + ", linked=" + linked + "]";
         }
+    }
+
+    /**
+     * The person who logs in as a user by single sign-on. The store refuses a second user with the same identity.
+     *
+     * @param tokenCeiling the user's role before it was bound, if it had tokens then; else null. A login with a higher role revokes its tokens
+     */
+    record Binding(OidcIdentity identity, Role tokenCeiling) {
     }
 
     /** @param hash of the secret, by {@link Secrets} */

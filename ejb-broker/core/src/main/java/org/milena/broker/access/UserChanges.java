@@ -14,6 +14,7 @@ import org.milena.broker.api.access.Role;
 import org.milena.broker.api.access.User;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.OperationException;
+import org.milena.broker.cluster.LevelGate;
 import org.milena.broker.cluster.SecurityLevel;
 import org.milena.broker.handler.audit.AuditLog;
 import org.milena.broker.time.BrokerClock;
@@ -123,6 +124,17 @@ final class UserChanges {
         return found;
     }
 
+    /** A company user with this role and the limits of {@code known}, which may be null. */
+    static User companyUser(String name, Role role, User known) {
+        return new User(name, role, known == null ? List.of() : known.topics(), known == null ? List.of() : known.groups(), true);
+    }
+
+    static void checkCompanyUser(User known) {
+        if (known != null && !known.company()) {
+            throw Refusals.invalid("A local user named " + known.name() + " already exists. An administrator must delete that user first");
+        }
+    }
+
     void checkNotTheLastAdministrator(String name) {
         if (accounts.all().filter(Account::canAdminister).map(Account::name).toList().equals(List.of(name))) {
             throw Refusals.refused(Errors.POLICY_VIOLATION, name + " is the last administrator who can log in. Create another administrator first");
@@ -131,8 +143,12 @@ final class UserChanges {
 
     /** See {@link SecurityLevel#require}. */
     void checkLevel(String action) {
+        checkLevel(level, action);
+    }
+
+    static void checkLevel(LevelGate gate, String action) {
         try {
-            level.require(action);
+            gate.require(action);
         } catch (ApiException e) {
             throw Refusals.refused(Errors.forException(e), e.getMessage());
         }
@@ -178,7 +194,7 @@ final class UserChanges {
         }
     }
 
-    private static boolean isPlain(String text) {
+    static boolean isPlain(String text) {
         return text.codePoints().noneMatch(each -> Character.isISOControl(each) || Character.getType(each) == Character.SURROGATE);
     }
 

@@ -16,12 +16,14 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.access.AccessStore.StoredToken;
 import org.milena.broker.api.access.LoginRefusedException;
+import org.milena.broker.api.access.OidcIdentity;
 import org.milena.broker.api.access.Role;
 import org.milena.broker.api.access.User;
 import org.milena.broker.api.access.Users;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.OperationException;
 import org.milena.broker.authorizer.Principal;
+import org.milena.broker.cluster.LevelGate;
 import org.milena.broker.cluster.SecurityLevel;
 import org.milena.broker.handler.audit.AuditLog;
 import org.milena.broker.text.Utf8;
@@ -38,6 +40,7 @@ final class UserDirectory implements Users {
     private final UserChanges changes;
     private final CatchUp catchUp;
     private final Tokens tokens;
+    private final SingleSignOn singleSignOn;
     private final PasswordChanges passwordChanges;
     private final PasswordLogins logins;
     private final KafkaLogins kafkaLogins;
@@ -48,12 +51,13 @@ final class UserDirectory implements Users {
      * @param passwordChanged receives the name of each user whose password was changed
      */
     UserDirectory(AccessStore store, BrokerClock clock, AuditLog audit, CompanyLogin company, Passwords passwords, SecurityLevel level,
-                  Executor background, Consumer<String> passwordChanged) {
+                  LevelGate after1b58640c, Executor background, Consumer<String> passwordChanged) {
         this.company = company;
         accounts = new Accounts(store, passwordChanged);
         changes = new UserChanges(accounts, audit, level, clock);
         catchUp = new CatchUp(accounts);
         tokens = new Tokens(accounts, changes);
+        singleSignOn = new SingleSignOn(accounts, changes, catchUp, company, level, after1b58640c);
         passwordChanges = new PasswordChanges(accounts, changes, passwords, level, passwordChanged);
         LoginThrottle throttle = new LoginThrottle(clock);
         logins = new PasswordLogins(accounts, passwords, throttle, catchUp, (account, text) -> {
@@ -167,23 +171,38 @@ final class UserDirectory implements Users {
         return enter(name, company.role(name, groups), address);
     }
 
+    @Override
+    public User loginByOidc(OidcIdentity identity, String name, Set<String> groups, String address) throws LoginRefusedException {
+        return singleSignOn.login(identity, name, groups, address);
+    }
+
+    @Override
+    public Optional<OidcIdentity> oidcIdentity(Caller caller, String user) {
+        return singleSignOn.identityOf(caller, user);
+    }
+
+    @Override
+    public void setOidcIdentity(Caller caller, String user, OidcIdentity identity, Instant loginExpiry) {
+        singleSignOn.rebind(caller, user, identity, loginExpiry);
+    }
+
     /** Creates a company user, or updates its role. */
     private User enter(String name, Role role, String address) throws LoginRefusedException {
         User known = find(name).orElse(null);
         if (known != null && known.company() && known.role() == role) {
             return known;
         }
-        User user = companyUser(name, role, known);
+        User user = UserChanges.companyUser(name, role, known);
         try {
             changes.checkUserName(name);
-            checkCompanyUser(known);
+            UserChanges.checkCompanyUser(known);
             changes.run(new Caller(name, Caller.Origin.CONSOLE, address), known == null ? "CreateUser" : "AlterUser", name,
                     UserChanges.describe(known), UserChanges.describe(user), () -> accounts.update(name, stored -> {
                         if (stored == null) {
                             return changes.newUser(user);
                         }
-                        checkCompanyUser(stored.user()); // another broker may just have created it
-                        return stored.withUser(companyUser(name, role, stored.user()));
+                        UserChanges.checkCompanyUser(stored.user()); // another broker may just have created it
+                        return stored.withUser(UserChanges.companyUser(name, role, stored.user()));
                     }));
         } catch (OperationException e) {
             if (e.error().equals(Errors.INVALID_REQUEST.name())) {
@@ -192,16 +211,6 @@ final class UserDirectory implements Users {
             throw e;
         }
         return find(name).filter(User::company).orElse(user);
-    }
-
-    private static User companyUser(String name, Role role, User known) {
-        return new User(name, role, known == null ? List.of() : known.topics(), known == null ? List.of() : known.groups(), true);
-    }
-
-    private static void checkCompanyUser(User known) {
-        if (known != null && !known.company()) {
-            throw Refusals.invalid("A local user named " + known.name() + " already exists. An administrator must delete that user first");
-        }
     }
 
     // ---- users

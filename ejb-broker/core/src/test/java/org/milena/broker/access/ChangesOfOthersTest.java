@@ -24,7 +24,7 @@ class ChangesOfOthersTest {
 
     private AccessControl open() {
         return new AccessControl(store, BrokerConfig.of(Map.of("milena.data.dir", dir.toString())), BrokerClock.SYSTEM, Thread::new,
-                FormerState.UNKNOWN, "/milena/", new RegisteredBrokers(0));
+                FormerState.UNKNOWN, "/milena/", new RegisteredBrokers(0), new RegisteredBrokers(0));
     }
 
     @Test

@@ -44,7 +44,7 @@ final class LoginFixture implements SecurityLevel {
         this.store = store;
         Passwords passwords = new Passwords(Passwords.GENERATED_ITERATIONS + 1);
         users = new UserDirectory(store, clock, new AuditLog(), CompanyLogin.of(BrokerConfig.of(Map.of("milena.login.roles", "ops:operator"))),
-                passwords, this, Runnable::run, name -> { });
+                passwords, this, this, Runnable::run, name -> { });
         credentials = new ScramCredentials(users.accounts(), users.changes(), name -> { });
         mechanisms = new PasswordMechanisms(store, users, passwords, task -> {
             hashes++;

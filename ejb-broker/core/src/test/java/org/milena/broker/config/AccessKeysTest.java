@@ -32,7 +32,7 @@ class AccessKeysTest {
         Map<String, String> all = new java.util.HashMap<>(settings);
         all.put("milena.data.dir", dir.toString());
         AccessControl access = new AccessControl(store, BrokerConfig.of(all), BrokerClock.SYSTEM, Thread::new, FormerState.UNKNOWN, "/milena/",
-                new RegisteredBrokers(0));
+                new RegisteredBrokers(0), new RegisteredBrokers(0));
         access.start();
         return access;
     }

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import org.milena.broker.access.AccessStore;
 import org.milena.broker.api.access.AuditTrail.Entry;
 import org.milena.broker.api.access.AuditTrail.Query;
+import org.milena.broker.api.access.OidcIdentity;
 import org.milena.broker.api.access.Role;
 import org.milena.broker.api.access.User;
 import org.milena.broker.api.access.Users.Token;
@@ -24,6 +25,7 @@ import org.milena.persistence.ClusterRepository;
 import org.milena.persistence.ConsoleUser;
 import org.milena.persistence.Database;
 import org.milena.persistence.UserCredential;
+import org.milena.persistence.UserIdentity;
 
 /** Users, tokens and the audit in the relational database. */
 public final class DatabaseAccessStore implements AccessStore {
@@ -43,11 +45,12 @@ public final class DatabaseAccessStore implements AccessStore {
 
     /** The primary key of a user. A digest contains a colon, so it never equals a simple name. */
     private static String key(String name) {
-        if (AccessStore.isSimpleName(name)) {
-            return name;
-        }
+        return AccessStore.isSimpleName(name) ? name : "sha256:" + digest(name);
+    }
+
+    private static String digest(String text) {
         try {
-            return "sha256:" + HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(name.getBytes(StandardCharsets.UTF_8)));
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("This JVM lacks SHA-256", e);
         }
@@ -62,17 +65,25 @@ public final class DatabaseAccessStore implements AccessStore {
         return database.read(entities -> {
             AccessRepository repository = new AccessRepository(entities);
             Map<String, UserCredential> credentials = credentials(repository);
-            return repository.users().stream().map(stored -> user(stored, credentials.get(stored.getName()))).toList();
+            Map<String, UserIdentity> identities = repository.identities().stream().collect(Collectors.toMap(UserIdentity::getUser, each -> each));
+            return repository.users().stream().map(stored -> user(stored, credentials.get(stored.getName()), identities.get(stored.getName())))
+                .toList();
         });
     }
 
     /** @param credential null for a user that only an earlier release has written */
-    private static StoredUser user(ConsoleUser stored, UserCredential credential) {
+    private static StoredUser user(ConsoleUser stored, UserCredential credential, UserIdentity identity) {
         User user = new User(credential == null ? stored.getName() : credential.getFullName(), Role.valueOf(stored.getRole()), stored.getTopics(),
             stored.getGroups(), stored.isCompany());
         Instant changedAt = Instant.ofEpochMilli(stored.getPasswordChangedAt());
         return credential == null ? new StoredUser(user, stored.getPassword(), changedAt)
-            : new StoredUser(user, stored.getPassword(), changedAt, credential.getUserId(), credential.isLinked(), credential.getScram());
+            : new StoredUser(user, stored.getPassword(), changedAt, credential.getUserId(), credential.isLinked(), credential.getScram(),
+                identity == null ? null : binding(identity));
+    }
+
+    private static Binding binding(UserIdentity stored) {
+        return new Binding(new OidcIdentity(stored.getIssuer(), stored.getSubject()),
+            stored.getTokenCeiling() == null ? null : Role.valueOf(stored.getTokenCeiling()));
     }
 
     @Override
@@ -101,7 +112,7 @@ public final class DatabaseAccessStore implements AccessStore {
             AccessRepository repository = new AccessRepository(entities);
             repository.countUserChange();
             ConsoleUser stored = repository.findUser(key);
-            StoredUser next = change.apply(stored == null ? null : user(stored, repository.findCredential(key)));
+            StoredUser next = change.apply(stored == null ? null : user(stored, repository.findCredential(key), repository.findIdentity(key)));
             if (next != null) {
                 save(repository, next);
             } else if (stored != null) {
@@ -117,6 +128,14 @@ public final class DatabaseAccessStore implements AccessStore {
         stored.permit(user.user().role().name(), user.user().topics(), user.user().groups());
         stored.identify(user.user().company(), user.password(), user.passwordChangedAt().toEpochMilli());
         repository.save(new UserCredential(stored.getName(), name, user.id(), user.linked(), user.scram()));
+        if (user.binding() == null) {
+            repository.unbind(stored.getName());
+        } else {
+            OidcIdentity identity = user.binding().identity();
+            Role ceiling = user.binding().tokenCeiling();
+            repository.bind(new UserIdentity(stored.getName(), identity.issuer(), identity.subject(),
+                digest(identity.issuer() + "\n" + identity.subject()), ceiling == null ? null : ceiling.name()));
+        }
     }
 
     @Override

@@ -17,6 +17,7 @@ import java.util.function.Function;
 import org.milena.broker.Broker;
 import org.milena.broker.access.AccessStore;
 import org.milena.broker.api.access.LoginRefusedException;
+import org.milena.broker.api.access.OidcIdentity;
 import org.milena.broker.api.access.User;
 import org.milena.broker.api.access.Users;
 import org.milena.broker.api.operation.Caller;
@@ -69,6 +70,21 @@ public class UsersBean implements Users {
     @Override
     public User loginByOidc(String name, Set<String> groups, String address) throws LoginRefusedException {
         return users.loginByOidc(name, groups, address);
+    }
+
+    @Override
+    public User loginByOidc(OidcIdentity identity, String name, Set<String> groups, String address) throws LoginRefusedException {
+        return users.loginByOidc(identity, name, groups, address);
+    }
+
+    @Override
+    public Optional<OidcIdentity> oidcIdentity(Caller caller, String user) {
+        return users.oidcIdentity(caller, user);
+    }
+
+    @Override
+    public void setOidcIdentity(Caller caller, String user, OidcIdentity identity, Instant loginExpiry) {
+        users.setOidcIdentity(caller, user, identity, loginExpiry);
     }
 
     @Override

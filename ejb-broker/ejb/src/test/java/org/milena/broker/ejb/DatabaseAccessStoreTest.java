@@ -1,6 +1,7 @@
 package org.milena.broker.ejb;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.time.Instant;
@@ -9,10 +10,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.milena.broker.access.AccessStore.Binding;
 import org.milena.broker.access.AccessStore.StoredToken;
 import org.milena.broker.access.AccessStore.StoredUser;
 import org.milena.broker.api.access.AuditTrail.Entry;
 import org.milena.broker.api.access.AuditTrail.Query;
+import org.milena.broker.api.access.OidcIdentity;
 import org.milena.broker.api.access.Role;
 import org.milena.broker.api.access.User;
 import org.milena.broker.api.access.Users.Token;
@@ -84,6 +87,30 @@ class DatabaseAccessStoreTest {
             assertThat(store.secret("key", "second")).isEqualTo("first");
             store.deleteUser(name);
             assertThat(database.<List<UserCredential>>call(entities -> new AccessRepository(entities).credentials())).as("by cascade").isEmpty();
+        }
+    }
+
+    private static StoredUser bound(String name, Binding binding) {
+        return new StoredUser(new User(name, Role.READER, List.of(), List.of(), true), null, Instant.EPOCH, 42, false, null, binding);
+    }
+
+    @Test
+    void anIdentityBelongsToOneUserAndMovesToAnotherDatabase() {
+        Binding binding = new Binding(new OidcIdentity("https://id.example", "김".repeat(2000)), Role.VIEWER);
+        Settings other = settings(Map.of("milena.datasource.url", "jdbc:h2:file:" + server.resolve("other")));
+        try (Database database = Database.open(other.ownDatabase())) {
+            new DatabaseAccessStore(database).save(bound("urn:kim", binding));
+        }
+        try (Database database = Database.open(other.database())) {
+            FormerUsers.takeAlong(other.ownDatabase(), other.ownDatabaseFile(), database);
+            DatabaseAccessStore store = new DatabaseAccessStore(database);
+            assertThatThrownBy(() -> store.save(bound("sam", binding))).hasStackTraceContaining("Unique index");
+            assertThat(store.users()).containsExactly(bound("urn:kim", binding));
+            store.save(bound("urn:kim", null));
+            store.save(bound("sam", binding));
+            store.deleteUser("sam");
+            store.save(bound("lee", binding));
+            assertThat(store.users()).containsExactlyInAnyOrder(bound("urn:kim", null), bound("lee", binding));
         }
     }
 

@@ -103,7 +103,7 @@ class PostgreSqlSharedStoreTest extends SharedStoreContract {
     private static AccessControl accessControl(Path directory, int database) throws IOException {
         return new AccessControl(new DatabaseAccessStore(DATABASES.get(database)),
                 BrokerConfig.of(Map.of("milena.data.dir", Files.createDirectories(directory).toString())), BrokerClock.SYSTEM, Thread::new,
-                FormerState.UNKNOWN, "/milena/", new RegisteredBrokers(0));
+                FormerState.UNKNOWN, "/milena/", new RegisteredBrokers(0), new RegisteredBrokers(0));
     }
 
     @Test

@@ -44,12 +44,38 @@ public interface Users {
 
     /**
      * Logs in a user whom an OIDC provider has authenticated. It is stored as a {@link User#company} user, with the role that
-     * {@code milena.login.roles} gives to its groups.
+     * {@code milena.login.roles} gives to its groups. This method trusts the name, as {@link #loginByProxy} does; prefer
+     * {@link #loginByOidc(OidcIdentity, String, Set, String)}.
      *
      * @throws LoginRefusedException if no group has a role, the name is not valid, or a local user has that name
      */
     default User loginByOidc(String name, Set<String> groups, String address) throws LoginRefusedException {
         throw new UnsupportedOperationException("loginByOidc");
+    }
+
+    /**
+     * Logs in the user that is bound to this identity, whatever the person's current name. If there is none, the {@link User#company} user of that
+     * name is bound or created. If no group has a role, the user loses its role, sessions and tokens.
+     *
+     * @throws LoginRefusedException if no group has a role, or the name is needed and is invalid or belongs to a local user or another identity
+     */
+    default User loginByOidc(OidcIdentity identity, String name, Set<String> groups, String address) throws LoginRefusedException {
+        throw new UnsupportedOperationException("loginByOidc");
+    }
+
+    /** Returns the identity to which a user is bound. The caller must be that user or an administrator. */
+    default Optional<OidcIdentity> oidcIdentity(Caller caller, String user) {
+        throw new UnsupportedOperationException("oidcIdentity");
+    }
+
+    /**
+     * Binds a user without a password to an identity, and ends its sessions. Its tokens remain valid until a login raises its role.
+     *
+     * @param identity null removes the binding, so that the next single sign-on with the user's name binds it
+     * @param loginExpiry the caller's {@link Login#expiry}; the request is refused unless it is null
+     */
+    default void setOidcIdentity(Caller caller, String user, OidcIdentity identity, Instant loginExpiry) {
+        throw new UnsupportedOperationException("setOidcIdentity");
     }
 
     /**

@@ -28,6 +28,8 @@ final class MilenaOperations implements ServiceOperations {
     /** The operator's client properties, such as a key store for a listener that requires client certificates. */
     private final Map<String, String> overrides;
     private volatile Supplier<ServiceStatus> registered;
+    /** Of the latest {@link ClientAccess}. */
+    private volatile String bootstrapServers;
 
     MilenaOperations(ServiceSettings settings, BrokerLink broker) {
         kind = settings.kind();
@@ -64,6 +66,7 @@ final class MilenaOperations implements ServiceOperations {
             properties.keySet().removeIf(key -> key.startsWith("ssl.truststore."));
         }
         properties.putAll(overrides);
+        bootstrapServers = properties.get("bootstrap.servers");
         String user = (String) result.get("username");
         String password = (String) result.get("password");
         return new ClientAccess(properties, registryUrl.or(broker::registryUrl).map(url -> new RegistryAccess(url, user, password)),
@@ -81,8 +84,17 @@ final class MilenaOperations implements ServiceOperations {
 
     @Override
     public Set<String> authorize(String grant, AclOperation operation, ResourceType type, Collection<String> names) {
-        return strings(call("authorize", "grant", grant, "operation", operation.name(), "resourceType", type.name(), "names", List.copyOf(names))
-                .get("allowed"));
+        return strings(call("authorize", "grant", grant, "operation", operation.name(), "resourceType", type.name(), "names", List.copyOf(names),
+                "address", sourceAddress()).get("allowed"));
+    }
+
+    private String sourceAddress() {
+        return SourceAddress.towards(bootstrapServers != null ? bootstrapServers : client().bootstrapServers());
+    }
+
+    @Override
+    public Caller userAt(String grant, String address) {
+        return caller(call("authorize", "grant", grant, "address", address), grant);
     }
 
     @Override

@@ -62,7 +62,8 @@ public interface ServiceOperations extends AutoCloseable {
     Caller authenticate(String authorization, String address);
 
     /**
-     * Returns those of {@code names} on which the user may perform the operation now.
+     * Returns those of {@code names} on which the user may perform the operation now. An ACL with a host is matched against the address from
+     * which this server connects to the brokers, as it is for the Kafka clients that the service runs for the user.
      *
      * @throws UserGoneException if the user has been deleted
      */
@@ -74,6 +75,15 @@ public interface ServiceOperations extends AutoCloseable {
      * @throws UserGoneException if the user has been deleted
      */
     Caller user(String grant);
+
+    /**
+     * As {@link #user(String)}, with the rights that the user has in a request from this address.
+     *
+     * @param address a {@link Caller#address()}; null stands for loopback
+     */
+    default Caller userAt(String grant, String address) {
+        return user(grant);
+    }
 
     /** Writes an entry to the audit log. Never throws: an entry that cannot be delivered goes to the server's log. */
     void audit(AuditEntry entry);

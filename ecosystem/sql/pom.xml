@@ -15,6 +15,8 @@
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><scope>runtime</scope></dependency>
+    <!-- Only for org.milena.csv, which is copied into the WAR below. The whole jar would bring the broker's health checks as CDI beans. -->
+    <dependency><groupId>org.milena</groupId><artifactId>milena-broker-api</artifactId><scope>provided</scope></dependency>
     <!-- Only so that it is built before: no class of Flink is loaded in the server. -->
     <dependency>
       <groupId>org.milena</groupId><artifactId>milena-sql-engine</artifactId><version>${project.version}</version><type>pom</type><scope>provided</scope>
@@ -51,6 +53,10 @@
             <resource>
               <directory>../sql-engine/target</directory><targetPath>WEB-INF/engine</targetPath>
               <includes><include>milena-sql-engine-${project.version}.jar</include></includes>
+            </resource>
+            <resource>
+              <directory>../../ejb-broker/api/target/classes</directory><targetPath>WEB-INF/classes</targetPath>
+              <includes><include>org/milena/csv/**</include></includes>
             </resource>
           </webResources>
         </configuration>

@@ -1,6 +1,7 @@
 package org.milena.sql;
 
 import java.net.URI;
+import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
@@ -53,12 +54,17 @@ public final class SqlService implements AutoCloseable {
         Queries queries = new Queries(access, engine, store, settings, views);
         status = new Status(settings, engine, store, results, server, views);
         routes = new Routes(new Statements(access, engine, store, results, queries), results, queries, new Tables(access, engine, store, settings),
-                status);
+                status, access);
         store.start(threads, server);
     }
 
     public Response handle(Request request) {
         return routes.handle(request);
+    }
+
+    /** See {@link Routes#names}. */
+    List<String> routeNames() {
+        return routes.names();
     }
 
     /** Returns at once. */

@@ -86,6 +86,17 @@ class RequestsTest extends ServiceTestBase {
     }
 
     @Test
+    void csvHasExactValuesUnlessFormulasAreToBeEscaped() throws Exception {
+        TestServer server = server();
+        String select = "{\"sql\":\"SELECT * FROM formulas\"}";
+        String escaping = "POST /statements?escapeFormulas=true";
+
+        assertThat(TestServer.read(server.handle(ADMIN, "POST /statements", select, "text/csv")).text()).contains("\r\n=1+1,-5,a;@b,,\"\"\r\n");
+        assertThat(TestServer.read(server.handle(ADMIN, escaping, select, "text/csv")).text()).contains("\r\n\"'=1+1\",\"-5\",\"a;'@b\",,\"\"\r\n");
+        assertThat(server.call(ADMIN, escaping, select).problem(400)).contains("text/csv");
+    }
+
+    @Test
     void tablesAndLookUpsNeedRightsAndCorrectionsReachEveryServer() throws Exception {
         TestServer server = server();
         try (Admin admin = Admin.create(broker.properties())) {

@@ -96,6 +96,9 @@ public final class ScriptedEngine {
         int limit = select.get("limit").asInt();
         int next = select.path("next").asInt();
         ArrayNode rows = result.putArray("rows");
+        if (next == 0 && select.get("statement").asText().endsWith("formulas")) {
+            rows.addObject().put("op", "+I").putArray("values").add("=1+1").add(-5).add("a;@b").addNull().add("");
+        }
         while (next < Math.min(ROWS, limit) && rows.size() < max) {
             rows.addObject().put("op", "+I").putArray("values").add(next++);
         }

@@ -19,6 +19,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.service.Caller;
 import org.milena.service.ServiceKind;
 import org.milena.service.ServiceOperations;
 import org.milena.service.ServiceSettings;
@@ -82,12 +83,18 @@ final class TestServer implements AutoCloseable {
 
     /** @param line the method and the path, such as {@code GET /results/1?from=0} */
     Response handle(String user, String line, String body, String accept) {
+        return handleFrom("127.0.0.1", user, line, body, accept);
+    }
+
+    /** @param address the client's, as the servlet container would report it */
+    Response handleFrom(String address, String user, String line, String body, String accept) {
         String[] parts = line.split("[ ?&]");
         Map<String, List<String>> parameters = Arrays.stream(parts).skip(2).map(pair -> pair.split("="))
                 .collect(Collectors.groupingBy(pair -> pair[0], Collectors.mapping(pair -> pair[1], Collectors.toList())));
         String grant = broker.get().broker().access().serviceLogins().grantOf(user).orElseThrow().toString();
-        return service.handle(new Request(operations.user(grant), parts[0], parts[1], parameters, body.getBytes(StandardCharsets.UTF_8), false,
-                accept));
+        Caller known = operations.userAt(grant, address);
+        Caller caller = new Caller(user, known.role(), grant, known.rights(), "REST", address);
+        return service.handle(new Request(caller, parts[0], parts[1], parameters, body.getBytes(StandardCharsets.UTF_8), false, accept));
     }
 
     static Reply read(Response response) {

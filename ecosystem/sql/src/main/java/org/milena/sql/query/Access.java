@@ -21,14 +21,19 @@ import org.milena.sql.store.QueryDefinition;
 /** A user's rights and login, which the broker evaluates anew for every call. */
 public record Access(ServiceOperations operations) {
 
-    private static final Map<String, String> ROLES = Map.of(Caller.VIEW, "viewer", Caller.QUERY, "reader", Caller.MANAGE, "operator");
-
-    /** @param action completes the sentence "may not" */
-    public static void require(Caller caller, String right, String action) {
-        if (!caller.has(right)) {
-            throw new SqlException(Code.FORBIDDEN, "The user " + caller.name() + " may not " + action + ". This needs the role " + ROLES.get(right)
-                    + " or a higher one.");
+    /** Requires the right for a change, and audits a refusal. */
+    public void requireForChange(Caller caller, SqlRight right, String action, String resource) {
+        try {
+            right.require(caller);
+        } catch (SqlException e) {
+            operations.audit(AuditEntry.of(caller, action, resource).withError(AuditEntry.DENIED, e.getMessage()));
+            throw e;
         }
+    }
+
+    /** Requires that the caller of a request that is still running has not lost the right. */
+    public void requireStill(Caller caller, SqlRight right) {
+        right.require(operations.userAt(caller.grant(), caller.address()));
     }
 
     Set<String> allowedTopics(String grant, AclOperation operation, Collection<String> topics) {
@@ -46,7 +51,7 @@ public record Access(ServiceOperations operations) {
 
     /** Checks everything that the author needed to create the query, apart from creating its topics. */
     void requireAuthor(QueryDefinition query) {
-        require(operations.user(query.grant()), Caller.MANAGE, "run persistent queries");
+        SqlRight.MANAGE.require(operations.userAt(query.grant(), query.authorAddress()));
         requireTopics(query.grant(), AclOperation.READ, query.sources());
         requireTopics(query.grant(), AclOperation.WRITE, query.writtenTopics());
         requireTopics(query.grant(), AclOperation.READ, List.of(query.sink())); // the sink finds its open transactions with DescribeProducers

@@ -56,7 +56,7 @@ public final class Queries {
             ObjectNode options = statement.options().put("live", true).put("deadLetterTopic", deadLetters);
             String id = newId(name);
             QueryDefinition draft = new QueryDefinition(id, name, statement.sql(), caller.name(), caller.grant(), System.currentTimeMillis(),
-                    Json.strings(checked.path("sources")), sink, statement.onError().text(), deadLetters, options, null, null);
+                    Json.strings(checked.path("sources")), sink, statement.onError().text(), deadLetters, options, null, null, caller.address());
             admit(before, draft);
             store.prepare();
             ObjectNode request = access.request(caller.grant(), id, before.corrections()).put("statement", statement.sql()).set("options", options);
@@ -121,7 +121,6 @@ public final class Queries {
     }
 
     public ObjectNode list(Caller caller) {
-        Access.require(caller, Caller.VIEW, "see persistent queries");
         StoreState state = store.current();
         List<StoredQuery> queries = state.queries();
         Sight sight = sight(caller, queries);
@@ -189,7 +188,7 @@ public final class Queries {
     }
 
     private StoredQuery find(Caller caller, StoreState state, String name) {
-        Access.require(caller, Caller.VIEW, "see persistent queries");
+        SqlRight.VIEW.require(caller); // a change returns the query too
         return state.query(name).filter(query -> sight(caller, List.of(query)).sees(query))
                 .orElseThrow(() -> new SqlException(Code.NOT_FOUND, "There is no query named " + name + "."));
     }
@@ -214,7 +213,7 @@ public final class Queries {
 
         /** The cause of a failure may quote records. */
         boolean readsSources(StoredQuery query) {
-            return owns(caller, query) || readable.containsAll(query.definition().sources());
+            return owns(caller, query) || caller.has(Caller.QUERY) && readable.containsAll(query.definition().sources());
         }
     }
 }

@@ -58,7 +58,6 @@ public final class Results implements AutoCloseable {
     }
 
     public ObjectNode page(Caller caller, String id, int from, int waitMs) {
-        Access.require(caller, Caller.QUERY, "run SQL statements");
         return find(caller, id).page(from, waitMs);
     }
 

@@ -46,7 +46,6 @@ public final class Statements {
     }
 
     private ObjectNode request(Caller caller, Statement statement) {
-        Access.require(caller, Caller.QUERY, "run SQL statements");
         return access.request(caller.grant(), null, store.current().corrections()).put("statement", statement.sql())
                 .set("options", statement.options());
     }

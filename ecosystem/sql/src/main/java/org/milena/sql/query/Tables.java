@@ -39,15 +39,13 @@ public final class Tables {
 
     /** Does not start the engine. */
     public ObjectNode list(Caller caller) {
-        Access.require(caller, Caller.QUERY, "run SQL statements");
         List<String> names = store.topicNames().stream().filter(name -> !INTERNAL.matcher(name).matches()).toList();
         Set<String> readable = access.allowedTopics(caller.grant(), AclOperation.READ, names);
         return Json.items(names.stream().filter(readable::contains).sorted().map(name -> Json.object().put("name", name)).toList());
     }
 
     /** The names of the functions that statements may call. */
-    public ObjectNode functions(Caller caller) {
-        Access.require(caller, Caller.QUERY, "run SQL statements");
+    public ObjectNode functions() {
         return Json.items(Json.strings(engine.call("functions", Json.object()).path("functions")).stream()
                 .map(name -> Json.object().put("name", name)).toList());
     }
@@ -57,7 +55,6 @@ public final class Tables {
     }
 
     private ObjectNode describe(Caller caller, String topic, JsonNode correction) {
-        Access.require(caller, Caller.QUERY, "run SQL statements");
         access.requireTopics(caller.grant(), AclOperation.READ, List.of(topic));
         ObjectNode table = (ObjectNode) engine.call("describe", request(caller, topic, correction));
         table.set("format", table.remove("valueFormat"));
@@ -78,6 +75,7 @@ public final class Tables {
         AuditEntry entry = AuditEntry.of(caller, "AlterTableColumns", topic).withChange(text(stored.get(topic)), text(correction));
         return access.audited(entry, () -> {
             access.requireTopics(caller.grant(), AclOperation.ALTER_CONFIGS, List.of(topic));
+            access.requireTopics(caller.grant(), AclOperation.READ, List.of(topic));
             if (correction == null) {
                 if (stored.containsKey(topic)) {
                     store.correct(topic, null);

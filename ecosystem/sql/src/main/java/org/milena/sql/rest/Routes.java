@@ -1,5 +1,9 @@
 package org.milena.sql.rest;
 
+import static org.milena.sql.query.SqlRight.MANAGE;
+import static org.milena.sql.query.SqlRight.QUERY;
+import static org.milena.sql.query.SqlRight.VIEW;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.lang.System.Logger;
@@ -14,7 +18,6 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.milena.service.BrokerUnavailableException;
-import org.milena.service.Caller;
 import org.milena.service.UserGoneException;
 import org.milena.sql.common.Json;
 import org.milena.sql.common.SqlException;
@@ -22,6 +25,7 @@ import org.milena.sql.common.SqlException.Code;
 import org.milena.sql.query.Access;
 import org.milena.sql.query.Queries;
 import org.milena.sql.query.Results;
+import org.milena.sql.query.SqlRight;
 import org.milena.sql.query.Statement;
 import org.milena.sql.query.Statements;
 import org.milena.sql.query.Status;
@@ -30,6 +34,8 @@ import org.milena.sql.query.Tables;
 /**
  * The REST API. A request blocks its thread, which belongs to the application server, so the number of requests that wait for the engine is limited:
  * the console and the schema registry, which the engine calls, need threads too.
+ *
+ * <p>Each route names the {@link SqlRight} that it needs, which is checked before its handler runs. Handlers check the rights on topics.
  */
 public final class Routes {
 
@@ -43,59 +49,74 @@ public final class Routes {
     private final Statements statements;
     private final Results results;
     private final Status status;
+    private final Access access;
     private final List<Route> routes = new ArrayList<>();
     private final Semaphore planning = new Semaphore(8, true);
     private final Semaphore lookups = new Semaphore(8, true);
 
-    /** The handler's second argument is the path's variable, if it has one. */
-    private record Route(String method, Pattern path, BiFunction<Request, String, Response> handler) {
+    /**
+     * A route of the API.
+     *
+     * @param auditAction under which a refusal is audited; null if the route changes nothing that its path names
+     * @param handler     its second argument is the path's variable, if it has one
+     */
+    private record Route(String method, String template, Pattern path, SqlRight right, String auditAction,
+                         BiFunction<Request, String, Response> handler) {
     }
 
-    public Routes(Statements statements, Results results, Queries queries, Tables tables, Status status) {
+    public Routes(Statements statements, Results results, Queries queries, Tables tables, Status status, Access access) {
         this.statements = statements;
         this.results = results;
         this.status = status;
-        get("/status", (request, none) -> {
-            Access.require(request.caller(), Caller.VIEW, "see the SQL service");
-            return status.describe();
-        });
-        get("/functions", (request, none) -> limited(planning, () -> tables.functions(request.caller())));
-        get("/tables", (request, none) -> limited(planning, () -> tables.list(request.caller())));
-        get("/tables/{}", (request, topic) -> limited(planning, () -> tables.describe(request.caller(), topic)));
-        plain("PUT", "/tables/{}", (request, topic) -> ok(limited(planning,
-                () -> tables.correct(request.caller(), topic, Input.correction(request)))));
-        plain("DELETE", "/tables/{}", (request, topic) -> done(() -> tables.correct(request.caller(), topic, null)));
-        add("GET", "/tables/{}/row", (request, topic) -> ok(limited(lookups,
+        this.access = access;
+        get("/status", VIEW, (request, none) -> status.describe());
+        get("/functions", QUERY, (request, none) -> limited(planning, tables::functions));
+        get("/tables", QUERY, (request, none) -> limited(planning, () -> tables.list(request.caller())));
+        get("/tables/{}", QUERY, (request, topic) -> limited(planning, () -> tables.describe(request.caller(), topic)));
+        change("PUT", "/tables/{}", QUERY, "AlterTableColumns", plain((request, topic) -> ok(limited(planning,
+                () -> tables.correct(request.caller(), topic, Input.correction(request))))));
+        change("DELETE", "/tables/{}", QUERY, "AlterTableColumns",
+                plain((request, topic) -> done(() -> tables.correct(request.caller(), topic, null))));
+        add("GET", "/tables/{}/row", QUERY, (request, topic) -> ok(limited(lookups,
                 () -> tables.lookUp(request.caller(), topic, Input.anyParameters(request)))));
-        plain("POST", "/statements", (request, none) -> statement(request));
-        add("GET", "/results/{}", (request, id) -> {
+        add("POST", "/statements", QUERY, (request, none) -> statement(request));
+        add("GET", "/results/{}", QUERY, (request, id) -> {
             Map<String, String> parameters = Input.parameters(request, "from", "waitMs");
             return ok(results.page(request.caller(), id, Input.number(parameters, "from", 0, Integer.MAX_VALUE),
                     Input.number(parameters, "waitMs", DEFAULT_WAIT_MS, MAX_WAIT_MS)));
         });
-        plain("DELETE", "/results/{}", (request, id) -> done(() -> results.cancel(request.caller(), id)));
-        get("/queries", (request, none) -> queries.list(request.caller()));
-        get("/queries/{}", (request, name) -> queries.get(request.caller(), name));
-        plain("DELETE", "/queries/{}", (request, name) -> done(() -> queries.drop(request.caller(), name)));
-        plain("POST", "/queries/{}/pause", (request, name) -> ok(queries.pause(request.caller(), name)));
-        add("POST", "/queries/{}/resume", (request, name) -> ok(queries.resume(request.caller(), name,
+        add("DELETE", "/results/{}", QUERY, plain((request, id) -> done(() -> results.cancel(request.caller(), id))));
+        get("/queries", VIEW, (request, none) -> queries.list(request.caller()));
+        get("/queries/{}", VIEW, (request, name) -> queries.get(request.caller(), name));
+        change("DELETE", "/queries/{}", MANAGE, "DropQuery", plain((request, name) -> done(() -> queries.drop(request.caller(), name))));
+        change("POST", "/queries/{}/pause", MANAGE, "PauseQuery", plain((request, name) -> ok(queries.pause(request.caller(), name))));
+        change("POST", "/queries/{}/resume", MANAGE, "ResumeQuery", (request, name) -> ok(queries.resume(request.caller(), name,
                 Input.flag(Input.parameters(request, "acceptLoss"), "acceptLoss"))));
     }
 
-    private void get(String path, BiFunction<Request, String, JsonNode> handler) {
-        plain("GET", path, handler.andThen(Routes::ok));
+    private void get(String path, SqlRight right, BiFunction<Request, String, JsonNode> handler) {
+        add("GET", path, right, plain(handler.andThen(Routes::ok)));
     }
 
-    /** Adds a route without parameters. */
-    private void plain(String method, String path, BiFunction<Request, String, Response> handler) {
-        add(method, path, (request, variable) -> {
+    private void add(String method, String path, SqlRight right, BiFunction<Request, String, Response> handler) {
+        change(method, path, right, null, handler);
+    }
+
+    private void change(String method, String path, SqlRight right, String auditAction, BiFunction<Request, String, Response> handler) {
+        routes.add(new Route(method, path, Pattern.compile(path.replace("{}", "([^/]+)")), right, auditAction, handler));
+    }
+
+    /** Makes a handler refuse all parameters. */
+    private static BiFunction<Request, String, Response> plain(BiFunction<Request, String, Response> handler) {
+        return (request, variable) -> {
             Input.parameters(request);
             return handler.apply(request, variable);
-        });
+        };
     }
 
-    private void add(String method, String path, BiFunction<Request, String, Response> handler) {
-        routes.add(new Route(method, Pattern.compile(path.replace("{}", "([^/]+)")), handler));
+    /** Every route, such as <code>GET /tables/{}</code>. */
+    public List<String> names() {
+        return routes.stream().map(route -> route.method() + " " + route.template()).toList();
     }
 
     /** Never throws. */
@@ -115,7 +136,7 @@ public final class Routes {
         for (Route route : routes) {
             Matcher path = route.path().matcher(request.path());
             if (path.matches() && route.method().equals(request.method())) {
-                return route.handler().apply(request, path.groupCount() == 0 ? null : Input.name(path.group(1), "The name in the path"));
+                return serve(route, request, path.groupCount() == 0 ? null : Input.name(path.group(1), "The name in the path"));
             }
             if (path.matches()) {
                 methods.add(route.method());
@@ -123,6 +144,15 @@ public final class Routes {
         }
         throw methods.isEmpty() ? new SqlException(Code.NOT_FOUND, "The SQL API has no such route.")
                 : new SqlException(Code.METHOD_NOT_ALLOWED, "This route supports only " + String.join(", ", methods) + ".");
+    }
+
+    private Response serve(Route route, Request request, String variable) {
+        if (route.auditAction() == null) {
+            route.right().require(request.caller());
+        } else {
+            access.requireForChange(request.caller(), route.right(), route.auditAction(), variable);
+        }
+        return route.handler().apply(request, variable);
     }
 
     private static SqlException translate(RuntimeException e) {
@@ -140,6 +170,10 @@ public final class Routes {
         ObjectNode body = request.sqlBody() ? Json.object().put("sql", Input.text(request))
                 : Input.body(request, "sql", "live", "from", "limit", "name", "onError", "deadLetterTopic", "dryRun");
         boolean csv = request.accept().contains(WholeResult.CSV);
+        boolean escapeFormulas = Input.flag(Input.parameters(request, "escapeFormulas"), "escapeFormulas");
+        if (escapeFormulas && !csv) {
+            throw new SqlException(Code.BAD_REQUEST, "escapeFormulas applies only to a request with Accept: " + WholeResult.CSV + ".");
+        }
         int maxRows = status.settings().maxResultRows();
         Statement statement = Input.statement(body, csv ? maxRows : Math.min(DEFAULT_LIMIT, maxRows), maxRows);
         if (csv && statement.live()) {
@@ -153,7 +187,10 @@ public final class Routes {
             return Response.json(CREATED, started);
         }
         WholeResult result = new WholeResult(results, request.caller(), started);
-        return csv ? result.asCsv() : request.accept().contains(WholeResult.NDJSON) ? result.asStream(Routes::translate) : ok(started);
+        if (csv) {
+            return result.asCsv(escapeFormulas);
+        }
+        return request.accept().contains(WholeResult.NDJSON) ? result.asStream(access, Routes::translate) : ok(started);
     }
 
     private static <T> T limited(Semaphore permits, Supplier<T> operation) {

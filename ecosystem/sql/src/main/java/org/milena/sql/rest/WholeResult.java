@@ -7,12 +7,16 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.StringJoiner;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import org.milena.csv.SpreadsheetCells;
 import org.milena.service.Caller;
 import org.milena.sql.common.Json;
 import org.milena.sql.common.SqlException;
 import org.milena.sql.common.SqlException.Code;
+import org.milena.sql.query.Access;
 import org.milena.sql.query.Results;
+import org.milena.sql.query.SqlRight;
 
 /**
  * All rows of an interactive query in one response, after which the result is deleted.
@@ -28,8 +32,12 @@ record WholeResult(Results results, Caller caller, ObjectNode started) {
     private static final int WAIT_MS = 1000;
     private static final Pattern NEEDS_QUOTES = Pattern.compile("[\",\r\n]|^$");
 
-    /** @param errors gives the message for the last line, because the status has been sent by then */
-    Response asStream(Function<RuntimeException, SqlException> errors) {
+    /**
+     * A live stream has no end, so the caller's right is checked for each page of rows, as it is for a client that fetches pages.
+     *
+     * @param errors gives the message for the last line, because the status has been sent by then
+     */
+    Response asStream(Access access, Function<RuntimeException, SqlException> errors) {
         return new Response(OK, NDJSON, out -> {
             try {
                 line(out, started);
@@ -37,6 +45,9 @@ record WholeResult(Results results, Caller caller, ObjectNode started) {
                 while (!page.path("done").asBoolean()) {
                     out.flush();
                     page = after(page);
+                    if (!page.path("rows").isEmpty()) {
+                        access.requireStill(caller, SqlRight.QUERY);
+                    }
                     for (JsonNode row : page.path("rows")) {
                         line(out, row);
                     }
@@ -54,7 +65,7 @@ record WholeResult(Results results, Caller caller, ObjectNode started) {
     }
 
     /** CSV cannot report a failure after its first row, so this waits for the query's end. */
-    Response asCsv() {
+    Response asCsv(boolean escapeFormulas) {
         try {
             ObjectNode page = Json.object();
             while (!page.path("done").asBoolean()) {
@@ -68,16 +79,16 @@ record WholeResult(Results results, Caller caller, ObjectNode started) {
             delete();
             throw e;
         }
-        return new Response(OK, CSV + ";charset=UTF-8", this::writeCsv);
+        return new Response(OK, CSV + ";charset=UTF-8", out -> writeCsv(out, escapeFormulas ? SpreadsheetCells::of : WholeResult::exactCell));
     }
 
-    private void writeCsv(OutputStream out) throws IOException {
+    private void writeCsv(OutputStream out, UnaryOperator<String> cell) throws IOException {
         try {
-            csvLine(out, started.get("columns").findValues("name"));
+            csvLine(out, started.get("columns").findValues("name"), cell);
             for (ObjectNode page = Json.object(); !page.path("done").asBoolean();) {
                 page = after(page);
                 for (JsonNode row : page.path("rows")) {
-                    csvLine(out, row.get("values"));
+                    csvLine(out, row.get("values"), cell);
                 }
             }
         } finally {
@@ -99,11 +110,15 @@ record WholeResult(Results results, Caller caller, ObjectNode started) {
     }
 
     /** RFC 4180. An empty string is quoted, so that it differs from NULL. */
-    private static void csvLine(OutputStream out, Iterable<JsonNode> values) throws IOException {
+    private static String exactCell(String text) {
+        return NEEDS_QUOTES.matcher(text).find() ? '"' + text.replace("\"", "\"\"") + '"' : text;
+    }
+
+    private static void csvLine(OutputStream out, Iterable<JsonNode> values, UnaryOperator<String> cell) throws IOException {
         StringJoiner line = new StringJoiner(",", "", "\r\n");
         for (JsonNode value : values) {
             String text = value.isTextual() ? value.textValue() : new String(Json.bytes(value), StandardCharsets.UTF_8);
-            line.add(value.isNull() ? "" : NEEDS_QUOTES.matcher(text).find() ? '"' + text.replace("\"", "\"\"") + '"' : text);
+            line.add(value.isNull() ? "" : cell.apply(text));
         }
         out.write(line.toString().getBytes(StandardCharsets.UTF_8));
     }

@@ -6,6 +6,7 @@ import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import javax.net.ssl.HttpsURLConnection;
 
 /** One JSON request with timeouts and a bounded response. It avoids the JDK's {@code HttpClient}, whose thread cannot be stopped in Java 17. */
 final class Http {
@@ -23,6 +24,9 @@ final class Http {
      */
     static Response send(String method, URI url, String authorization, String body) throws IOException {
         HttpURLConnection connection = (HttpURLConnection) url.toURL().openConnection();
+        if (connection instanceof HttpsURLConnection https) {
+            LocalTls.sockets(url).ifPresent(https::setSSLSocketFactory);
+        }
         connection.setRequestMethod(method);
         connection.setConnectTimeout(CONNECT_TIMEOUT_MS);
         connection.setReadTimeout(READ_TIMEOUT_MS);

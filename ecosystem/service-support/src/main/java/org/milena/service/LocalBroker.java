@@ -11,9 +11,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
+import javax.net.ssl.SSLContext;
 
 /**
  * The broker in this JVM. It is looked up for every call and never held, so that it can be redeployed. A redeployed broker knows nothing of the
@@ -32,7 +34,9 @@ final class LocalBroker implements BrokerLink {
     private final Supplier<Optional<URI>> registryUrl;
     private boolean closed;
     private Map<String, Object> registration;
-    private WeakReference<Object> registeredWith = new WeakReference<>(null);
+    private volatile BrokerListener listener = new BrokerListener() { };
+    private volatile Phase phase = Phase.RUNNING;
+    private volatile WeakReference<BiFunction<String, Map<String, Object>, Map<String, Object>>> registeredWith = new WeakReference<>(null);
     private ScheduledExecutorService thread;
 
     /** @param broker returns null while there is no broker */
@@ -46,7 +50,12 @@ final class LocalBroker implements BrokerLink {
     static LocalBroker inJndi(ServiceSettings settings) {
         String root = settings.findFull("milena.web.context.root").orElse("milena");
         String path = ("/" + root + "/registry").replaceAll("/+", "/");
-        return new LocalBroker(settings.kind(), LocalBroker::lookUp, () -> Optional.of(WebAddress.local(path)));
+        return new LocalBroker(settings.kind(), LocalBroker::lookUp, () -> Optional.of(WebAddress.local(settings, path)));
+    }
+
+    LocalBroker notifying(BrokerListener service) {
+        listener = service;
+        return this;
     }
 
     @SuppressWarnings("unchecked")
@@ -66,7 +75,11 @@ final class LocalBroker implements BrokerLink {
 
     @Override
     public Map<String, Object> call(String operation, Map<String, Object> arguments) {
-        BiFunction<String, Map<String, Object>, Map<String, Object>> operations = broker.get();
+        BiFunction<String, Map<String, Object>, Map<String, Object>> operations = switch (phase) {
+            case RUNNING -> broker.get();
+            case STOPPING -> registeredWith.get(); // WildFly has already removed it from JNDI
+            case STOPPED -> null;
+        };
         if (operations == null) {
             throw new BrokerUnavailableException("No broker is running in this application server. Deploy milena.ear, or set "
                     + kind.settingPrefix() + "milena.url or " + kind.settingPrefix() + "bootstrap.servers.");
@@ -92,7 +105,8 @@ final class LocalBroker implements BrokerLink {
             });
             thread.scheduleWithFixedDelay(this::renew, CHECK_INTERVAL_MS, CHECK_INTERVAL_MS, TimeUnit.MILLISECONDS);
         }
-        registration = Map.of("url", url.toString(), "status", new BoundedStatus(status, thread, STATUS_TIMEOUT));
+        registration = Map.of("url", url.toString(), "status", new BoundedStatus(status, thread, STATUS_TIMEOUT),
+                "stop", (Runnable) this::stopService, "tls", (Function<URI, Optional<SSLContext>>) LocalTls::context);
         registeredWith.clear();
         renew();
     }
@@ -103,9 +117,32 @@ final class LocalBroker implements BrokerLink {
             if (operations != null && operations != registeredWith.get()
                     && !operations.apply(kind.id() + "/register", registration).containsKey("error")) {
                 registeredWith = new WeakReference<>(operations);
+                if (phase != Phase.RUNNING) {
+                    phase = Phase.RUNNING;
+                    listener.brokerRestarted();
+                }
             }
         } catch (RuntimeException e) {
             LOG.log(Level.DEBUG, "The registration with the broker failed and will be repeated", e);
+        }
+    }
+
+    /** Runs on the thread that stops the broker. */
+    private void stopService() {
+        synchronized (this) {
+            if (closed) {
+                return;
+            }
+            phase = Phase.STOPPING;
+        }
+        Thread current = Thread.currentThread();
+        ClassLoader brokers = current.getContextClassLoader();
+        current.setContextClassLoader(LocalBroker.class.getClassLoader());
+        try {
+            listener.brokerStopping();
+        } finally {
+            phase = Phase.STOPPED;
+            current.setContextClassLoader(brokers);
         }
     }
 
@@ -137,4 +174,7 @@ final class LocalBroker implements BrokerLink {
             LOG.log(Level.DEBUG, "The broker has stopped, and the registration has ended with it", e);
         }
     }
+
+    /** What the broker has announced. The phases follow in this order, and the registration with a new broker leads back to RUNNING. */
+    private enum Phase { RUNNING, STOPPING, STOPPED }
 }

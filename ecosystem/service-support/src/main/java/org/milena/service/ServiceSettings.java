@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -30,6 +31,8 @@ public final class ServiceSettings {
     /** The keys of both services, of which only some are read in each mode. */
     private static final Set<String> SHARED_KEYS = Set.of("advertised.url", "url", "listener", "milena.url", "milena.token", "bootstrap.servers",
             "registry.url", "registry.user", "registry.password", "admin.user", "admin.password");
+    /** The environment variables that Kubernetes sets for a service named {@code milena-connect} or {@code milena-sql}. */
+    private static final Pattern OF_KUBERNETES = Pattern.compile("service\\.(host|port(\\..+)?)|port(\\.\\d+\\..+)?");
 
     private final ServiceKind kind;
     private final SettingSource server;
@@ -163,7 +166,7 @@ public final class ServiceSettings {
 
     List<String> unknown() {
         return keys().filter(key -> !SHARED_KEYS.contains(key) && !readKeys.contains(key) && readPrefixes.stream().noneMatch(key::startsWith))
-                .map(this::fullKey).distinct().sorted().toList();
+                .filter(key -> !OF_KUBERNETES.matcher(key).matches()).map(this::fullKey).distinct().sorted().toList();
     }
 
     /** The keys that are set, without the service's prefix. */

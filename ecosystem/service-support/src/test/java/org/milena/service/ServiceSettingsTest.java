@@ -76,17 +76,16 @@ class ServiceSettingsTest {
     }
 
     @Test
-    void theWebAddressComesFromTheSettingOrFromPayarasDomain() throws IOException {
+    void theWebAddressComesFromTheSetting() {
         assertThat(WebAddress.advertised(settings(Map.of("advertised.url", "https://sql.example.com/x/")), "/milena-sql"))
                 .hasToString("https://sql.example.com/x");
-        Path domain = Files.writeString(dir.resolve("domain.xml"), """
-                <domain><servers><server name="server" config-ref="server-config"/></servers><configs>
-                  <config name="default-config"><network-listener name="http-listener-1" port="${HTTP_LISTENER_PORT}"/></config>
-                  <config name="server-config"><network-listener name="admin-listener" port="4848"/>
-                    <network-listener name="http-listener-1" address="127.0.0.2" port="8123"/></config>
-                </configs></domain>""");
-        assertThat(WebAddress.ofPayara(domain, "server")).isEqualTo(new WebAddress.Listener("127.0.0.2", 8123));
-        assertThatThrownBy(() -> WebAddress.ofPayara(domain, "other")).hasMessageContaining("http-listener-1");
+    }
+
+    @Test
+    void theVariablesOfAKubernetesServiceAreNotReported() {
+        Map<String, String> environment = Map.of("MILENA_SQL_SERVICE_HOST", "192.0.2.1", "MILENA_SQL_PORT_8080_TCP", "x", "MILENA_SQL_PORTS", "1");
+        assertThat(ServiceSettings.of(ServiceKind.SQL, new SettingSource.Plain(Map.of(), environment), dir).unknown())
+                .containsExactly("milena.sql.ports");
     }
 
     private ServiceSettings settings(Map<String, String> values) {

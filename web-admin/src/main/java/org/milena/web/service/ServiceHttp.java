@@ -1,9 +1,11 @@
 package org.milena.web.service;
 
 import jakarta.annotation.PreDestroy;
+import jakarta.ejb.EJB;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -12,12 +14,16 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.EnumMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLContext;
+import org.milena.broker.api.service.Services;
 
 /**
  * Sends requests to the services, and limits their duration, their number and the size of a response. It follows no redirect. The JDK's client is
@@ -34,7 +40,12 @@ public class ServiceHttp {
 
     private final Map<Service, Semaphore> permits =
             Map.of(Service.CONNECT, new Semaphore(MAX_CONCURRENT_REQUESTS), Service.SQL, new Semaphore(MAX_CONCURRENT_REQUESTS));
+    /** The clients for HTTPS to this server. Weak, because their TLS contexts belong to the services, which can be undeployed. */
+    private final Map<Service, WeakReference<HttpClient>> localClients = new EnumMap<>(Service.class);
     private HttpClient client;
+
+    @EJB
+    private Services services;
 
     /**
      * @param body JSON, or null
@@ -57,15 +68,15 @@ public class ServiceHttp {
             throw new IOException(MAX_CONCURRENT_REQUESTS + " other requests are waiting for it");
         }
         try {
-            return exchange(request.build(), timeout);
+            return exchange(service, request.build(), timeout);
         } finally {
             permits.get(service).release();
         }
     }
 
-    private ServiceResponse exchange(HttpRequest request, Duration timeout) throws IOException {
+    private ServiceResponse exchange(Service service, HttpRequest request, Duration timeout) throws IOException {
         ByteArrayOutputStream body = new ByteArrayOutputStream();
-        CompletableFuture<HttpResponse<Void>> response = client().sendAsync(request,
+        CompletableFuture<HttpResponse<Void>> response = clientFor(service, request.uri()).sendAsync(request,
                 HttpResponse.BodyHandlers.ofByteArrayConsumer(part -> part.ifPresent(bytes -> add(body, bytes))));
         String late = "no response within " + timeout.toSeconds() + " s";
         try {
@@ -91,12 +102,30 @@ public class ServiceHttp {
         body.writeBytes(bytes);
     }
 
-    /** Without an executor of its own, the client would start a pool of threads. */
+    private HttpClient clientFor(Service service, URI url) {
+        Optional<SSLContext> tls = "https".equals(url.getScheme()) ? services.tls(service.id(), url) : Optional.empty();
+        return tls.map(context -> localClient(service, context)).orElseGet(this::client);
+    }
+
+    private synchronized HttpClient localClient(Service service, SSLContext tls) {
+        HttpClient local = localClients.containsKey(service) ? localClients.get(service).get() : null;
+        if (local == null || local.sslContext() != tls) {
+            local = builder().sslContext(tls).build();
+            localClients.put(service, new WeakReference<>(local));
+        }
+        return local;
+    }
+
     private synchronized HttpClient client() {
         if (client == null) {
-            client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT).executor(Runnable::run).build();
+            client = builder().build();
         }
         return client;
+    }
+
+    /** Without an executor of its own, a client would start a pool of threads. */
+    private static HttpClient.Builder builder() {
+        return HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT).executor(Runnable::run);
     }
 
     @PreDestroy

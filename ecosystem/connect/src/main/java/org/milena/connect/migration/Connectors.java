@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.errors.NotFoundException;
+import org.apache.kafka.connect.runtime.rest.LocalRestClient;
 import org.apache.kafka.connect.runtime.rest.RestClient;
 import org.apache.kafka.connect.runtime.rest.RestServerConfig;
 import org.apache.kafka.connect.runtime.rest.entities.ConnectorStateInfo;
@@ -136,7 +137,7 @@ final class Connectors {
     /** Connect refuses requests with a conflict while its workers rebalance, which every change to a connector causes. */
     private JsonNode send(String method, String path, Object body) {
         String url = worker.setup().url().toString().replaceFirst("/*$", "/connectors") + path;
-        RestClient client = new RestClient(RestServerConfig.forPublic(null, worker.setup().overrides()));
+        RestClient client = new LocalRestClient(RestServerConfig.forPublic(null, worker.setup().overrides()), worker.setup().url());
         JsonNode[] response = new JsonNode[1];
         Waiting.until("Connect's workers to finish a rebalance", () -> {
             try {

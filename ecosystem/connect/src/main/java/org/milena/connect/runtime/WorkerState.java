@@ -14,6 +14,7 @@ public record WorkerState(Phase phase, String message) {
 
     static final WorkerState STARTING = new WorkerState(Phase.STARTING, "The Connect worker is starting.");
     static final WorkerState RUNNING = new WorkerState(Phase.RUNNING, "The Connect worker is running.");
+    static final WorkerState SUSPENDED = new WorkerState(Phase.WAITING, "The Connect worker is waiting for the broker to be deployed again.");
     static final WorkerState STOPPED = new WorkerState(Phase.STOPPED, "The Connect worker is shutting down.");
 
     static WorkerState waiting(Throwable cause) {

@@ -12,6 +12,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
@@ -48,7 +50,10 @@ public final class WorkerSupervisor implements AutoCloseable {
     private final Semaphore wakeUp = new Semaphore(0);
     private final AtomicBoolean restartRequested = new AtomicBoolean();
     private final AtomicLong failures = new AtomicLong();
+    /** Held by the supervisor's thread from before the start of a worker until after its stop. */
+    private final Lock workerLife = new ReentrantLock();
     private volatile boolean closed;
+    private volatile boolean suspended;
     private volatile WorkerState state = WorkerState.STARTING;
     private volatile RunningWorker current;
     private volatile PluginDirectory plugins;
@@ -109,6 +114,26 @@ public final class WorkerSupervisor implements AutoCloseable {
         wakeUp.release();
     }
 
+    /** Stops the worker until {@link #resume}, and returns when it has stopped. */
+    public void suspend() {
+        suspended = true;
+        wakeUp.release();
+        try {
+            if (workerLife.tryLock(CLOSE_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
+                workerLife.unlock();
+            } else {
+                LOG.warn("The Connect worker is still stopping. The broker stops without waiting for it.");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    public void resume() {
+        suspended = false;
+        wakeUp.release();
+    }
+
     /** Stops the worker, releases the plugins and closes the extensions. */
     @Override
     public void close() {
@@ -131,8 +156,16 @@ public final class WorkerSupervisor implements AutoCloseable {
                 releasePlugins();
                 retryMs = FIRST_RETRY_MS;
             }
+            if (suspended) {
+                publish(WorkerState.SUSPENDED, null);
+                wakeUp.acquireUninterruptibly();
+                continue;
+            }
+            workerLife.lock();
             try {
-                runWorker(setups.get());
+                if (isWanted()) {
+                    runWorker(setups.get());
+                }
             } catch (BrokerUnavailableException e) {
                 publish(WorkerState.waiting(e), null);
                 backOff(WAITING_RETRY_MS);
@@ -140,6 +173,8 @@ public final class WorkerSupervisor implements AutoCloseable {
                 failures.incrementAndGet();
                 publish(WorkerState.failed(e), e);
                 backOff(FAILED_RETRY_MS);
+            } finally {
+                workerLife.unlock();
             }
         }
         releasePlugins();
@@ -247,7 +282,7 @@ public final class WorkerSupervisor implements AutoCloseable {
         if (worker != null) {
             boolean waiting = state.phase() == Phase.WAITING;
             if (state.phase() == Phase.RUNNING) {
-                publish(closed ? WorkerState.STOPPED : WorkerState.STARTING, null);
+                publish(closed ? WorkerState.STOPPED : suspended ? WorkerState.SUSPENDED : WorkerState.STARTING, null);
             }
             current = null;
             long tasks = worker.config().getLong("task.shutdown.graceful.timeout.ms");
@@ -255,7 +290,7 @@ public final class WorkerSupervisor implements AutoCloseable {
         }
     }
 
-    /** As when the server shuts down and stops both deployments at once. A slow broker is not gone, nor is a cluster with other brokers. */
+    /** A broker of an earlier release does not wait for the worker. A slow broker is not gone, nor is a cluster with other brokers. */
     private boolean isBrokerGone(RunningWorker worker) {
         try {
             setups.get();
@@ -279,7 +314,7 @@ public final class WorkerSupervisor implements AutoCloseable {
     }
 
     private boolean isWanted() {
-        return !closed && !restartRequested.get();
+        return !closed && !suspended && !restartRequested.get();
     }
 
     private void backOff(long limitMs) {
@@ -301,7 +336,7 @@ public final class WorkerSupervisor implements AutoCloseable {
 
     /** Logs each state once. What a worker reports after it was told to restart or stop is outdated. */
     private synchronized void publish(WorkerState next, Throwable cause) {
-        if (next.equals(state) || !isWanted() && next.phase() != Phase.STOPPED) {
+        if (next.equals(state) || !isWanted() && next.phase() != Phase.STOPPED && !next.equals(WorkerState.SUSPENDED)) {
             return;
         }
         state = next;

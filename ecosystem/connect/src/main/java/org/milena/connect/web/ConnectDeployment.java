@@ -7,7 +7,10 @@ import jakarta.servlet.ServletContextListener;
 import jakarta.servlet.annotation.WebListener;
 import java.util.EnumSet;
 import java.util.Objects;
+import org.milena.connect.runtime.WorkerSupervisor;
+import org.milena.service.BrokerListener;
 import org.milena.service.SaslProviders;
+import org.milena.service.ServiceDeployment;
 import org.milena.service.ServiceKind;
 import org.milena.service.ServiceOperations;
 import org.milena.service.ServiceSettings;
@@ -15,11 +18,12 @@ import org.milena.service.WebAddress;
 
 /** Starts Connect when the WAR is deployed and stops it at undeployment. The deployment never waits for a broker. */
 @WebListener
-public final class ConnectDeployment implements ServletContextListener {
+public final class ConnectDeployment implements ServletContextListener, BrokerListener {
     /** Static because JAX-RS creates its {@link ConnectApplication} without access to the servlet context. */
     private static volatile ConnectService service;
 
     private SaslProviders saslProviders;
+    private volatile WorkerSupervisor supervisor;
 
     static ConnectService service() {
         return Objects.requireNonNull(service, "Connect has not started; see the earlier error");
@@ -30,11 +34,22 @@ public final class ConnectDeployment implements ServletContextListener {
         ServletContext context = event.getServletContext();
         String contextPath = context.getContextPath();
         ServiceSettings settings = ServiceSettings.ofThisServer(ServiceKind.CONNECT);
-        ServiceOperations operations = ServiceOperations.of(settings);
+        ServiceOperations operations = ServiceDeployment.open(context, settings, this);
         service = new ConnectService(settings, operations, () -> WebAddress.advertised(settings, contextPath), Extensions.of(settings, operations));
         context.addFilter("login", service.filter()).addMappingForUrlPatterns(EnumSet.of(DispatcherType.REQUEST), false, "/*");
         saslProviders = SaslProviders.install(ServiceKind.CONNECT);
-        service.supervisor().start();
+        supervisor = service.supervisor();
+        supervisor.start();
+    }
+
+    @Override
+    public void brokerStopping() {
+        supervisor.suspend();
+    }
+
+    @Override
+    public void brokerRestarted() {
+        supervisor.resume();
     }
 
     @Override

@@ -71,6 +71,19 @@ class SupervisionTest {
     }
 
     @Test
+    void aSuspendedWorkerHasLeftItsGroupAndCanResume() throws Exception {
+        try (EmbeddedBroker broker = startBroker(0); Admin admin = Admin.create(broker.properties());
+             TestWorker worker = TestWorker.on(broker.bootstrap(), directory, Map.of()).awaitRunning()) {
+            worker.supervisor().suspend();
+            assertThat(worker.supervisor().state()).isEqualTo(WorkerState.SUSPENDED);
+            Wait.until("the empty group", () -> admin.describeClassicGroups(List.of("workers")).all().get().get("workers").members().isEmpty());
+            worker.supervisor().resume();
+            assertThat(worker.awaitRunning().supervisor().failures()).isZero();
+        }
+        assertNoThreadsLeft();
+    }
+
+    @Test
     void namesAnInvalidWorkerConfig() {
         try (EmbeddedBroker broker = startBroker(0);
              TestWorker worker = TestWorker.beside(broker, directory, Map.of("worker.offset.flush.interval.ms", "soon")).await(Phase.FAILED)) {

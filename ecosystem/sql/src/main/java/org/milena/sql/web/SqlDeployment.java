@@ -17,6 +17,7 @@ import org.milena.service.BrokerUnavailableException;
 import org.milena.service.LoginFilter;
 import org.milena.service.RecordMethods;
 import org.milena.service.SaslProviders;
+import org.milena.service.ServiceDeployment;
 import org.milena.service.ServiceKind;
 import org.milena.service.ServiceOperations;
 import org.milena.service.ServiceSettings;
@@ -40,8 +41,8 @@ public final class SqlDeployment implements ServletContextListener {
     private static final Logger LOG = System.getLogger(SqlDeployment.class.getName());
 
     private final Deque<AutoCloseable> resources = new ArrayDeque<>();
+    private final CurrentService service = new CurrentService();
     private volatile ServiceOperations operations;
-    private volatile SqlService service;
     private volatile String failure = "The SQL service is starting.";
 
     @Override
@@ -61,14 +62,15 @@ public final class SqlDeployment implements ServletContextListener {
         resources.push(RecordMethods::release);
         own(SaslProviders.install(ServiceKind.SQL));
         ServiceSettings source = ServiceSettings.ofThisServer(ServiceKind.SQL);
-        operations = own(ServiceOperations.of(source));
+        operations = own(ServiceDeployment.open(war, source, service));
         URI url = WebAddress.advertised(source, war.getContextPath());
         operations.register(url, this::status);
         SqlSettings settings = new SqlSettings(source);
         source.warnAboutUnknown();
         EngineJars jars = own(new EngineJars(war, settings.workDirectory().resolve("engine")));
         ThreadFactory threads = InitialContext.doLookup("java:comp/DefaultManagedThreadFactory");
-        service = own(new SqlService(settings, operations, new EngineCommand(settings, jars), url, threads));
+        own(service).start(() -> new SqlService(settings, operations, new EngineCommand(settings, jars), url, threads));
+        failure = "The SQL service is waiting for the broker to be deployed again.";
     }
 
     private <T extends AutoCloseable> T own(T resource) {
@@ -84,13 +86,14 @@ public final class SqlDeployment implements ServletContextListener {
     }
 
     private Response handle(Request request) {
-        SqlService running = service;
+        SqlService running = service.get();
         return running == null ? Response.problem(new SqlException(Code.UNAVAILABLE, failure)) : running.handle(request);
     }
 
     private ServiceStatus status() {
-        SqlService running = service;
-        return running == null ? ServiceStatus.of(ServiceStatus.State.FAILED, failure) : running.status();
+        SqlService running = service.get();
+        ServiceStatus.State otherwise = service.isStarted() ? ServiceStatus.State.WAITING : ServiceStatus.State.FAILED;
+        return running == null ? ServiceStatus.of(otherwise, failure) : running.status();
     }
 
     @Override

@@ -10,10 +10,12 @@ import jakarta.ejb.Startup;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
+import java.net.URI;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import javax.net.ssl.SSLContext;
 import org.milena.broker.Broker;
 import org.milena.broker.api.Configuration.Setting;
 import org.milena.broker.api.operation.Caller;
@@ -33,16 +35,25 @@ public class ServicesBean implements Services {
 
     private final InVmDoor door = new InVmDoor("java:global/milena/services", "milena-connect and milena-sql must be given the broker's URL");
     private ServiceOperations operations;
+    private LocalServices local;
 
     @PostConstruct
     void start() {
         operations = parts.get(Broker.class).services();
-        door.open(new OwnClassLoader(operations));
+        local = new LocalServices(new OwnClassLoader(operations));
+        door.open(local);
     }
 
+    /** The listeners are still open, so that the services can commit their work and leave their groups. */
     @PreDestroy
     void stop() {
+        local.stop();
         door.close();
+    }
+
+    @Override
+    public Optional<SSLContext> tls(String service, URI url) {
+        return local.tls(service, url);
     }
 
     @Override

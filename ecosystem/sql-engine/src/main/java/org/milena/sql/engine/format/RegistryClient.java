@@ -16,6 +16,7 @@ import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +24,7 @@ import java.util.Set;
 import java.util.UUID;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSession;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
@@ -56,7 +58,7 @@ public final class RegistryClient {
     /**
      * @param url           null if there is no registry, which then has no schemas
      * @param authorization the value of the HTTP header, or null
-     * @param trustedPem    certificates to trust in addition to the JVM's, or null
+     * @param trustedPem    certificates to trust in addition to the JVM's, or null. A server that presents one of them needs no matching name
      */
     public RegistryClient(String url, String authorization, String trustedPem) {
         this.url = url == null || url.isBlank() ? null : url.replaceAll("/+$", "");
@@ -166,6 +168,7 @@ public final class RegistryClient {
         }
         if (http instanceof HttpsURLConnection https && trustedPem != null) {
             https.setSSLSocketFactory(sockets());
+            https.setHostnameVerifier((host, session) -> isPinned(session));
         }
         http.setConnectTimeout(TIMEOUT_MS);
         http.setReadTimeout(TIMEOUT_MS);
@@ -177,13 +180,25 @@ public final class RegistryClient {
         return http;
     }
 
+    /** Called only if the certificate does not name the host, as when the registry is reached at a loopback address. */
+    private boolean isPinned(SSLSession session) {
+        try {
+            return trusted().contains(session.getPeerCertificates()[0]);
+        } catch (IOException | GeneralSecurityException e) {
+            return false;
+        }
+    }
+
+    private Collection<? extends Certificate> trusted() throws GeneralSecurityException {
+        return CertificateFactory.getInstance("X.509").generateCertificates(new ByteArrayInputStream(trustedPem.getBytes(StandardCharsets.US_ASCII)));
+    }
+
     private synchronized SSLSocketFactory sockets() throws IOException, GeneralSecurityException {
         if (sockets == null) {
             TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             trust.init((KeyStore) null);
             List<Certificate> certificates = new ArrayList<>(List.of(((X509TrustManager) trust.getTrustManagers()[0]).getAcceptedIssuers()));
-            certificates.addAll(CertificateFactory.getInstance("X.509")
-                    .generateCertificates(new ByteArrayInputStream(trustedPem.getBytes(StandardCharsets.US_ASCII))));
+            certificates.addAll(trusted());
             KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
             store.load(null, null);
             for (Certificate certificate : certificates) {

@@ -55,7 +55,9 @@ final class JobFailures {
                 return diagnosis(ErrorCode.QUERY_FAILED, "Records that the query had not read yet were deleted from a topic. Drop the query and "
                         + "create it again. " + cause.message(), Retry.NEVER);
             } else if (cause.className().equals(RegistryFailure.class.getName())) {
-                return diagnosis(ErrorCode.UNAVAILABLE, cause.message(), Retry.FOREVER);
+                // A job keeps the certificate that it was started with. The service starts it again, with the current one.
+                boolean untrusted = causes.stream().anyMatch(each -> each.simpleName().equals("SSLHandshakeException"));
+                return diagnosis(ErrorCode.UNAVAILABLE, cause.message(), untrusted ? Retry.NEVER : Retry.FOREVER);
             } else if (cause.className().equals(TableProblem.class.getName())) {
                 return diagnosis(ErrorCode.QUERY_FAILED, cause.message(), Retry.NEVER);
             }

@@ -1,9 +1,11 @@
 package org.milena.broker.api.service;
 
+import java.net.URI;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.OperationException;
 
@@ -24,6 +26,11 @@ public interface Services {
 
     /** Empty if the service is not deployed in this application server. */
     Optional<Registration> registration(String service);
+
+    /** A context that trusts this application server's certificate, if the service is deployed here and has that HTTPS URL. May block. */
+    default Optional<SSLContext> tls(String service, URI url) {
+        return Optional.empty();
+    }
 
     /** The value of {@code milena.connect.url} or {@code milena.sql.url}, for a service on another server. */
     Optional<String> configuredUrl(String service);

@@ -1,0 +1,23 @@
+package org.milena.service;
+
+import jakarta.servlet.ServletContext;
+
+/** Connects a service's WAR to its application server. */
+public final class ServiceDeployment {
+
+    private ServiceDeployment() {
+    }
+
+    /**
+     * Enables {@link LocalTls}, and returns the operations that {@link ServiceOperations#of} chooses. Call it while the WAR is initialized.
+     *
+     * @param listener is notified only by a broker in this application server, once the service has registered
+     */
+    public static ServiceOperations open(ServletContext war, ServiceSettings settings, BrokerListener listener) {
+        CertificateProbe probe = new CertificateProbe(war.getContextPath());
+        war.addListener(probe);
+        LocalTls.use(probe);
+        boolean remote = settings.find("bootstrap.servers").or(() -> settings.find("milena.url")).isPresent();
+        return remote ? ServiceOperations.of(settings) : new MilenaOperations(settings, LocalBroker.inJndi(settings).notifying(listener));
+    }
+}

@@ -26,6 +26,9 @@ final class IgnoredVariables {
     /** Kubernetes sets these for each service whose name begins with "milena", and the build sets {@code MILENA_TEST_} variables. */
     private static final Pattern NOT_CONFIGS = Pattern.compile(".*_(SERVICE_HOST|SERVICE_PORT(_.+)?|PORT(_\\d+_.+)?)|MILENA_TEST_.*");
 
+    /** Connect and SQL report their own unknown settings. */
+    private static final Pattern OF_SERVICES = Pattern.compile("MILENA_(CONNECT|SQL)_.+");
+
     private IgnoredVariables() {
     }
 
@@ -35,7 +38,8 @@ final class IgnoredVariables {
                 .map(key -> key.startsWith(Settings.PREFIX) ? key : Settings.PREFIX + key).filter(key -> settings.find(key).isPresent())
                 .map(key -> key.replaceAll("[^A-Za-z0-9]", "_").toUpperCase(Locale.ROOT)).collect(Collectors.toSet());
         List<String> ignored = environment.keySet().stream().filter(name -> name.startsWith("MILENA_") && !environment.get(name).isEmpty())
-                .filter(name -> !used.contains(name) && !NOT_CONFIGS.matcher(name).matches()).sorted().toList();
+                .filter(name -> !used.contains(name) && !NOT_CONFIGS.matcher(name).matches() && !OF_SERVICES.matcher(name).matches())
+                .sorted().toList();
         return ignored.isEmpty() ? Optional.empty() : Optional.of("Ignoring the environment variables " + String.join(", ", ignored)
                 + ": the name matches no config, or the value has an expression that cannot be resolved. "
                 + "Check them against docs/reference/configuration.md.");

@@ -46,6 +46,12 @@ class EnvironmentVariablesTest {
     }
 
     @Test
+    void theVariablesOfConnectAndSqlAreLeftToThem() {
+        assertThat(warning(Map.of("MILENA_CONNECT_PLUGIN_PATH", "/plugins", "MILENA_SQL_MAX_QUERIES", "3"))).isEmpty();
+        assertThat(warning(Map.of("MILENA_CONNECTOR_SERVER_NAM", "a"))).isPresent();
+    }
+
+    @Test
     void aMisspelledNameIsReportedWithoutItsValue() {
         assertThat(warning(Map.of("MILENA_DATASOURCE_PASWORD", "secret", "MILENA_MILENA_NODE_ID", "2", "MILENA_NUM_PARTITIONS", "3")))
                 .hasValueSatisfying(warning -> assertThat(warning).contains(" MILENA_DATASOURCE_PASWORD, MILENA_MILENA_NODE_ID:")

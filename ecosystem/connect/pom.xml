@@ -88,6 +88,28 @@
     <finalName>milena-connect</finalName>
     <plugins>
       <plugin>
+        <!-- Kafka 4.4 moved these utilities, and plugins built for an earlier Kafka use their former names. -->
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>moved-classes</id>
+            <phase>process-classes</phase>
+            <goals><goal>unpack</goal></goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>4.3.1</version><overWrite>true</overWrite>
+                </artifactItem>
+              </artifactItems>
+              <includes>org/apache/kafka/common/utils/*.class</includes>
+              <!-- Those that stayed, AppInfoParser, which is among the sources, and Exit, which would end the application server. -->
+              <excludes>%regex[.*[^A-Za-z$](Bytes|SystemTime|Time|Timer|Utils|AppInfoParser|Exit|package-info)[$.].*]</excludes>
+              <outputDirectory>${project.build.outputDirectory}</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <systemPropertyVariables>

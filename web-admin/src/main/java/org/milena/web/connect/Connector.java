@@ -23,8 +23,17 @@ public record Connector(String name, String type, State state, String worker, Fa
      * A task of a connector.
      *
      * @param failure null unless it has failed
+     * @param blocked null unless it is running but cannot write
      */
-    public record Task(int id, State state, String worker, Failure failure, Figures figures) {
+    public record Task(int id, State state, String worker, Failure failure, Figures figures, Blocked blocked) {
+    }
+
+    /**
+     * A write that has not been acknowledged.
+     *
+     * @param topic empty if the user may not see it
+     */
+    public record Blocked(String topic, long seconds) {
     }
 
     /** Tasks that failed with the same root cause, and the failure of the first. */
@@ -47,8 +56,12 @@ public record Connector(String name, String type, State state, String worker, Fa
 
     private static Task task(JsonObject task, JsonObject figures) {
         int id = task.getInt("id");
-        return new Task(id, State.of(Fields.text(task, "state")), Fields.text(task, "worker_id"), Failure.of(Fields.text(task, "trace")),
-                Figures.of(Fields.object(figures, String.valueOf(id))));
+        JsonObject own = Fields.object(figures, String.valueOf(id));
+        State state = State.of(Fields.text(task, "state"));
+        long seconds = Fields.count(own, "blockedSeconds");
+        Blocked blocked = state == State.RUNNING && seconds > 0 ? new Blocked(Fields.text(own, "blockedTopic"), seconds) : null;
+        return new Task(id, blocked == null ? state : State.BLOCKED, Fields.text(task, "worker_id"), Failure.of(Fields.text(task, "trace")),
+                Figures.of(own), blocked);
     }
 
     public String pluginClass() {
@@ -65,7 +78,11 @@ public record Connector(String name, String type, State state, String worker, Fa
 
     /** Connect reports a connector as running even if all its tasks have failed. The console shows it as failed if any has. */
     public State overallState() {
-        return failedTasks() > 0 ? State.FAILED : state;
+        return failedTasks() > 0 ? State.FAILED : blockedTasks().isEmpty() ? state : State.BLOCKED;
+    }
+
+    public List<Task> blockedTasks() {
+        return tasks.stream().filter(task -> task.blocked() != null).toList();
     }
 
     public long failedTasks() {

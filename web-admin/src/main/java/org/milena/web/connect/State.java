@@ -2,9 +2,9 @@ package org.milena.web.connect;
 
 import java.util.Arrays;
 
-/** The state of a connector or task, as Connect names it. */
+/** The state of a connector or task, as Connect names it. Only the console has BLOCKED, for a running task that cannot write. */
 public enum State {
-    RUNNING("good"), PAUSED("neutral"), STOPPED("neutral"), FAILED("bad"), RESTARTING("warn"), UNASSIGNED("warn");
+    RUNNING("good"), PAUSED("neutral"), STOPPED("neutral"), FAILED("bad"), BLOCKED("bad"), RESTARTING("warn"), UNASSIGNED("warn");
 
     private final String badge;
 

@@ -30,6 +30,16 @@ class ConnectorTest {
     }
 
     @Test
+    void aRunningTaskThatCannotWriteIsShownAsBlocked() {
+        Connector source = Connector.of("orders", ConfigText.parseObject("""
+                {"connector":{"state":"RUNNING"},"tasks":[{"id":0,"state":"RUNNING"},{"id":1,"state":"RUNNING"}]}"""),
+                JsonValue.EMPTY_JSON_OBJECT, ConfigText.parseObject("""
+                        {"tasks":{"1":{"blockedTopic":"missing","blockedSeconds":12}}}"""));
+        assertThat(source.overallState()).isEqualTo(State.BLOCKED);
+        assertThat(source.blockedTasks()).extracting(Connector.Task::id, task -> task.blocked().topic()).containsExactly(tuple(1, "missing"));
+    }
+
+    @Test
     void sumsOnlyTheFiguresThatAreKnown() {
         assertThat(SINK.figures()).isEqualTo(new Figures(1.5, 10, 7, -1, -1));
     }

@@ -46,8 +46,15 @@ public final class ConnectStatus implements Supplier<ServiceStatus> {
         metrics.add(metric("broken_plugins", "Plugins that could not be loaded", Map.of(), supervisor.pluginProblems().size()));
         supervisor.running().ifPresent(worker -> {
             addStates(worker, failures, metrics);
-            TaskFigures.of(worker.worker()).forEach((task, figures) -> COUNTERS.forEach(counter -> metrics.add(metric(counter.name, counter.help,
-                Map.of("connector", task.connector(), "task", String.valueOf(task.task())), figures.getOrDefault(counter.figure, 0).doubleValue()))));
+            TaskFigures.of(worker.worker()).forEach((task, figures) -> {
+                Map<String, String> labels = Map.of("connector", task.connector(), "task", String.valueOf(task.task()));
+                COUNTERS.forEach(counter -> metrics.add(metric(counter.name, counter.help, labels, TaskFigures.number(figures, counter.figure))));
+                double blocked = TaskFigures.number(figures, TaskFigures.BLOCKED_SECONDS);
+                metrics.add(metric("task_blocked_seconds", "How long a task has been unable to write to a topic, or 0", labels, blocked));
+                if (blocked > 0) {
+                    failures.add(new Failure(task.connector(), task.task(), "it cannot write to a topic, and keeps trying"));
+                }
+            });
         });
         ServiceStatus.State shown = state.phase() == WorkerState.Phase.STOPPED ? ServiceStatus.State.WAITING
             : ServiceStatus.State.valueOf(state.phase().name());

@@ -40,6 +40,7 @@ public final class WorkerDefaults {
         // Not under producer. and consumer.: connectors must never get the worker's login.
         config.putAll(setup.cluster().properties());
         config.putAll(setup.overrides());
+        config.merge("producer.interceptor.classes", PendingWrites.class.getName(), (operators, own) -> operators + "," + own);
         extensions.forEach(extension -> extension.configure(config));
         return config;
     }

@@ -49,7 +49,7 @@ public class ConnectorList {
             case "name" -> Comparator.comparing(Connector::name);
             case "rate" -> Comparator.comparingDouble(each -> each.figures().recordsPerSecond());
             case "lag" -> Comparator.comparingLong(each -> each.figures().lag());
-            default -> Comparator.comparing(each -> each.overallState() != State.FAILED);
+            default -> Comparator.comparing(each -> each.overallState() != State.FAILED && each.overallState() != State.BLOCKED);
         };
         return asked.isDescending() ? order.reversed() : order;
     }

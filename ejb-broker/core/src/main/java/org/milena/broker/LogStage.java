@@ -16,6 +16,7 @@ import org.milena.broker.log.LastStop;
 import org.milena.broker.log.LogCache.Use;
 import org.milena.broker.log.LogDirectory;
 import org.milena.broker.log.LogManagerOptions;
+import org.milena.broker.log.TieredHistory;
 import org.milena.broker.log.validate.NativeCodecs;
 import org.milena.broker.metrics.MeasuredDisk;
 import org.milena.broker.platform.Caching;
@@ -33,6 +34,7 @@ record LogStage(Network network, Caching caching, FileLogManager manager, LastSt
         NativeCodecs.load();
         Platform platform = context.environment().platform();
         BrokerConfig config = context.config().get();
+        TieredHistory.check(platform.disk(), config.logDirs(), config.flag("milena.adopt.without.remote.records"));
         DescriptorBudget descriptors = new DescriptorBudget(platform.descriptors());
         Network network = platform.openNetwork(config, context.resources());
         LastStop lastStop = platform.lastStop(config.logDirs());

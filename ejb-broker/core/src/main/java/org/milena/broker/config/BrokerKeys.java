@@ -104,6 +104,9 @@ public final class BrokerKeys {
         list("log.dir", null).high()
                 .add("The directory that stores partition logs if log.dirs is not set. Default: the directory logs in milena.data.dir (in Kafka, "
                         + "/tmp/kafka-logs).");
+        flag("milena.adopt.without.remote.records", false)
+                .add("Confirms that the log directories of an Apache Kafka with tiered storage are adopted without the records that are only in "
+                        + "remote storage. Otherwise the broker refuses its first start on such directories.");
         number("milena.log.dir.min.free", "1073741824").atLeast(0).in(BYTES).high()
                 .add("The minimum free space, in bytes, on the file system of a log directory; 0 disables the check. Below it, produce requests to "
                         + "that directory are refused and the readiness check reports the cause. Fetches, deletions and retention continue, and the "

@@ -17,6 +17,7 @@ import org.milena.broker.health.ClusterHealth;
 import org.milena.broker.housekeeping.Pulse;
 import org.milena.broker.log.LogManager;
 import org.milena.broker.log.PartitionLog;
+import org.milena.broker.log.TieredHistory;
 import org.milena.broker.metadata.MetadataCache;
 import org.milena.broker.metadata.MetadataImage.Address;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
@@ -101,6 +102,9 @@ public final class BrokerReport {
         if (!held.isEmpty()) {
             details.put("settings unknown, so nothing is deleted from", held);
             details.put("until these are set for each of them", UnknownSettings.WANTED);
+        }
+        if (metadata.image().topic(TieredHistory.METADATA_TOPIC) != null) {
+            details.put("remote records are missing", TieredHistory.WARNING);
         }
         List<String> single = SingleCopies.in(metadata.image());
         if (!single.isEmpty()) {

@@ -11,6 +11,7 @@ import org.milena.broker.group.consumer.RegexResolver;
 import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.handler.group.ShareGroupApis;
 import org.milena.broker.metrics.GroupSummaries;
+import org.milena.broker.metrics.ReadableLag;
 import org.milena.broker.replication.CoordinatorPartitions;
 
 /**
@@ -36,7 +37,9 @@ record GroupStage(GroupCoordinator coordinator, Executor threads) {
         ShareKeys.upgradeWarning(context.config().get()).ifPresent(warning -> LOG.log(System.Logger.Level.WARNING, warning));
         context.observe(new CoordinatorElections(context.nodeId(), OffsetsTopic.NAME, groups::onElection, groups::onResignation));
         context.observe(groups::onMetadataChanged);
-        context.metrics().observe(new GroupSummaries(groups, partitions.replicas(), partitions.topology().leaderOffsets(), context.clock(),
+        GroupSummaries summaries = new GroupSummaries(groups, partitions.replicas(), partitions.topology().leaderOffsets(), context.clock(),
+                SCRAPE_TIMEOUT_MS);
+        context.metrics().observe(new ReadableLag(summaries, partitions.replicas(), partitions.topology().peers(), context.clock(),
                 SCRAPE_TIMEOUT_MS));
         return new GroupStage(groups, threads);
     }

@@ -72,7 +72,7 @@ public final class GroupSummaries implements GroupSource {
     public synchronized Collection<GroupSnapshot> groups() {
         List<Integer> coordinated = groups.partitions();
         shards.keySet().retainAll(coordinated);
-        await(ask(coordinated));
+        await(ask(coordinated), patienceMs);
         shards.values().forEach(GroupSummaries::takeAnswer);
         addRemoteLag(shards.values().stream().filter(shard -> shard.isLocalOnly).toList());
         List<GroupSnapshot> all = new ArrayList<>();
@@ -90,7 +90,7 @@ public final class GroupSummaries implements GroupSource {
         answered.forEach(shard -> shard.answer.forEach(group ->
                 group.committed().keySet().stream().filter(partition -> !group.lag().containsKey(partition)).forEach(missing::add)));
         List<CompletableFuture<Map<TopicPartition, Readable>>> responses = leaders.request(missing);
-        await(List.copyOf(responses));
+        await(List.copyOf(responses), patienceMs);
         Map<TopicPartition, Readable> remote = new HashMap<>();
         responses.forEach(response -> remote.putAll(response.exceptionally(unreachable -> Map.of()).getNow(Map.of())));
         for (Shard shard : answered) {
@@ -155,7 +155,7 @@ public final class GroupSummaries implements GroupSource {
                 group.positions().stream().collect(Collectors.toMap(Position::partition, Position::finished))), readable)).toList();
     }
 
-    private void await(List<CompletableFuture<?>> questions) {
+    static void await(List<CompletableFuture<?>> questions, long patienceMs) {
         try {
             CompletableFuture.allOf(questions.toArray(CompletableFuture[]::new)).get(patienceMs, TimeUnit.MILLISECONDS);
         } catch (TimeoutException | ExecutionException e) {

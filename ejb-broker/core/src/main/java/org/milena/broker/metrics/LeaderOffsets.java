@@ -34,9 +34,7 @@ public interface LeaderOffsets {
             MetadataImage image = metadata.get();
             Map<Integer, List<Position>> byLeader = new HashMap<>();
             for (TopicPartition partition : partitions) {
-                TopicImage topic = image.topic(partition.topic());
-                int index = partition.partition();
-                int leader = topic == null || index < 0 || index >= topic.partitions().size() ? -1 : topic.partitions().get(index).leader();
+                int leader = leader(image, partition);
                 if (leader >= 0 && leader != self) {
                     byLeader.computeIfAbsent(leader, id -> new ArrayList<>()).add(new Position(partition, BacklogMessages.NO_OFFSET));
                 }
@@ -45,6 +43,13 @@ public interface LeaderOffsets {
                     .send(each.getKey(), PrivateApiKey.DESCRIBE_BACKLOGS, BacklogMessages.request(each.getValue()))
                     .thenApply(response -> offsets(each.getValue(), BacklogMessages.backlogs(response)))).toList();
         };
+    }
+
+    /** -1 if the partition does not exist or has no leader. */
+    static int leader(MetadataImage image, TopicPartition partition) {
+        TopicImage topic = image.topic(partition.topic());
+        int index = partition.partition();
+        return topic == null || index < 0 || index >= topic.partitions().size() ? -1 : topic.partitions().get(index).leader();
     }
 
     private static Map<TopicPartition, Readable> offsets(List<Position> requested, List<Backlog> responses) {

@@ -3,6 +3,7 @@ package org.milena.broker.handler.offsets;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.apache.kafka.common.errors.ApiException;
@@ -70,13 +71,12 @@ public final class BacklogHandler implements RequestHandler<StructMessage> {
             }
             try {
                 Partition partition = replicas.partition(position.partition().topic(), position.partition().partition());
-                Backlog known = new Backlog(Errors.NONE, partition.log().logStartOffset(), partition.highWatermark(), partition.lastStableOffset(),
-                        0);
+                Backlog known = ends(partition);
                 backlogs[i] = known;
                 if (position.offset() != BacklogMessages.NO_OFFSET && position.offset() < known.end()) {
                     pending.incrementAndGet();
                     partition.executeRead(() -> {
-                        backlogs[number] = aged(partition, position.offset(), known);
+                        backlogs[number] = aged(partition, position.offset(), known, clock);
                         done.run();
                     });
                 }
@@ -87,15 +87,24 @@ public final class BacklogHandler implements RequestHandler<StructMessage> {
         done.run();
     }
 
-    private Backlog aged(Partition partition, long offset, Backlog known) {
+    /** Returns the backlog of a partition that this broker leads, without a request. Does not block. */
+    public static CompletableFuture<Backlog> read(Partition partition, long offset, BrokerClock clock) {
+        return CompletableFuture.supplyAsync(() -> aged(partition, offset, ends(partition), clock), partition::executeRead);
+    }
+
+    private static Backlog ends(Partition partition) {
+        return new Backlog(Errors.NONE, partition.log().logStartOffset(), partition.highWatermark(), partition.lastStableOffset(), 0);
+    }
+
+    private static Backlog aged(Partition partition, long offset, Backlog known, BrokerClock clock) {
         try {
             OptionalLong committed = partition.log().timestampFrom(offset, known.stable());
             if (committed.isPresent()) {
-                return new Backlog(Errors.NONE, known.start(), known.end(), known.stable(), age(committed.getAsLong()));
+                return new Backlog(Errors.NONE, known.start(), known.end(), known.stable(), age(committed.getAsLong(), clock));
             }
             OptionalLong undecided = partition.log().timestampFrom(Math.max(offset, known.stable()), known.end());
             return new Backlog(Errors.NONE, known.start(), known.end(), Math.min(offset, known.stable()),
-                    undecided.isEmpty() ? 0 : age(undecided.getAsLong()));
+                    undecided.isEmpty() ? 0 : age(undecided.getAsLong(), clock));
         } catch (ApiException e) {
             return Backlog.failed(Errors.forException(e));
         } catch (RuntimeException | Error e) { // e.g. a codec whose native library can't be loaded
@@ -106,7 +115,7 @@ public final class BacklogHandler implements RequestHandler<StructMessage> {
     }
 
     /** At least 1, even for a timestamp in the future: 0 means that there is no record. */
-    private long age(long timestamp) {
+    private static long age(long timestamp, BrokerClock clock) {
         return timestamp < 0 ? BacklogMessages.UNKNOWN : Math.max(1, clock.millis() - timestamp);
     }
 }

@@ -131,6 +131,10 @@ final class Fetches implements FetchCall.Taker {
         return GroupOffsets.reset(cluster, config.reset(), topic, feed.partition(), leader(feed), deadline);
     }
 
+    long logStartOffset(PartitionFeed feed, String topic, Deadline deadline) throws ClientException {
+        return GroupOffsets.reset(cluster, OffsetReset.EARLIEST, topic, feed.partition(), leader(feed), deadline);
+    }
+
     /** To be tried again a little later. */
     @Override
     public void failed(PartitionFeed feed, ClientException cause) {

@@ -65,7 +65,7 @@ final class GroupCommit {
         offsets.forEach((partition, offset) -> topics.computeIfAbsent(partition.topicId(), id ->
                 new TxnOffsetCommitRequestTopic().setTopicId(id).setName(partition.topic())).partitions().add(new TxnOffsetCommitRequestPartition()
                         .setPartitionIndex(partition.partition()).setCommittedOffset(offset.offset())
-                        .setCommittedLeaderEpoch(offset.leaderEpoch()).setCommittedMetadata(offset.metadata())));
+                        .setCommittedLeaderEpoch(offset.leaderEpoch()).setCommittedMetadata(InitialPartitions.addTo(offset, member))));
         request.topics().addAll(topics.values());
         return request;
     }

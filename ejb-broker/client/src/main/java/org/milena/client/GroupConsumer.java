@@ -240,8 +240,14 @@ public final class GroupConsumer {
             }
             Deadline deadline = Deadline.after(QUESTION_MS);
             GroupOffset committed = offsets.committed(member(), new TopicIdPartition(topic.id(), feed.partition(), topic.name()), deadline);
-            GroupOffset begin = committed != null ? committed : GroupOffset.at(fetches.reset(feed, topic.name(), deadline));
-            feed.located(topic.name(), begin, committed != null);
+            InitialPartitions initial = config.reset().skipsRecords() && (committed == null || InitialPartitions.isIn(committed))
+                    ? InitialPartitions.of(offsets.metadata(member(), topic, deadline), topic.partitions(), feed.partition()) : InitialPartitions.ALL;
+            GroupOffset begin = InitialPartitions.removeFrom(committed);
+            if (begin == null) {
+                boolean added = feed.partition() >= initial.count();
+                begin = GroupOffset.at(added ? fetches.logStartOffset(feed, topic.name(), deadline) : fetches.reset(feed, topic.name(), deadline));
+            }
+            feed.located(topic.name(), begin, committed != null, initial);
             listener.assigned(feed);
         } catch (ClientException e) {
             if (e.error() == Errors.UNSTABLE_OFFSET_COMMIT) {

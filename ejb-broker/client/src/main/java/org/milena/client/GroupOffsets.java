@@ -1,8 +1,11 @@
 package org.milena.client;
 
 import java.nio.ByteBuffer;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
 import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
@@ -75,6 +78,25 @@ final class GroupOffsets {
                 : new GroupOffset(found.committedOffset(), found.committedLeaderEpoch(), found.metadata() == null ? "" : found.metadata());
     }
 
+    /** The metadata of the group's offsets in a topic, by partition. Does not wait for open transactions. */
+    Map<Integer, String> metadata(GroupMember member, Topic topic, Deadline deadline) throws ClientException {
+        OffsetFetchRequestData request = new OffsetFetchRequestData().setGroups(List.of(new OffsetFetchRequestGroup()
+                .setGroupId(member.groupId()).setMemberId(member.memberId()).setMemberEpoch(member.generation())
+                .setTopics(List.of(new OffsetFetchRequestTopics().setTopicId(topic.id()).setName(topic.name())
+                        .setPartitionIndexes(IntStream.range(0, topic.partitions()).boxed().toList())))));
+        var group = ((OffsetFetchResponseData) coordinator.ask(ApiKeys.OFFSET_FETCH, OLDEST, LATEST, request, deadline)).groups().get(0);
+        String what = "The offsets of group " + member.groupId() + " for " + topic.name();
+        coordinator.check(Errors.forCode(group.errorCode()), what, null);
+        Map<Integer, String> metadata = new HashMap<>();
+        for (OffsetFetchResponsePartitions partition : group.topics().get(0).partitions()) {
+            coordinator.check(Errors.forCode(partition.errorCode()), what, null, Needs.toRead(topic.name()));
+            if (partition.committedOffset() >= 0) {
+                metadata.put(partition.partitionIndex(), partition.metadata() == null ? "" : partition.metadata());
+            }
+        }
+        return metadata;
+    }
+
     private static long holder(OffsetFetchResponsePartitions found) {
         return found.unknownTaggedFields().stream().filter(field -> field.tag() == HOLDER && field.data().length == Long.BYTES).findFirst()
                 .map(field -> ByteBuffer.wrap(field.data()).getLong()).orElse(-1L);
@@ -86,7 +108,7 @@ final class GroupOffsets {
                 .setTopics(List.of(new OffsetCommitRequestTopic().setTopicId(partition.topicId()).setName(partition.topic())
                         .setPartitions(List.of(new OffsetCommitRequestPartition().setPartitionIndex(partition.partition())
                                 .setCommittedOffset(offset.offset()).setCommittedLeaderEpoch(offset.leaderEpoch())
-                                .setCommittedMetadata(offset.metadata())))));
+                                .setCommittedMetadata(InitialPartitions.addTo(offset, member))))));
         OffsetCommitResponseData answer = (OffsetCommitResponseData) coordinator.ask(ApiKeys.OFFSET_COMMIT, OLDEST, LATEST, request, deadline);
         coordinator.check(Errors.forCode(answer.topics().get(0).partitions().get(0).errorCode()),
                 "Committing offset " + offset.offset() + " of group " + member.groupId() + " for " + partition.topicPartition(), null,

@@ -8,6 +8,8 @@ import org.apache.kafka.common.requests.ListOffsetsRequest;
 /** {@code auto.offset.reset}: where a group begins in a partition of which it has no offset, or one that is gone (KIP-1106). */
 public final class OffsetReset {
 
+    static final OffsetReset EARLIEST = parse("earliest");
+
     private static final String BY_DURATION = "by_duration:";
 
     private final String text;
@@ -52,6 +54,11 @@ public final class OffsetReset {
 
     public boolean isNone() {
         return text.equals("none");
+    }
+
+    /** Whether it may start after a partition's first record. */
+    boolean skipsRecords() {
+        return !isNone() && !equals(EARLIEST);
     }
 
     /** As ListOffsets is asked. */

@@ -38,6 +38,7 @@ public final class PartitionFeed {
     private volatile String topic;
     private volatile GroupOffset start;
     private volatile boolean hadOffset;
+    private volatile InitialPartitions initial = InitialPartitions.ALL;
 
     /** Of all fetches of the member, the last one that brought something of this partition. */
     private long served;
@@ -175,7 +176,7 @@ public final class PartitionFeed {
         if (lost) {
             throw ClientException.of(this + " was taken away from this member of group " + member.groupId(), Errors.FENCED_MEMBER_EPOCH);
         }
-        return member;
+        return member.with(initial);
     }
 
     /**
@@ -215,7 +216,7 @@ public final class PartitionFeed {
      * @throws ClientException nobody can tell now, such as while a transaction with another one is undecided
      */
     public GroupOffset committed(long atMostMs) throws ClientException {
-        return consumer.offsets().committed(member(), topicPartition(), Deadline.after(atMostMs));
+        return InitialPartitions.removeFrom(consumer.offsets().committed(member(), topicPartition(), Deadline.after(atMostMs)));
     }
 
     /** Gives a revoked partition back. */
@@ -233,7 +234,8 @@ public final class PartitionFeed {
         return start != null;
     }
 
-    void located(String name, GroupOffset offset, boolean isCommitted) {
+    void located(String name, GroupOffset offset, boolean isCommitted, InitialPartitions initialPartitions) {
+        initial = initialPartitions;
         topic = name;
         hadOffset = isCommitted;
         synchronized (this) {

@@ -3,6 +3,7 @@ package org.milena.broker.group;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
@@ -83,7 +84,8 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
         this.fetches = new OffsetFetches(context, offsets);
         this.classic = new ClassicGroups(context, uniqueIds);
         this.consumer = consumers.create(context, classic);
-        this.shareStates = new ShareStates(context.clock(), context.timer(), id -> isShareGroup(context.groups().get(id)), sealed::checkGrowth);
+        this.shareStates = new ShareStates(context.clock(), context.timer(), id -> isShareGroup(context.groups().get(id)),
+                id -> Optional.ofNullable(context.metadata().get().topic(id)).map(topic -> topic.partitions().size()).orElse(0), sealed::checkGrowth);
         this.shareOffsets = new ShareOffsets(context, shareStates);
         this.shareGroups = new ShareGroups(context, shareOffsets);
     }

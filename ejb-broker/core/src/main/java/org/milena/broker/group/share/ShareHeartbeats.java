@@ -112,13 +112,14 @@ final class ShareHeartbeats {
             refuseDeadLetterTopic(group.groupId(), member.topics());
         }
         MetadataImage image = context.metadata().get();
-        long hash = hash(image, resubscribed ? subscribedTopics(membersWith(group, member)) : group.subscribedTopics());
+        Collection<String> topics = resubscribed ? subscribedTopics(membersWith(group, member)) : group.subscribedTopics();
+        long hash = hash(image, topics);
         int epoch = resubscribed || hash != group.metadataHash() ? group.epoch() + 1 : group.epoch();
 
         // The records may be appended in parts. In this order, a coordinator that loads only some of them computes the assignment again.
         List<CoordinatorRecord> records = new ArrayList<>();
         if (epoch != group.epoch()) {
-            records.addAll(offsets.startAddedPartitions(group, image));
+            records.addAll(offsets.startAddedPartitions(group, topics, image));
             records.add(group.record(new ShareGroupValue.Metadata(epoch, hash)));
         }
         if (!member.metadata().equals(before.metadata())) {

@@ -1,6 +1,7 @@
 package org.milena.broker.group.share;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -82,20 +83,16 @@ public final class ShareOffsets {
     }
 
     /**
-     * Returns the records that start at offset 0 the partitions that were added to a topic since the group's last assignment. With
+     * Returns the records that start at offset 0 the partitions that were added to a topic since the group began to read it. With
      * {@code share.auto.offset.reset=latest}, the group would skip what is produced there before its first fetch.
      */
-    List<ShareStateRecord> startAddedPartitions(ShareGroup group, MetadataImage image) {
-        if (group.assignmentEpoch() != group.epoch()) {
-            return List.of(); // A member has left, so the remaining targets may lack partitions that are not new.
-        }
-        Map<Uuid, Integer> assignedCounts = new LinkedHashMap<>();
-        group.members().forEach(member -> member.target().partitions().forEach(
-                topic -> topic.partitions().forEach(index -> assignedCounts.merge(topic.topicId(), index + 1, Math::max))));
+    List<ShareStateRecord> startAddedPartitions(ShareGroup group, Collection<String> subscribed, MetadataImage image) {
+        Map<Uuid, Integer> initialCounts = states.initialPartitionCounts(group.groupId());
+        assignedCounts(group).forEach((topicId, count) -> initialCounts.merge(topicId, count, Math::min));
         List<ShareStateRecord> records = new ArrayList<>();
-        assignedCounts.forEach((topicId, assigned) -> {
+        initialCounts.forEach((topicId, initial) -> {
             TopicImage topic = image.topic(topicId);
-            for (int index = assigned; topic != null && index < topic.partitions().size(); index++) {
+            for (int index = initial; topic != null && subscribed.contains(topic.name()) && index < topic.partitions().size(); index++) {
                 ShareKey key = new ShareKey(group.groupId(), topicId, index);
                 if (!states.isInitialized(key)) {
                     records.add(states.reset(key, topic.partitions().get(index).leaderEpoch(), 0));
@@ -103,6 +100,17 @@ public final class ShareOffsets {
             }
         });
         return records;
+    }
+
+    /** The partition counts of the last assignment, which also covers topics that no member has fetched yet. */
+    private static Map<Uuid, Integer> assignedCounts(ShareGroup group) {
+        if (group.assignmentEpoch() != group.epoch()) {
+            return Map.of(); // A member has left, so the remaining targets may lack partitions that are not new.
+        }
+        Map<Uuid, Integer> counts = new LinkedHashMap<>();
+        group.members().forEach(member -> member.target().partitions().forEach(
+                topic -> topic.partitions().forEach(index -> counts.merge(topic.topicId(), index + 1, Math::max))));
+        return counts;
     }
 
     /** Afterwards the group starts in these topics where {@code share.auto.offset.reset} says. */

@@ -37,6 +37,18 @@ class ShareOffsetsTest {
     }
 
     @Test
+    void onlyPartitionsThatWereAddedWhileTheGroupWasEmptyStartAtZero() {
+        altered("t", 0, 7);
+        f.heartbeat("a", 0, "t");
+        f.heartbeat("a", -1);
+        f.publish(ShareGroupFixture.image(Map.of("t", 4, "u", 3)));
+        f.failOver();
+        f.heartbeat("b", 0, "t", "u");
+        assertThat(f.get(f.groups.coordinator.shareProgress(0)).get(0).positions()).map(each -> each.partition() + "@" + each.startOffset())
+                .as("t-1 and u are left to share.auto.offset.reset").containsExactlyInAnyOrder("t-0@7", "t-2@0", "t-3@0");
+    }
+
+    @Test
     void anInvalidResetCreatesNothing() {
         assertThat(altered("missing", 0, 7)).isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION);
         assertThat(altered("t", 2, 7)).isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION);

@@ -53,6 +53,9 @@ final class ShareStateCodec {
         ByteBuffer out = ByteBuffer.allocate(MAX_FIXED_BYTES + MAX_RANGE_BYTES * value.ranges().size());
         out.putShort(VERSION).putLong(value.stateEpoch()).putInt(value.leaderEpoch()).putInt(value.logEpoch()).putLong(value.startOffset());
         putRanges(out, value.ranges());
+        if (value.topicPartitions() > 0) {
+            ByteUtils.writeVarint(value.topicPartitions(), out); // Release 1b58640c ignores what follows the ranges.
+        }
         return written(out);
     }
 
@@ -96,7 +99,7 @@ final class ShareStateCodec {
     }
 
     private static SnapshotValue snapshot(ByteBuffer in) {
-        return new SnapshotValue(in.getLong(), in.getInt(), in.getInt(), in.getLong(), ranges(in));
+        return new SnapshotValue(in.getLong(), in.getInt(), in.getInt(), in.getLong(), ranges(in), in.hasRemaining() ? ByteUtils.readVarint(in) : 0);
     }
 
     private static AcknowledgementValue acknowledgement(ByteBuffer in) {

@@ -7,8 +7,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.FencedLeaderEpochException;
@@ -48,11 +50,17 @@ public final class ShareStates {
     private final BrokerClock clock;
     private final ShardTimer timer;
     private final Predicate<String> isShareGroup;
+    private final ToIntFunction<Uuid> partitionCount;
     private final LongConsumer checkNotSealed;
     private boolean loaded;
 
-    /** @param checkNotSealed throws if the transaction of the given producer is being prepared */
-    public ShareStates(BrokerClock clock, ShardTimer timer, Predicate<String> isShareGroup, LongConsumer checkNotSealed) {
+    /**
+     * @param partitionCount of a topic; 0 if the topic is unknown
+     * @param checkNotSealed throws if the transaction of the given producer is being prepared
+     */
+    public ShareStates(BrokerClock clock, ShardTimer timer, Predicate<String> isShareGroup, ToIntFunction<Uuid> partitionCount,
+                       LongConsumer checkNotSealed) {
+        this.partitionCount = partitionCount;
         this.clock = clock;
         this.timer = timer;
         this.isShareGroup = isShareGroup;
@@ -117,8 +125,13 @@ public final class ShareStates {
     Result<ShareState> initialize(ShareKey key, int leaderEpoch, long startOffset) {
         checkOffset(startOffset);
         Result<ShareState> existing = read(key, leaderEpoch);
-        return existing.response().isInitialized() ? existing
-                : store(table.get(key), nextStateEpoch(), leaderEpoch, leaderEpoch, Progress.at(startOffset));
+        if (existing.response().isInitialized()) {
+            return existing;
+        }
+        StoredPartition partition = table.get(key);
+        long stateEpoch = nextStateEpoch();
+        return Result.of(partition.state(stateEpoch, leaderEpoch, Progress.at(startOffset)),
+                List.of(partition.startRecord(stateEpoch, leaderEpoch, startOffset, partitionCount.applyAsInt(key.topicId()))));
     }
 
     Result<ShareState> reconcile(ShareKey key, int leaderEpoch, long stateEpoch, long epochEndOffset) {
@@ -189,6 +202,24 @@ public final class ShareStates {
         return table.get(key).snapshot() != null;
     }
 
+    /**
+     * Returns how many partitions each topic had when the group got its first start offset there. Among states that do not record this, the highest
+     * partition is taken for the last one.
+     */
+    public Map<Uuid, Integer> initialPartitionCounts(String groupId) {
+        Map<Uuid, Integer> counts = new TreeMap<>();
+        Map<Uuid, Integer> estimates = new HashMap<>();
+        table.ofGroup(groupId).stream().filter(each -> each.snapshot() != null).forEach(each -> {
+            if (each.snapshot().topicPartitions() > 0) {
+                counts.merge(each.key().topicId(), each.snapshot().topicPartitions(), Math::min);
+            } else {
+                estimates.merge(each.key().topicId(), each.key().partition() + 1, Math::max);
+            }
+        });
+        estimates.forEach((topicId, count) -> counts.merge(topicId, count, Math::min));
+        return counts;
+    }
+
     /** Returns the initialized share-partitions of a group. They may include those of a topic that was deleted while the shard was not loaded. */
     public Map<ShareKey, ShareState> ofGroup(String groupId) {
         Map<ShareKey, ShareState> states = new HashMap<>();
@@ -206,7 +237,7 @@ public final class ShareStates {
         checkOffset(startOffset);
         StoredPartition partition = table.get(key);
         checkNothingPending(partition);
-        return partition.snapshotRecord(nextStateEpoch(), leaderEpoch, leaderEpoch, Progress.at(startOffset));
+        return partition.startRecord(nextStateEpoch(), leaderEpoch, startOffset, partitionCount.applyAsInt(key.topicId()));
     }
 
     /**

@@ -124,7 +124,13 @@ final class StoredPartition {
     // ---- records
 
     Snapshot snapshotRecord(long stateEpoch, int leaderEpoch, int logEpoch, Progress with) {
-        return new Snapshot(key, new SnapshotValue(stateEpoch, leaderEpoch, logEpoch, with.startOffset(), with.ranges()));
+        return new Snapshot(key, new SnapshotValue(stateEpoch, leaderEpoch, logEpoch, with.startOffset(), with.ranges(), snapshot.topicPartitions()));
+    }
+
+    /** The first snapshot of a state epoch. An existing state keeps its partition count. */
+    Snapshot startRecord(long stateEpoch, int leaderEpoch, long startOffset, int topicPartitions) {
+        return new Snapshot(key, new SnapshotValue(stateEpoch, leaderEpoch, leaderEpoch, startOffset, List.of(),
+                snapshot == null ? topicPartitions : snapshot.topicPartitions()));
     }
 
     /**

@@ -78,7 +78,7 @@ final class ShardFixture implements ShardTimer {
     void reload() {
         timer = null;
         unreplayedMarkers.clear();
-        states = new ShareStates(clock, this, GROUP::equals, producerId -> {
+        states = new ShareStates(clock, this, GROUP::equals, topicId -> 1, producerId -> {
             if (sealed.contains(producerId)) {
                 throw new InvalidTxnStateException("sealed");
             }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.milena.broker.api.operation.RecordOperations.Header;
 import org.milena.broker.api.operation.RecordOperations.NewRecord;
+import org.milena.broker.api.operation.RecordOperations.RecordQuery;
 import org.milena.broker.api.operation.RecordOperations.StoredRecord;
 import org.milena.records.content.Content;
 
@@ -39,7 +40,7 @@ public record DeadLetter(int partition, StoredRecord record, DeadLetterFormat fo
         NO_ORIGIN,
         /** It stands for a batch that cannot be read. */
         UNREADABLE,
-        /** The console has only a part of it. */
+        /** The console can read only a part of it. */
         TOO_LARGE
     }
 
@@ -76,8 +77,14 @@ public record DeadLetter(int partition, StoredRecord record, DeadLetterFormat fo
         // Values that a replay removes are emptied, not dropped: too many headers are a truncation as well.
         List<Header> headers = record.headers().stream().map(header -> format.owns(header) ? new Header(header.name(), new byte[0]) : header)
                 .toList();
-        return Content.hasCutPart(new StoredRecord(record.offset(), record.timestamp(), record.key(), record.keyBytes(), record.value(),
-                record.valueBytes(), headers)) ? Obstacle.TOO_LARGE : null;
+        boolean tooLarge = Math.max(record.keyBytes(), record.valueBytes()) > RecordQuery.MAX_LARGE_FIELD_BYTES
+                || Content.hasCutHeaders(new StoredRecord(record.offset(), record.timestamp(), null, -1, null, -1, headers));
+        return tooLarge ? Obstacle.TOO_LARGE : null;
+    }
+
+    /** Whether only the beginning of the key or value was read. */
+    boolean truncated() {
+        return Content.ofKey(record).isCut() || Content.ofValue(record).isCut();
     }
 
     private String connectorHeader(String name) {

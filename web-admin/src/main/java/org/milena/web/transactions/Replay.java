@@ -10,6 +10,7 @@ import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.GroupOperations;
 import org.milena.broker.api.operation.OperationException;
 import org.milena.broker.api.operation.RecordOperations;
+import org.milena.broker.api.operation.RecordOperations.NewRecord;
 import org.milena.broker.api.operation.RecordOperations.Offsets;
 import org.milena.broker.api.operation.RecordOperations.RecordPage;
 import org.milena.broker.api.operation.RecordOperations.RecordQuery;
@@ -129,7 +130,11 @@ public final class Replay implements Runnable {
 
     private void send(int partition, StoredRecord record, long next, ReplayMarks marks) {
         DeadLetter letter = DeadLetter.of(partition, record, false);
-        if (letter.obstacle() != null) {
+        if (letter.obstacle() == null && letter.truncated()) {
+            letter = DeadLetter.of(partition, Answers.of(records.readLarge(caller, topic, partition, record.offset())).records().stream()
+                    .filter(whole -> whole.offset() == record.offset()).findFirst().orElse(record), false);
+        }
+        if (letter.obstacle() != null || letter.truncated()) {
             left = left + 1;
             return;
         }
@@ -138,10 +143,22 @@ public final class Replay implements Runnable {
             stopped = true;
             return;
         }
-        Answers.of(records.send(caller, letter.topic(), letter.again(partitions.computeIfAbsent(letter.topic(),
-                name -> Answers.of(topics.describe(caller, name)).partitions().size()))));
+        produce(letter.topic(), letter.again(partitions.computeIfAbsent(letter.topic(),
+                name -> Answers.of(topics.describe(caller, name)).partitions().size())));
         marks.add(partition, record.offset(), next);
         sent = sent + 1;
+    }
+
+    /** The original record may have fitted into its topic only because it was compressed. */
+    private void produce(String original, NewRecord record) {
+        try {
+            Answers.of(records.send(caller, original, record));
+        } catch (OperationException e) {
+            if (!"MESSAGE_TOO_LARGE".equals(e.error())) {
+                throw e;
+            }
+            Answers.of(records.sendCompressed(caller, original, record));
+        }
     }
 
     /** After the record that is being sent. */

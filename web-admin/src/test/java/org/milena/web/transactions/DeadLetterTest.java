@@ -108,7 +108,7 @@ class DeadLetterTest {
         Header origin = header(DeadLetter.TOPIC, "orders");
         assertThat(letter(1).obstacle()).isEqualTo(Obstacle.NO_ORIGIN);
         assertThat(letter(1, origin, header(DeadLetter.LAST_OFFSET, "12")).obstacle()).isEqualTo(Obstacle.UNREADABLE);
-        assertThat(letter((1 << 20) + 1, origin).obstacle()).isEqualTo(Obstacle.TOO_LARGE);
+        assertThat(letter((16 << 20) + 1, origin).obstacle()).isEqualTo(Obstacle.TOO_LARGE);
         assertThat(letter(1, origin, header("long", "x".repeat(1 << 14))).obstacle()).isEqualTo(Obstacle.TOO_LARGE);
         List<Header> many = new ArrayList<>(Collections.nCopies(99, header("h", "v")));
         many.add(0, origin);

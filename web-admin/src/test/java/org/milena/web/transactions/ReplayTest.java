@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -19,6 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.api.access.Role;
 import org.milena.broker.api.access.User;
 import org.milena.broker.api.operation.Caller;
+import org.milena.broker.api.operation.RecordOperations.Header;
+import org.milena.broker.api.operation.RecordOperations.NewRecord;
 import org.milena.broker.api.operation.RecordOperations.RecordQuery;
 import org.milena.broker.operation.Operations;
 import org.milena.broker.testing.EmbeddedBroker;
@@ -131,6 +134,21 @@ class ReplayTest {
         assertThat(broken.getState()).isEqualTo(Replay.State.FAILED);
         assertThat(broken.getProblem()).isEqualTo("Topic deleted can't be described: There is no topic deleted");
         assertThat(values(read(false, "", 10))).containsExactly("whose", "lost", "c");
+    }
+
+    @Test
+    void aRecordThatFitsOnlyCompressedAndOneOfTheMaximumSizeAreReplayedWhole() {
+        byte[] largest = new byte[1_048_588 - 72];
+        new Random(1).nextBytes(largest);
+        List<byte[]> values = List.of("order ".repeat(400_000).getBytes(StandardCharsets.UTF_8), largest);
+        List<Header> headers = List.of(new Header(DeadLetter.TOPIC, "orders".getBytes(StandardCharsets.UTF_8)),
+                new Header(DeadLetter.PARTITION, new byte[] {'1'}), new Header(DeadLetter.TIMESTAMP, new byte[] {'7'}));
+        values.forEach(value -> Answers.of(operations().records().sendCompressed(ANNA, LETTERS, new NewRecord(0, null, null, value, headers))));
+        assertThat(replay(null).getSent()).isEqualTo(2);
+        for (int offset = 0; offset < 2; offset++) {
+            assertThat(Answers.of(operations().records().readLarge(ANNA, "orders", 1, offset)).records().get(0).value())
+                    .isEqualTo(values.get(offset));
+        }
     }
 
     @Test

@@ -17,11 +17,10 @@ import org.apache.kafka.common.utils.internals.BufferSupplier;
 import org.apache.kafka.common.utils.internals.ByteUtils;
 import org.apache.kafka.common.utils.Utils;
 import org.milena.broker.api.operation.RecordOperations.Header;
-import org.milena.broker.api.operation.RecordOperations.RecordQuery;
 import org.milena.broker.api.operation.RecordOperations.StoredRecord;
 
 /**
- * The records of a batch, one after the other, while it is being decompressed. Of a field that is longer than {@link RecordQuery#MAX_FIELD_BYTES} the
+ * The records of a batch, one after the other, while it is being decompressed. Of a field that is longer than {@code maxFieldBytes} the
  * beginning is kept: a megabyte on disk can hold a value of a gigabyte, and the heap is the broker's.
  */
 final class BatchReader implements AutoCloseable {
@@ -33,6 +32,7 @@ final class BatchReader implements AutoCloseable {
 
     private final MutableRecordBatch batch;
     private final long from;
+    private final int maxFieldBytes;
     private final InputStream in;
     /** Of a batch that a Kafka before 0.11 wrote; null for any other. */
     private final Iterator<Record> old;
@@ -40,7 +40,8 @@ final class BatchReader implements AutoCloseable {
     private int bytes;
 
     /** @param from records before this offset are passed over */
-    BatchReader(MutableRecordBatch batch, long from) {
+    BatchReader(MutableRecordBatch batch, long from, int maxFieldBytes) {
+        this.maxFieldBytes = maxFieldBytes;
         this.batch = batch;
         this.from = from;
         boolean current = batch instanceof DefaultRecordBatch;
@@ -88,9 +89,9 @@ final class BatchReader implements AutoCloseable {
         }
         bytes = 0;
         int keyBytes = ByteUtils.readVarint(record);
-        byte[] key = field(record, keyBytes, RecordQuery.MAX_FIELD_BYTES);
+        byte[] key = field(record, keyBytes, maxFieldBytes);
         int valueBytes = ByteUtils.readVarint(record);
-        byte[] value = field(record, valueBytes, RecordQuery.MAX_FIELD_BYTES);
+        byte[] value = field(record, valueBytes, maxFieldBytes);
         List<Header> headers = new ArrayList<>();
         for (int count = ByteUtils.readVarint(record); count > 0 && headers.size() < MAX_HEADERS; count--) {
             byte[] name = field(record, ByteUtils.readVarint(record), MAX_HEADER_BYTES);

@@ -19,12 +19,14 @@ final class RecordPageReader {
 
     private final RecordQuery query;
     private final PartitionData fetched;
+    private final int maxFieldBytes;
     private final List<StoredRecord> records = new ArrayList<>();
     private final CommittedBatchFilter visible;
     private long bytes;
     private long next;
 
-    RecordPageReader(RecordQuery query, PartitionData fetched) {
+    RecordPageReader(RecordQuery query, PartitionData fetched, int maxFieldBytes) {
+        this.maxFieldBytes = maxFieldBytes;
         this.query = query;
         this.fetched = fetched;
         this.next = query.from();
@@ -51,7 +53,7 @@ final class RecordPageReader {
 
     /** False when the page is full. */
     private boolean add(MutableRecordBatch batch) {
-        try (BatchReader reader = new BatchReader(batch, query.from())) {
+        try (BatchReader reader = new BatchReader(batch, query.from(), maxFieldBytes)) {
             StoredRecord record;
             while ((record = reader.next()) != null) {
                 int size = reader.bytes();

@@ -85,6 +85,15 @@ final class RecordRequests implements RecordOperations {
     /** Without a session, and without waiting: there may be nothing to read. */
     @Override
     public CompletionStage<RecordPage> read(Caller caller, RecordQuery query) {
+        return fetch(caller, query, RecordQuery.MAX_FIELD_BYTES);
+    }
+
+    @Override
+    public CompletionStage<RecordPage> readLarge(Caller caller, String topic, int partition, long offset) {
+        return fetch(caller, new RecordQuery(topic, partition, offset, 1, true), RecordQuery.MAX_LARGE_FIELD_BYTES);
+    }
+
+    private CompletionStage<RecordPage> fetch(Caller caller, RecordQuery query, int maxFieldBytes) {
         return Failures.told("Partition " + query.topic() + "-" + query.partition() + " can't be read from offset " + query.from(), () -> {
             FetchRequestData request = new FetchRequestData().setReplicaId(-1).setMaxWaitMs(0).setMinBytes(0).setMaxBytes(RecordQuery.MAX_BYTES)
                     .setIsolationLevel(query.committed() ? COMMITTED : UNCOMMITTED).setSessionEpoch(-1)
@@ -94,13 +103,22 @@ final class RecordRequests implements RecordOperations {
                 Failures.check(response.errorCode(), null);
                 PartitionData answer = response.responses().get(0).partitions().get(0);
                 Failures.check(answer.errorCode(), null);
-                return new RecordPageReader(query, answer).read();
+                return new RecordPageReader(query, answer, maxFieldBytes).read();
             });
         });
     }
 
     @Override
     public CompletionStage<SentRecord> send(Caller caller, String topic, NewRecord content) {
+        return produce(caller, topic, content, Compression.NONE);
+    }
+
+    @Override
+    public CompletionStage<SentRecord> sendCompressed(Caller caller, String topic, NewRecord content) {
+        return produce(caller, topic, content, Compression.gzip().build());
+    }
+
+    private CompletionStage<SentRecord> produce(Caller caller, String topic, NewRecord content, Compression compression) {
         return Failures.told("Cannot produce to topic " + topic, () -> {
             int partition = partition(topic, content);
             SimpleRecord record = new SimpleRecord(content.timestamp() == null ? clock.millis() : content.timestamp().toEpochMilli(), content.key(),
@@ -108,7 +126,7 @@ final class RecordRequests implements RecordOperations {
                     content.headers().stream().map(header -> new RecordHeader(header.name(), header.value())).toArray(RecordHeader[]::new));
             ProduceRequestData request = new ProduceRequestData().setAcks(ALL_IN_SYNC).setTimeoutMs(TopicRequests.TIMEOUT_MS);
             request.topicData().add(new TopicProduceData().setName(topic).setPartitionData(List.of(
-                    new PartitionProduceData().setIndex(partition).setRecords(MemoryRecords.withRecords(Compression.NONE, record)))));
+                    new PartitionProduceData().setIndex(partition).setRecords(MemoryRecords.withRecords(compression, record)))));
             return addresses.ask(caller, request, ProduceResponseData.class).thenApply(response -> {
                 PartitionProduceResponse answer = response.responses().iterator().next().partitionResponses().get(0);
                 Failures.check(answer.errorCode(), answer.recordErrors().isEmpty() ? answer.errorMessage()

@@ -18,8 +18,8 @@ import org.apache.kafka.common.utils.internals.BufferSupplier;
 import org.apache.kafka.common.utils.internals.CloseableIterator;
 
 /**
- * Dead letters in the connector's format, which the console can replay: the original key, value, timestamp and headers, and headers that describe
- * the origin and the cause.
+ * Dead letters in the connector's format, which the console can replay: the original key, value and headers, and headers that describe
+ * the origin and the cause. Their timestamp is the current time, so that the retention of the dead-letter topic starts when they are written.
  *
  * @param lastOffset the last offset of the source partition that the batch accounts for
  */
@@ -49,7 +49,7 @@ record DeadLetterBatch(MemoryRecords records, int count, long lastOffset) {
                 if (record.offset() >= run.first) {
                     List<Header> headers = new ArrayList<>(List.of(record.headers()));
                     headers.addAll(headers(run, groupId, partition, record.offset(), record.timestamp()));
-                    letters.add(new SimpleRecord(record.timestamp() < 0 ? nowMs : record.timestamp(), Utils.toNullableArray(record.key()),
+                    letters.add(new SimpleRecord(nowMs, Utils.toNullableArray(record.key()),
                             Utils.toNullableArray(record.value()), headers.toArray(Header[]::new)));
                     bytes += record.sizeInBytes();
                 }

@@ -161,6 +161,9 @@ class RolesTest {
         all.add(new Operation(subject, "read", Role.READER, caller -> records.read(caller, new RecordQuery(TOPIC, 0, 0, 1, true))));
         all.add(new Operation(subject, "send", Role.OPERATOR, caller -> records.send(caller, TOPIC, new NewRecord(0, null, null, new byte[1],
                 List.of()))));
+        all.add(new Operation(subject, "readLarge", Role.READER, caller -> records.readLarge(caller, TOPIC, 0, 0)));
+        all.add(new Operation(subject, "sendCompressed", Role.OPERATOR,
+                caller -> records.sendCompressed(caller, TOPIC, new NewRecord(0, null, null, new byte[1], List.of()))));
         all.add(new Operation(subject, "deleteBefore", Role.OPERATOR, caller -> records.deleteBefore(caller, TOPIC, 0, 0)));
     }
 

@@ -49,6 +49,16 @@ public class RecordOperationsBean implements RecordOperations {
     }
 
     @Override
+    public CompletionStage<RecordPage> readLarge(Caller caller, String topic, int partition, long offset) {
+        return operations.readLarge(caller, topic, partition, offset);
+    }
+
+    @Override
+    public CompletionStage<SentRecord> sendCompressed(Caller caller, String topic, NewRecord content) {
+        return operations.sendCompressed(caller, topic, content);
+    }
+
+    @Override
     public CompletionStage<SentRecord> send(Caller caller, String topic, NewRecord content) {
         return operations.send(caller, topic, content);
     }

@@ -14,11 +14,17 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 /**
  * Copies unreadable records to a topic, with headers that name their origin and the problem. The reader flushes them before each checkpoint, so a
  * record is written at least once. The producer is created for the first record.
+ *
+ * <p>Dead letters are compressed, because a record may have fitted into its own topic only in compressed form.
  */
 final class DeadLetters implements AutoCloseable {
 
     private static final String HEADER_PREFIX = "milena.sql.";
     private static final int BUFFER_BYTES = 16 << 20;
+    /** A problem may quote the record, and the broker allows only so much for the added headers. */
+    private static final int MAX_PROBLEM_CHARS = 4_000;
+    /** A larger record is sent in a batch of its own, which is the condition for that allowance. */
+    private static final int MAX_BATCHED_BYTES = 16 << 10;
 
     private final Connection connection;
     private final String topic;
@@ -35,21 +41,26 @@ final class DeadLetters implements AutoCloseable {
             Properties properties = connection.properties();
             properties.put("buffer.memory", BUFFER_BYTES);
             properties.put("max.request.size", BUFFER_BYTES); // The topic's own limit decides.
+            properties.put("compression.type", "gzip");
             properties.put("enable.metrics.push", "false");
             producer = new KafkaProducer<>(properties, new ByteArraySerializer(), new ByteArraySerializer());
         }
         ProducerRecord<byte[], byte[]> letter = new ProducerRecord<>(topic, record.key(), record.value());
         record.headers().forEach(header -> letter.headers().add(header.key(), header.value()));
-        addHeader(letter, "error", problem);
+        addHeader(letter, "error", problem.substring(0, Math.min(problem.length(), MAX_PROBLEM_CHARS)));
         addHeader(letter, "topic", record.topic());
         addHeader(letter, "partition", record.partition());
         addHeader(letter, "offset", record.offset());
         addHeader(letter, "timestamp", record.timestamp());
+        letter.headers().add("milena.dead-letter.timestamp", Long.toString(record.timestamp()).getBytes(StandardCharsets.UTF_8));
         producer.send(letter, (metadata, exception) -> {
             if (exception != null) {
                 failure = exception;
             }
         });
+        if (record.serializedKeySize() + record.serializedValueSize() > MAX_BATCHED_BYTES) {
+            producer.flush();
+        }
         checkFailure();
     }
 

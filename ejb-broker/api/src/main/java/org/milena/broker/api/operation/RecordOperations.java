@@ -19,8 +19,21 @@ public interface RecordOperations {
      */
     CompletionStage<RecordPage> read(Caller caller, RecordQuery query);
 
+    /**
+     * Reads a page with the first committed record at or after an offset. The broker truncates its key and value only beyond
+     * {@link RecordQuery#MAX_LARGE_FIELD_BYTES}; the default implementation truncates them like {@link #read}.
+     */
+    default CompletionStage<RecordPage> readLarge(Caller caller, String topic, int partition, long offset) {
+        return read(caller, new RecordQuery(topic, partition, offset, 1, true));
+    }
+
     /** Produces a record. The stage completes when the record is committed. */
     CompletionStage<SentRecord> send(Caller caller, String topic, NewRecord content);
+
+    /** Like {@link #send}, for a record that fits into its topic only compressed. The default implementation does not compress it. */
+    default CompletionStage<SentRecord> sendCompressed(Caller caller, String topic, NewRecord content) {
+        return send(caller, topic, content);
+    }
 
     /**
      * Deletes all records of a partition before an offset.
@@ -55,6 +68,8 @@ public interface RecordOperations {
         public static final int MAX_SHOWN_BYTES = 8 << 20;
         /** The size at which a key or value is truncated. Headers are truncated beyond 16 KiB and after the first 100. */
         public static final int MAX_FIELD_BYTES = 1 << 20;
+        /** The size at which {@link RecordOperations#readLarge} truncates a key or value. */
+        public static final int MAX_LARGE_FIELD_BYTES = 16 << 20;
 
         /** @throws IllegalArgumentException if {@code limit} is out of range */
         public RecordQuery {

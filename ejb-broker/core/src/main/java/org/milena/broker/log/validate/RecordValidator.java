@@ -27,7 +27,7 @@ import org.milena.broker.log.LogConfig;
  * and for LogAppendTime the timestamp. Kafka answers the same errors in the same order, with these differences, all
  * towards refusing: offset deltas must be dense in uncompressed batches too; a payload that can't be decompressed is
  * INVALID_RECORD instead of UNKNOWN_SERVER_ERROR; batches flagged LogAppendTime or with a delete horizon are never
- * accepted from clients; an unknown codec is UNSUPPORTED_COMPRESSION_TYPE.
+ * accepted from clients; an unknown codec is UNSUPPORTED_COMPRESSION_TYPE. The one exception is {@link DeadLetterAllowance}.
  *
  * <p>Not thread-safe: one per thread, or borrowed from {@link RecordValidators}. Keeps its scratch memory. Allocates
  * nothing per record, and nothing per batch on the uncompressed path.
@@ -66,14 +66,27 @@ public final class RecordValidator {
             return result;
         }
         frame(partition, batches);
-        validateHeader(partition, batches, origin, config);
-        CompressionType source = codec(partition);
-        CompressionType target = targetCodec(config, source);
-        check.begin(partition, config, batch, nowMs);
-        ByteBuffer validated = source == target ? walkInPlace(batches, source) : walkAndRecompress(batches, source, target, config);
+        ByteBuffer validated;
+        try {
+            validated = validateWithin(config.maxMessageBytes(), partition, batches, origin, config, nowMs);
+        } catch (RecordTooLargeException e) {
+            int maxBytes = DeadLetterAllowance.limit(batches, config.maxMessageBytes());
+            if (maxBytes == config.maxMessageBytes()) {
+                throw e;
+            }
+            validated = validateWithin(maxBytes, partition, batches, origin, config, nowMs);
+        }
         assign(batches, validated, config, leaderEpoch, nextOffset, nowMs);
         result.records(validated, validated != batches);
         return result;
+    }
+
+    private ByteBuffer validateWithin(int maxBytes, TopicPartition partition, ByteBuffer batches, AppendOrigin origin, LogConfig config, long nowMs) {
+        validateHeader(partition, batches, origin, config, maxBytes);
+        CompressionType source = codec(partition);
+        CompressionType target = targetCodec(config, source);
+        check.begin(partition, config, batch, nowMs);
+        return source == target ? walkInPlace(batches, source) : walkAndRecompress(batches, source, target, config, maxBytes);
     }
 
     /** Puts {@code batch} on the one batch of a produce and cuts trailing bytes off. */
@@ -120,14 +133,14 @@ public final class RecordValidator {
         return length > available - BatchCursor.LOG_OVERHEAD ? 0 : length + BatchCursor.LOG_OVERHEAD;
     }
 
-    private void validateHeader(TopicPartition partition, ByteBuffer batches, AppendOrigin origin, LogConfig config) {
+    private void validateHeader(TopicPartition partition, ByteBuffer batches, AppendOrigin origin, LogConfig config, int maxBytes) {
         boolean client = origin == AppendOrigin.CLIENT;
         if (client && batch.baseOffset() != 0) {
             throw new InvalidRecordException("The baseOffset of the record batch in the append to " + partition
                 + " should be 0, but it is " + batch.baseOffset());
         }
         // a marker must never be refused for its size: an undecided transaction would stay for ever
-        if (batch.sizeInBytes() > config.maxMessageBytes() && origin != AppendOrigin.TRANSACTION_MARKER) {
+        if (batch.sizeInBytes() > maxBytes && origin != AppendOrigin.TRANSACTION_MARKER) {
             throw new RecordTooLargeException("The record batch size in the append to " + partition + " is "
                 + batch.sizeInBytes() + " bytes which exceeds the maximum configured value of " + config.maxMessageBytes() + ".");
         }
@@ -236,14 +249,14 @@ public final class RecordValidator {
         return new InvalidRecordException("Failed to decompress record stream (" + codec.name + "): " + cause.getMessage(), cause);
     }
 
-    private ByteBuffer walkAndRecompress(ByteBuffer batches, CompressionType source, CompressionType target, LogConfig config) {
+    private ByteBuffer walkAndRecompress(ByteBuffer batches, CompressionType source, CompressionType target, LogConfig config, int maxBytes) {
         try (Recompressor out = recompressor) {
             if (source == CompressionType.NONE) {
                 walkUncompressed(batches);
-                out.begin(target, config, config.maxMessageBytes());
+                out.begin(target, config, maxBytes);
                 copyRecords(batches, out);
             } else {
-                out.begin(target, config, config.maxMessageBytes());
+                out.begin(target, config, maxBytes);
                 walkCompressed(batches, source, out);
                 check.throwIfFaulty();
             }

@@ -43,7 +43,8 @@ class ShareDeadLetterTest {
         try (EmbeddedBroker broker = EmbeddedBroker.start(dir); Admin admin = Admin.create(broker.properties())) {
             admin.createTopics(List.of(new NewTopic("dead", 1, (short) 1))).all().get();
             ShareQueue queue = new ShareQueue(broker, admin, "share.delivery.count.limit", "2");
-            long time = System.currentTimeMillis() - 1_000;
+            long began = System.currentTimeMillis();
+            long time = began - 3_600_000;
             queue.append(Compression.gzip().build(), new SimpleRecord("discarded".getBytes(UTF_8)),
                     new SimpleRecord(time, "k".getBytes(UTF_8), "주문".getBytes(UTF_8), new Header[] {new RecordHeader("own", "h".getBytes(UTF_8))}),
                     new SimpleRecord(time, null, (byte[]) null));
@@ -56,8 +57,8 @@ class ShareDeadLetterTest {
                 a.acknowledge(2, 2, RELEASE);
             }
             List<ConsumerRecord<String, String>> letters = ShareQueue.read(broker, "dead", 2);
-            assertThat(letters.get(0)).extracting(ConsumerRecord::key, ConsumerRecord::value, ConsumerRecord::timestamp)
-                    .containsExactly("k", "주문", time);
+            assertThat(letters.get(0)).extracting(ConsumerRecord::key, ConsumerRecord::value).containsExactly("k", "주문");
+            assertThat(letters.get(0).timestamp()).as("retention starts anew").isGreaterThanOrEqualTo(began);
             assertThat(headers(letters.get(0))).containsExactly("own=h", "topic=" + queue.name, "partition=0", "offset=1", "timestamp=" + time,
                     "group=" + queue.name, "attempts=1", "cause=Rejected", "cause.message=A consumer rejected the record.");
             assertThat(letters.get(1).value()).isNull();
@@ -85,6 +86,24 @@ class ShareDeadLetterTest {
             assertThat(b.take(10)).isEqualTo("1-1x1");
             admin.createTopics(List.of(new NewTopic("dead", 1, (short) 1))).all().get();
             assertThat(headers(ShareQueue.read(broker, "dead", 1).get(0))).contains("offset=0", "attempts=1", "cause=Rejected");
+        }
+    }
+
+    @Test
+    void aRecordOfTheMaximumSizeAndACompressedLargerOneFitIntoATopicWithTheSameLimit() throws Exception {
+        try (EmbeddedBroker broker = EmbeddedBroker.start(dir); Admin admin = Admin.create(broker.properties())) {
+            admin.createTopics(List.of(new NewTopic("dead", 1, (short) 1))).all().get();
+            ShareQueue queue = new ShareQueue(broker, admin, TOPIC_KEY, "dead");
+            int largest = 1_048_588 - 72;
+            queue.append(Compression.gzip().build(), new SimpleRecord(new byte[2_000_000]));
+            queue.append(1, largest);
+            try (ShareWire a = queue.member()) {
+                for (int offset = 0; offset < 2; offset++) {
+                    a.take(1);
+                    a.acknowledge(offset, offset, REJECT);
+                }
+            }
+            assertThat(ShareQueue.read(broker, "dead", 2)).map(letter -> letter.value().length()).containsExactly(2_000_000, largest);
         }
     }
 

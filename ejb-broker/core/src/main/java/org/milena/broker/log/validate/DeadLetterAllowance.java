@@ -29,14 +29,15 @@ final class DeadLetterAllowance {
     }
 
     /**
-     * Returns the size limit for this batch. The record is read as a stream, so that its decompressed size takes no memory.
+     * Returns the size limit for this batch, at most twice the topic's. The record is streamed, so its decompressed size takes no memory.
      *
      * @param buffer exactly one batch with magic 2
      */
     static int limit(ByteBuffer buffer, int maxMessageBytes) {
         long framed = (long) maxMessageBytes + FRAMING_BYTES + maxMessageBytes / EXPANSION;
         long headers = buffer.remaining() > framed + MAX_HEADER_BYTES ? 0 : headerBytes(buffer);
-        return headers == 0 ? maxMessageBytes : (int) Math.min(Integer.MAX_VALUE, framed + Math.min(headers, MAX_HEADER_BYTES));
+        long ceiling = Math.min(Integer.MAX_VALUE, 2L * maxMessageBytes);
+        return headers == 0 ? maxMessageBytes : (int) Math.min(ceiling, framed + Math.min(headers, MAX_HEADER_BYTES));
     }
 
     /** 0 for a batch that is damaged or has several records. */

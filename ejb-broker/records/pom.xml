@@ -13,6 +13,8 @@
     <dependency><groupId>org.milena</groupId><artifactId>milena-broker-api</artifactId></dependency>
     <dependency><groupId>dev.cel</groupId><artifactId>compiler</artifactId></dependency>
     <dependency><groupId>dev.cel</groupId><artifactId>runtime</artifactId></dependency>
+    <!-- CEL parses the argument of duration() with it. -->
+    <dependency><groupId>org.threeten</groupId><artifactId>threeten-extra</artifactId><version>1.11.0</version></dependency>
     <dependency><groupId>org.apache.avro</groupId><artifactId>avro</artifactId></dependency>
     <!-- Only Wire's .proto parser is used, so its code generators are left out. protobuf-java comes with CEL. -->
     <dependency>

@@ -67,6 +67,7 @@ class RecordMatcherTest {
         "headers.retry == '3' && int(headers['retry']) > 2",
         "offset == 17 && partition == 2",
         "timestamp >= timestamp('2026-12-24T00:00:00Z') && timestamp.getHours() == 6",
+        "timestamp + duration('1h30m') > timestamp + duration('1h')",
         "size(value.tags) == 2",
     })
     void expressionsSeeTheRecord(String expression) throws ExpressionException {

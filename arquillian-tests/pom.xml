@@ -13,6 +13,7 @@
 
   <modules>
     <module>support</module>
+    <module>linkage</module>
     <module>server</module>
     <module>order-service</module>
     <module>benchmark</module>

@@ -1,0 +1,59 @@
+package org.milena.tests.linkage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Every shipped archive has what its code needs. {@code -Dmilena.test.checkout=DIR} checks the archives of another build. */
+class LinkageIT {
+
+    private static final Path CHECKOUT = Path.of(System.getProperty("milena.test.checkout", "../.."));
+    private static final String CONNECT = "ecosystem/connect/target/milena-connect.war";
+
+    @TempDir
+    private Path scratch;
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "ear,     true,  .*,                    ear/target/milena.ear",
+        "rar,     true,  .*,                    jca-connector/rar/target/milena-connector.rar",
+        "connect, true,  .*,                    " + CONNECT,
+        "sql,     true,  (?!WEB-INF/engine/).*, ecosystem/sql/target/milena-sql.war",
+        "engine,  false, WEB-INF/engine/.*,     ecosystem/sql/target/milena-sql.war",
+        "tool,    false, .*,                    ejb-broker/tools/target/milena-transactions.jar"})
+    void everyReferenceResolves(String name, boolean deployed, String entries, String file) throws IOException {
+        List<String> unresolved = unresolved(name, deployed, entries, file);
+        Path report = Files.write(Path.of("target", "unresolved-" + name + ".txt"), unresolved);
+        assertThat(unresolved.stream().limit(20))
+                .as("Add the library to %s, or explain in optional-references.txt why it is never needed. %s has all references", file, report)
+                .isEmpty();
+    }
+
+    /** Release 1b58640c had both faults in its Connect WAR: a class that needs an excluded library, and a class that Kafka had moved. */
+    @Test
+    void findsWhatConnectLacksWithoutItsReplacementsOfKafkasClasses() throws IOException {
+        assertThat(unresolved("connect", true, "(?!WEB-INF/classes/org/apache/).*", CONNECT))
+                .contains("org.apache.kafka.connect.runtime.rest.RestServer -> org.eclipse.jetty.server.Server")
+                .anyMatch(reference -> reference.endsWith("-> org.apache.kafka.common.utils.AppInfoParser"));
+    }
+
+    private List<String> unresolved(String name, boolean deployed, String entries, String file) throws IOException {
+        List<String[]> optional = Files.readAllLines(Path.of("src/test/resources/optional-references.txt")).stream()
+                .map(line -> line.split(" +")).filter(columns -> List.of(columns[0].split(",")).contains(name)).toList();
+        try (Archive archive = new Archive(CHECKOUT.resolve(file), Pattern.compile(entries).asMatchPredicate(), scratch)) {
+            assertThat(archive.entryPoints()).anyMatch(type -> type.startsWith("org/milena/"));
+            return Linkage.check(archive, deployed).stream().filter(missing -> optional.stream().noneMatch(columns ->
+                    missing.from().startsWith(columns[1]) && Stream.of(columns).skip(2).anyMatch(missing.target()::startsWith)))
+                    .map(Object::toString).sorted().toList();
+        }
+    }
+}

@@ -4,16 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.milena.testing.SecondTier;
+import org.milena.testing.Wait;
 import org.milena.testing.server.AppServer;
 
-/** The smoke test of {@code milena-connect.war} beside the EAR, with nothing configured. The second tier runs it on both servers. */
+/** Calls every route of {@code milena-connect.war} beside the EAR, with nothing configured. The second tier runs it on both servers. */
 @SecondTier
 class ConnectIT {
     @Test
-    void runsConnectorsBehindMilenasLoginAndHidesTheServerFromPlugins() throws Exception {
+    void runsConnectorsBehindMilenasLoginAndHidesTheServerFromPlugins(@TempDir Path scratch) throws Exception {
         AppServer server = Servers.SHARED.withMilena();
         ConnectOnServer connect = new ConnectOnServer(server, Servers.ADMIN_PASSWORD);
         Path plugins = server.data().resolve("connect/plugins");
@@ -30,6 +33,7 @@ class ConnectIT {
 
             assertThat(connect.pluginSees("org.postgresql.Driver")).isTrue();
             assertThat(connect.pluginSees("javax.sql.DataSource")).isTrue();
+            assertThat(connect.pluginSees("org.apache.kafka.common.utils.Sanitizer")).as("a class that Kafka 4.4 moved").isTrue();
             assertThat(connect.pluginSees("jakarta.transaction.TransactionManager")).isFalse();
             assertThat(connect.pluginSees(AppServer.isWildFly() ? "org.wildfly.transaction.client.ContextTransactionManager"
                 : "com.sun.enterprise.transaction.api.JavaEETransactionManager")).isFalse();
@@ -39,13 +43,82 @@ class ConnectIT {
 
             connect.createPipeline("connect-smoke");
             connect.assertCopies("connect-smoke", "first");
-            server.await("the sink's figures", () -> connect.send("GET", "/milena/figures", null).body().contains("\"lag\""));
+            awaitBody(connect, "/milena/figures", "\"lag\"");
             HttpResponse<String> patched = connect.await("PATCH", "/connectors/connect-smoke-out/config", Map.of("errors.tolerance", "all"), 200);
             assertThat(patched.body()).contains("\"errors.tolerance\":\"all\"");
+            changeOffsets(connect, "/connectors/connect-smoke-in");
+            changeOffsets(connect, "/connectors/connect-smoke-out");
             connect.deletePipeline("connect-smoke");
+
+            operateSourceWithTwoTasks(connect);
+            callRoutesOfMigrations(connect);
+            callRoutesOfWorker(connect);
+            assertThat(ConnectRoutes.missedBy(connect.served(), scratch)).as("routes that this test must call").isEmpty();
         } finally {
             server.undeploy(ConnectOnServer.WAR_NAME);
             connect.removePlugins(plugins);
         }
+    }
+
+    private static void changeOffsets(ConnectOnServer connect, String connector) {
+        awaitBody(connect, connector + "/offsets", "\"offset\":");
+        connect.await("PUT", connector + "/stop", null, 204);
+        awaitBody(connect, connector + "/status", "STOPPED", "\"tasks\":[]");
+        String changed = connect.await("GET", connector + "/offsets", null, 200).body().replaceAll("(position|kafka_offset)\":\\d+", "$1\":77");
+        connect.await("PATCH", connector + "/offsets", changed, 200);
+        awaitBody(connect, connector + "/offsets", "\":77");
+        connect.await("DELETE", connector + "/offsets", null, 200);
+        awaitBody(connect, connector + "/offsets", "\"offsets\":[]");
+    }
+
+    /** The worker fences the former tasks only if there were several. */
+    private static void operateSourceWithTwoTasks(ConnectOnServer connect) {
+        String connector = "/connectors/two";
+        connect.await("POST", "/connectors", Map.of("name", "two", "config", Map.of("connector.class", "ClassProbeConnector",
+            "probe", "java.lang.String", "tasks.max", "2", "topic", "connect-first")), 201);
+        awaitBody(connect, connector + "/offsets", "connect-first-0", "connect-first-1");
+        connect.await("PATCH", connector + "/config", Map.of("topic", "connect-second"), 200);
+        awaitBody(connect, connector + "/offsets", "connect-second-0", "connect-second-1");
+        for (String view : List.of("", "/config", "/tasks", "/topics")) {
+            awaitBody(connect, connector + view, "connect-second");
+        }
+        connect.await("PUT", connector + "/topics/reset", null, 202);
+        connect.await("PUT", connector + "/pause", null, 202);
+        awaitBody(connect, connector + "/tasks/1/status", "PAUSED");
+        connect.await("PUT", connector + "/resume", null, 202);
+        awaitBody(connect, connector + "/tasks/1/status", "RUNNING");
+        connect.await("POST", connector + "/restart", null, 204);
+        connect.await("POST", connector + "/tasks/1/restart", null, 204);
+        awaitBody(connect, connector + "/tasks/1/status", "RUNNING");
+        // Only another worker can sign these two.
+        assertThat(connect.await("POST", connector + "/tasks", "[]", 400).body()).contains("signature");
+        assertThat(connect.await("PUT", connector + "/fence", "{}", 400).body()).contains("signature");
+        connect.await("DELETE", connector, null, 204, 404);
+    }
+
+    /** {@code ConnectConsoleIT} runs a whole migration on the WAR. */
+    private static void callRoutesOfMigrations(ConnectOnServer connect) {
+        String all = "/milena/migrations";
+        awaitBody(connect, all, "[]");
+        assertThat(connect.await("POST", all, "{}", 400).body()).contains("source");
+        assertThat(connect.await("POST", all + "/inspect", "{}", 400).body()).contains("source");
+        Map.of("GET", "/none", "DELETE", "/none", "POST", "/none/cutover")
+            .forEach((method, path) -> assertThat(connect.await(method, all + path, null, 404).body()).contains("There is no migration"));
+    }
+
+    private static void callRoutesOfWorker(ConnectOnServer connect) {
+        awaitBody(connect, "/health", "healthy");
+        awaitBody(connect, "/service/status", "RUNNING");
+        awaitBody(connect, "/service/metrics", "milena_connect_up");
+        awaitBody(connect, "/connector-plugins/ClassProbeConnector/config", "The class to load");
+        connect.await("PUT", "/admin/loggers/com.example?scope=cluster", Map.of("level", "ERROR"), 204);
+        awaitBody(connect, "/admin/loggers/com.example", "ERROR");
+        awaitBody(connect, "/admin/loggers", "com.example");
+        connect.await("POST", "/milena/worker/restart", null, 202);
+        connect.awaitRunning();
+    }
+
+    private static void awaitBody(ConnectOnServer connect, String path, String... parts) {
+        Wait.untilAsserted(path, () -> assertThat(connect.await("GET", path, null, 200).body()).contains(parts));
     }
 }

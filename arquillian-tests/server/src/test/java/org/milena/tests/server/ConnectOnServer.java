@@ -2,6 +2,7 @@ package org.milena.tests.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.Gson;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -15,11 +16,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Base64;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
-import java.util.stream.Collectors;
 import org.apache.kafka.connect.file.FileStreamSinkConnector;
 import org.milena.testing.Wait;
 import org.milena.testing.server.AppServer;
@@ -33,8 +35,17 @@ final class ConnectOnServer {
 
     private final AppServer server;
     private final String password;
+    private final String url;
+    private final HttpClient http;
+    private final Set<String> served = new HashSet<>();
 
     ConnectOnServer(AppServer server, String password) {
+        this(server, password, server.url(), HTTP);
+    }
+
+    ConnectOnServer(AppServer server, String password, String url, HttpClient http) {
+        this.url = url;
+        this.http = http;
         this.server = server;
         this.password = password;
     }
@@ -59,11 +70,14 @@ final class ConnectOnServer {
     }
 
     private static void writePlugin(Path file, String declared) throws IOException {
-        String entry = ClassProbeConnector.class.getName().replace('.', '/') + ".class";
-        try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(file));
-             InputStream code = ClassProbeConnector.class.getResourceAsStream("/" + entry)) {
-            jar.putNextEntry(new JarEntry(entry));
-            code.transferTo(jar);
+        try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(file))) {
+            for (Class<?> type : ClassProbeConnector.class.getNestMembers()) {
+                String entry = type.getName().replace('.', '/') + ".class";
+                jar.putNextEntry(new JarEntry(entry));
+                try (InputStream code = type.getResourceAsStream("/" + entry)) {
+                    code.transferTo(jar);
+                }
+            }
             jar.putNextEntry(new JarEntry("META-INF/services/org.apache.kafka.connect.source.SourceConnector"));
             jar.write(declared.getBytes(StandardCharsets.UTF_8));
         }
@@ -111,16 +125,24 @@ final class ConnectOnServer {
     }
 
     /** Repeats a request until it has one of these statuses: a starting or rebalancing worker refuses requests. */
-    HttpResponse<String> await(String method, String path, Map<String, String> body, Integer... statuses) {
-        return Wait.forValue(method + " " + path, () -> new Shown(send(method, path, body)),
+    HttpResponse<String> await(String method, String path, Object body, Integer... statuses) {
+        HttpResponse<String> response = Wait.forValue(method + " " + path, () -> new Shown(send(method, path, body)),
             shown -> List.of(statuses).contains(shown.response.statusCode())).response;
+        served.add(method + " " + path.replaceFirst("\\?.*", ""));
+        return response;
     }
 
-    HttpResponse<String> send(String method, String path, Map<String, String> body) throws IOException, InterruptedException {
+    /** The method and path of each request that got the status that {@link #await} expected. */
+    Set<String> served() {
+        return served;
+    }
+
+    /** @param body null, JSON text, or an object to be written as JSON */
+    HttpResponse<String> send(String method, String path, Object body) throws IOException, InterruptedException {
         String login = Base64.getEncoder().encodeToString(("admin:" + password).getBytes(StandardCharsets.UTF_8));
         HttpRequest.BodyPublisher content = body == null ? HttpRequest.BodyPublishers.noBody() : HttpRequest.BodyPublishers.ofString(
-            body.entrySet().stream().map(e -> "\"" + e.getKey() + "\":\"" + e.getValue() + "\"").collect(Collectors.joining(",", "{", "}")));
-        return HTTP.send(HttpRequest.newBuilder(URI.create(server.url() + "/milena-connect" + path)).timeout(Wait.TIMEOUT).method(method, content)
+            body instanceof String json ? json : new Gson().toJson(body));
+        return http.send(HttpRequest.newBuilder(URI.create(url + "/milena-connect" + path)).timeout(Wait.TIMEOUT).method(method, content)
             .header("Authorization", "Basic " + login).header("Content-Type", "application/json").build(), HttpResponse.BodyHandlers.ofString());
     }
 

@@ -69,6 +69,7 @@ class ConnectRedeployIT {
 
             // Without a broker, Kafka's clients would wait for ever to flush.
             server.undeploy(AppServer.EAR_NAME);
+            server.awaitLog("milena-connect has stopped before the broker");
             server.undeploy(ConnectOnServer.WAR_NAME);
             assertStopped(server, plugins);
         }

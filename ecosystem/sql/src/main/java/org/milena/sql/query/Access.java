@@ -12,6 +12,7 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.milena.service.AuditEntry;
 import org.milena.service.Caller;
 import org.milena.service.ClientAccess;
+import org.milena.service.LocalTls;
 import org.milena.service.ServiceOperations;
 import org.milena.sql.common.Json;
 import org.milena.sql.common.SqlException;
@@ -69,7 +70,8 @@ public record Access(ServiceOperations operations) {
         session.set("kafka", Json.tree(client.properties()));
         session.putObject("corrections").setAll(corrections);
         client.registry().ifPresent(registry -> session.putObject("registry").put("url", registry.url().toString())
-                .put("user", registry.user()).put("password", registry.password()));
+                .put("user", registry.user()).put("password", registry.password())
+                .put("trust", LocalTls.certificate(registry.url()).orElse(null)));
         return request;
     }
 

@@ -204,7 +204,7 @@ public final class ContentReader {
         SchemaFrame frame = frame(content);
         if (frame != null) {
             try {
-                return decode(content, frame).value();
+                return SchemaContent.value(content, frame, frame.schemaIn(registry));
             } catch (RegistryException | InvalidPayloadException e) {
                 return detectWithoutSchema(content).format() == Format.JSON ? valueWithoutSchema(content) : content.bytes();
             }

@@ -15,8 +15,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.milena.broker.api.ExternalRegistrySettings;
 import org.milena.records.schema.Dependency;
+import org.milena.records.schema.DisplayedSchema;
 import org.milena.records.schema.InvalidSchemaException;
+import org.milena.records.schema.ParsedSchema;
 import org.milena.records.schema.SchemaLimits;
+import org.milena.records.schema.SchemaMemory;
 import org.milena.records.schema.SchemaType;
 import org.milena.records.schema.Schemas;
 
@@ -29,19 +32,19 @@ public final class ExternalRegistry implements SchemaRegistry, AutoCloseable {
 
     private static final long FAILURE_NANOS = TimeUnit.SECONDS.toNanos(15);
     private static final int MAX_ENTRIES = 1000;
-    /** Of the texts of all cached schemas, including their references. */
-    private static final long MAX_CACHED_LENGTH = 2_000_000;
+    /** The estimated memory of all cached schemas: that of 2,000,000 characters. */
+    private static final long MAX_CACHED_BYTES = 200_000_000;
 
     private final RegistryHttp http;
     private final LongSupplier nanoTime;
     private final Object fetching = new Object();
     /** By id or GUID, least recently used first. */
     private final Map<Object, Entry> entries = new LinkedHashMap<>(16, 0.75f, true);
-    private long cachedLength;
+    private long cachedBytes;
     private volatile Entry outage;
 
-    /** Either a schema and the length of its texts, or a failure and its time. */
-    private record Entry(RegisteredSchema schema, long length, RegistryException failure, long since) {
+    /** Either a schema and its estimated memory, or a failure and its time. */
+    private record Entry(RegisteredSchema schema, long bytes, RegistryException failure, long since) {
     }
 
     public ExternalRegistry(ExternalRegistrySettings settings, ThreadFactory threads, LongSupplier nanoTime) {
@@ -126,11 +129,11 @@ public final class ExternalRegistry implements SchemaRegistry, AutoCloseable {
     }
 
     private synchronized Entry remember(Object key, Entry entry) {
-        entries.put(key, entry); // It can replace only a failure, whose length is 0.
-        cachedLength += entry.length();
+        entries.put(key, entry); // It can replace only a failure, which takes none.
+        cachedBytes += entry.bytes();
         Iterator<Entry> eldest = entries.values().iterator();
-        while (entries.size() > MAX_ENTRIES || cachedLength > MAX_CACHED_LENGTH && entries.size() > 1) {
-            cachedLength -= eldest.next().length();
+        while (entries.size() > MAX_ENTRIES || cachedBytes > MAX_CACHED_BYTES && entries.size() > 1) {
+            cachedBytes -= eldest.next().bytes();
             eldest.remove();
         }
         return entry;
@@ -145,7 +148,10 @@ public final class ExternalRegistry implements SchemaRegistry, AutoCloseable {
         String text = (String) response.get("schema");
         int id = key instanceof Integer given ? given : response.get("id") instanceof Long reported ? reported.intValue() : 0;
         try {
-            return new Entry(new RegisteredSchema(id, Schemas.parseStored(type, text, dependencies)), text.length() + length(dependencies), null, 0);
+            long estimate = SchemaMemory.ofSchema(text, dependencies);
+            ParsedSchema parsed = SchemaMemory.DISPLAY.run(estimate, () -> Schemas.parseSubmitted(type, text, dependencies));
+            long bytes = estimate + SchemaMemory.ofPatterns(parsed);
+            return new Entry(new RegisteredSchema(id, new DisplayedSchema(type, bytes, () -> parsed)), bytes, null, 0);
         } catch (InvalidSchemaException e) {
             throw RegistryException.failed("Schema " + key + " cannot be parsed: " + e.getMessage(), e);
         }

@@ -3,39 +3,80 @@ package org.milena.records.content;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
 import org.milena.records.schema.InvalidPayloadException;
+import org.milena.records.schema.SchemaMemory;
 import org.milena.records.schema.SchemaType;
 
 /** A key or value that was decoded with its registered schema. For one thread. */
 public final class SchemaContent {
 
+    /** JSON repeats the schema's names for every value, so its length is limited in proportion to the payload. */
+    private static final int BASE_LENGTH = 500_000;
+    private static final int LENGTH_PER_BYTE = 200;
+    private static final int MAX_LENGTH = 32_000_000;
+
     private final RegisteredSchema schema;
     private final String messageName;
-    /** The payload of a JSON Schema, which is shown as it was written; null for the other formats. */
+    /** The payload of a JSON Schema is shown as it was written. */
     private final String text;
-    private final Object value;
 
-    private SchemaContent(RegisteredSchema schema, String messageName, String text, Object value) {
+    private SchemaContent(RegisteredSchema schema, String messageName, String text) {
         this.schema = schema;
         this.messageName = messageName;
         this.text = text;
-        this.value = value;
     }
 
     /** @throws InvalidPayloadException with a message that names the schema */
     static SchemaContent decode(Content content, SchemaFrame frame, RegisteredSchema schema) throws InvalidPayloadException {
-        if (content.isCut()) {
-            throw new InvalidPayloadException(schema.description() + ": truncated content cannot be decoded");
-        }
+        requireWhole(content, schema);
         if (schema.parsed().type() == SchemaType.JSON) {
             return json(frame, schema);
         }
+        long maxLength = Math.min(MAX_LENGTH, BASE_LENGTH + (long) LENGTH_PER_BYTE * frame.bytes().length);
+        return SchemaMemory.DISPLAY.run(SchemaMemory.DECODING_BYTES, () -> {
+            Object value = binary(frame, schema);
+            if (length(value) > maxLength) {
+                throw new InvalidPayloadException(schema.description() + ": the content has more than " + maxLength + " characters as JSON");
+            }
+            return new SchemaContent(schema, schema.parsed().messageName(frame.bytes(), frame.from()), JsonText.write(value));
+        });
+    }
+
+    /** Decodes to maps, lists and scalars, for an expression. */
+    static Object value(Content content, SchemaFrame frame, RegisteredSchema schema) throws InvalidPayloadException {
+        requireWhole(content, schema);
+        return schema.parsed().type() == SchemaType.JSON ? JsonText.parse(json(frame, schema).text) : binary(frame, schema);
+    }
+
+    private static void requireWhole(Content content, RegisteredSchema schema) throws InvalidPayloadException {
+        if (content.isCut()) {
+            throw new InvalidPayloadException(schema.description() + ": truncated content cannot be decoded");
+        }
+    }
+
+    private static Object binary(SchemaFrame frame, RegisteredSchema schema) throws InvalidPayloadException {
         try {
-            Object value = schema.parsed().decode(frame.bytes(), frame.from());
-            return new SchemaContent(schema, schema.parsed().messageName(frame.bytes(), frame.from()), null, value);
+            return schema.parsed().decode(frame.bytes(), frame.from());
         } catch (InvalidPayloadException e) {
             throw new InvalidPayloadException(schema.description() + ": the bytes do not match the schema (" + e.getMessage() + ")");
         }
+    }
+
+    /** Estimates the length of a value as JSON. */
+    private static long length(Object value) {
+        long length = 2;
+        if (value instanceof Map<?, ?> members) {
+            for (Map.Entry<?, ?> member : members.entrySet()) {
+                length += length(member.getKey()) + length(member.getValue());
+            }
+        } else if (value instanceof List<?> elements) {
+            for (Object element : elements) {
+                length += length(element);
+            }
+        }
+        return length + (value instanceof String string ? string.length() : 0);
     }
 
     private static SchemaContent json(SchemaFrame frame, RegisteredSchema schema) throws InvalidPayloadException {
@@ -50,7 +91,7 @@ public final class SchemaContent {
         if (problem != null) {
             throw new InvalidPayloadException(schema.description() + ": " + problem);
         }
-        return new SchemaContent(schema, null, text, null);
+        return new SchemaContent(schema, null, text);
     }
 
     public RegisteredSchema schema() {
@@ -63,12 +104,7 @@ public final class SchemaContent {
     }
 
     public String json() {
-        return text != null ? text : JsonText.write(value);
-    }
-
-    /** Maps, lists and scalars, for an expression. */
-    Object value() {
-        return text != null ? JsonText.parse(text) : value;
+        return text;
     }
 
     Shown shown() {

@@ -9,23 +9,26 @@ import org.apache.avro.Schema;
 import org.apache.avro.SchemaCompatibility;
 
 /**
- * Finds the changes of a namespace that Avro's checker accepts, but on which Avro's reader fails. The reader uses full names to apply the aliases of
+ * Finds the changes of a namespace that Avro's resolution rules allow, but on which Avro's reader fails. The reader uses full names to apply the aliases of
  * fields and to select an enum or a fixed type in a union.
  */
 final class AvroNamespaces {
 
     private final List<String> problems;
+    private final Allowance memory = Allowance.ofComparisonBytes();
     private final Map<Schema, Set<Schema>> compared = new IdentityHashMap<>();
 
     AvroNamespaces(List<String> problems) {
         this.problems = problems;
     }
 
-    /** The checker must have found the schemas compatible. */
+    /** {@link AvroCompatibility} must have found the schemas compatible. */
     void check(Schema reader, Schema writer, String path) {
-        if (!compared.computeIfAbsent(reader, key -> Collections.newSetFromMap(new IdentityHashMap<>(2))).add(writer)) {
+        if (AvroCompatibility.isPrimitive(writer)
+                || !compared.computeIfAbsent(reader, key -> Collections.newSetFromMap(new IdentityHashMap<>(2))).add(writer)) {
             return;
         }
+        memory.spend(AvroCompatibility.BYTES_PER_PAIR);
         if (writer.isUnion()) {
             writer.getTypes().forEach(branch -> check(reader, branch, path));
         } else if (reader.isUnion()) {
@@ -34,7 +37,7 @@ final class AvroNamespaces {
             switch (reader.getType()) {
                 case ARRAY -> check(reader.getElementType(), writer.getElementType(), path + "[]");
                 case MAP -> check(reader.getValueType(), writer.getValueType(), path + "{}");
-                case RECORD -> reader.getFields().forEach(field -> checkField(reader, field, writer, JsonTrees.child(path, field.name())));
+                case RECORD -> reader.getFields().forEach(field -> checkField(reader, field, writer, SchemaLimits.path(path, field.name())));
                 default -> { }
             }
         }

@@ -171,6 +171,6 @@ final class AvroReader {
     }
 
     private InvalidPayloadException invalid(String problem) {
-        return InvalidPayloadException.at(String.join(".", path), problem);
+        return InvalidPayloadException.at(path.stream().reduce("", SchemaLimits::path), problem);
     }
 }

@@ -52,9 +52,13 @@ final class AvroSchema implements ParsedSchema {
             }
             return new AvroSchema(schema, referenced);
         } catch (RuntimeException e) { // Avro reports some mistakes, such as an undefined top-level name, as a NullPointerException
-            String hint = OTHER_FORMAT.matcher(text).find() ? ". If this is Protobuf or JSON Schema, specify that format; the default is Avro" : "";
-            throw new InvalidSchemaException("Invalid Avro schema: " + SchemaLimits.shorten(reason(e, text)) + hint, e);
+            throw invalid(reason(e, text), text, e);
         }
+    }
+
+    static InvalidSchemaException invalid(String reason, String text, Exception cause) {
+        String hint = OTHER_FORMAT.matcher(text).find() ? ". If this is Protobuf or JSON Schema, specify that format; the default is Avro" : "";
+        return new InvalidSchemaException("Invalid Avro schema: " + SchemaLimits.shorten(reason) + hint, cause);
     }
 
     private static String reason(RuntimeException failure, String text) {
@@ -76,7 +80,7 @@ final class AvroSchema implements ParsedSchema {
         return new Schema.Parser(NameValidator.NO_VALIDATION).setValidateDefaults(false);
     }
 
-    /** Avro's checker reports a problem once for every path that leads to it, so a few nested records could fill the heap. */
+    /** Avro's checker, which clients run, reports a problem once for every path to it, so a few nested records could fill their heap. */
     private static long expandedSize(Schema type, Map<Schema, Long> known, int depth) throws InvalidSchemaException {
         if (depth > MAX_TYPE_DEPTH) {
             throw new InvalidSchemaException("The schema's types are nested more than " + MAX_TYPE_DEPTH + " levels deep");
@@ -164,10 +168,12 @@ final class AvroSchema implements ParsedSchema {
             if (problems.isEmpty()) {
                 new AvroNamespaces(problems).check(schema, ((AvroSchema) writer).schema, "");
             }
+        } catch (Allowance.Exceeded e) {
+            return List.of(SchemaLimits.tooComplex(e.getMessage()));
         } catch (RuntimeException e) { // for example, a field's name and aliases match several fields of the writer
             return List.of("Avro cannot compare the schemas: " + SchemaLimits.shorten(e.getMessage()) + " (CANNOT_BE_COMPARED).");
-        } catch (StackOverflowError e) { // Avro's checker follows a chain of named types recursively
-            return List.of("The schemas are too complex to compare (TOO_COMPLEX).");
+        } catch (StackOverflowError e) { // a chain of named types is followed recursively
+            return List.of(SchemaLimits.tooComplex("their types are nested too deeply"));
         }
         return problems;
     }

@@ -97,7 +97,7 @@ final class AvroWriter {
         JsonTrees.require(value.isObject(), value, path, "an object");
         for (Map.Entry<String, JsonNode> member : value.properties()) {
             if (!inDefault && schema.getField(member.getKey()) == null) {
-                throw InvalidPayloadException.at(JsonTrees.child(path, member.getKey()), schema.getFullName() + " has no such field");
+                throw InvalidPayloadException.at(SchemaLimits.path(path, member.getKey()), schema.getFullName() + " has no such field");
             }
         }
         if (depth >= SchemaLimits.MAX_DEPTH) { // a default value can contain itself
@@ -109,10 +109,10 @@ final class AvroWriter {
             for (Schema.Field field : schema.getFields()) {
                 JsonNode given = value.get(field.name());
                 if (given == null && !field.hasDefaultValue()) {
-                    throw InvalidPayloadException.at(JsonTrees.child(path, field.name()), "the field is missing and has no default value");
+                    throw InvalidPayloadException.at(SchemaLimits.path(path, field.name()), "the field is missing and has no default value");
                 }
                 inDefault = wasInDefault || given == null;
-                write(field.schema(), given == null ? Accessor.defaultValue(field) : given, JsonTrees.child(path, field.name()));
+                write(field.schema(), given == null ? Accessor.defaultValue(field) : given, SchemaLimits.path(path, field.name()));
             }
         } finally {
             depth--;
@@ -134,7 +134,7 @@ final class AvroWriter {
         out.setItemCount(value.size());
         for (Map.Entry<String, JsonNode> entry : value.properties()) {
             out.writeString(entry.getKey());
-            write(schema.getValueType(), entry.getValue(), JsonTrees.child(path, entry.getKey()));
+            write(schema.getValueType(), entry.getValue(), SchemaLimits.path(path, entry.getKey()));
         }
         out.writeMapEnd();
     }

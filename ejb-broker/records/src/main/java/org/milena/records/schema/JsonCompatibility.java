@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.Lists;
+import com.google.common.primitives.ImmutableIntArray;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -11,13 +13,13 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.milena.records.schema.JsonComparisons.Pair;
 import org.milena.records.schema.JsonConjunction.Kind;
 
 /**
@@ -27,9 +29,11 @@ import org.milena.records.schema.JsonConjunction.Kind;
  */
 final class JsonCompatibility {
 
-    private static final int MAX_STEPS = 2_000_000;
+    private static final int BASE_STEPS = 2_000_000;
     private static final int STEPS_PER_COMPARISON = 20;
-    private static final int STEPS_PER_VALIDATOR = 200;
+    private static final int STEPS_PER_SUBSCHEMA = 1000;
+    private static final int BYTES_PER_PART = 16;
+    private static final int BYTES_PER_REFERENCE = 80;
     private static final int MAX_DEPTH = 2 * SchemaLimits.MAX_DEPTH;
     private static final int MAX_DISJOINT_DEPTH = 3;
     /** Keywords that are compatible if the writer has the same subschema. */
@@ -38,35 +42,27 @@ final class JsonCompatibility {
     private final JsonConstraints reader;
     private final JsonConstraints writer;
     private final Map<JsonNode, Integer> ids = new IdentityHashMap<>();
-    private final Map<Comparison, List<String>> results = new HashMap<>();
-    /** The comparisons that count as compatible, in order. Those made during a comparison that fails may have relied on it. */
-    private final List<Comparison> assumed = new ArrayList<>();
+    private final Allowance memory = Allowance.ofComparisonBytes();
+    private final JsonComparisons results = new JsonComparisons(memory);
     private final Map<JsonNode, JsonNode> negations = new IdentityHashMap<>();
     private final Map<String, JsonNode> typeSchemas = new HashMap<>();
-    private final Map<Integer, JsonValidator> validators = new HashMap<>();
-    private long steps;
+    private final Map<JsonConstraints, JsonValidator> lenientValidators = new HashMap<>();
+    private final Map<JsonConstraints, JsonValidator> strictValidators = new HashMap<>();
+    private final Allowance steps;
     private int depth;
-
-    /** The writer's subschemas and the reader's, by identity. */
-    private record Comparison(Set<Integer> written, int read) {
-    }
-
-    /** Ends a check that exceeds its limits. */
-    private static final class TooComplex extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-    }
 
     private JsonCompatibility(JsonConstraints reader, JsonConstraints writer) {
         this.reader = reader;
         this.writer = writer;
+        steps = Allowance.ofComparisonSteps(BASE_STEPS + (long) STEPS_PER_SUBSCHEMA * (reader.subschemas() + writer.subschemas()));
     }
 
     static List<String> check(JsonConstraints reader, JsonConstraints writer) {
         try {
             JsonCompatibility check = new JsonCompatibility(reader, writer);
             return check.same(writer.root(), reader.root()) ? List.of() : check.compare(List.of(writer.root()), reader.root(), "");
-        } catch (TooComplex | JsonValidator.Exhausted e) {
-            return List.of("The schemas are too complex to compare (TOO_COMPLEX).");
+        } catch (Allowance.Exceeded e) {
+            return List.of(SchemaLimits.tooComplex(e.getMessage()));
         }
     }
 
@@ -78,33 +74,39 @@ final class JsonCompatibility {
         if (written.kinds().isEmpty() || read.isEmpty() && read.asBoolean(true)) {
             return List.of();
         }
-        Comparison comparison = new Comparison(written.parts().stream().map(this::id).collect(Collectors.toSet()), id(read));
-        List<String> known = results.putIfAbsent(comparison, List.of());
+        Pair pair = new Pair(ImmutableIntArray.copyOf(written.parts().stream().mapToInt(this::id).sorted().distinct().toArray()), id(read));
+        List<String> known = results.find(pair);
         if (known != null) {
             return known;
         }
         spend(STEPS_PER_COMPARISON);
-        if (++depth > MAX_DEPTH) {
-            throw new TooComplex();
-        }
-        int assumedBefore = assumed.size();
-        assumed.add(comparison);
-        Set<String> problems = new LinkedHashSet<>();
+        descend(written);
+        int mark = results.assume(pair);
+        Reasons problems = new Reasons();
         for (JsonNode part : expand(reader, List.of(read)).parts()) {
             comparePart(written, part, path, problems);
         }
-        depth--;
-        List<String> result = problems.stream().limit(SchemaLimits.MAX_REASONS).toList();
+        ascend(written);
+        List<String> result = problems.toList();
         if (!result.isEmpty()) {
-            List<Comparison> unproved = assumed.subList(assumedBefore, assumed.size());
-            unproved.forEach(results::remove);
-            unproved.clear();
-            results.put(comparison, result);
+            results.refute(mark, result);
         }
         return result;
     }
 
-    private void comparePart(JsonConjunction written, JsonNode read, String path, Set<String> problems) {
+    private void descend(JsonConjunction written) {
+        memory.spend((long) BYTES_PER_PART * written.parts().size());
+        if (++depth > MAX_DEPTH) {
+            throw new Allowance.Exceeded("the check is nested more than " + MAX_DEPTH + " levels deep");
+        }
+    }
+
+    private void ascend(JsonConjunction written) {
+        memory.refund((long) BYTES_PER_PART * written.parts().size());
+        depth--;
+    }
+
+    private void comparePart(JsonConjunction written, JsonNode read, String path, Reasons problems) {
         spend(written.parts().size());
         if (COMPARED_AS_A_WHOLE.stream().anyMatch(read::has) && written.parts().stream().anyMatch(part -> same(part, read))) {
             return;
@@ -120,21 +122,19 @@ final class JsonCompatibility {
             compareKeywords(written, read, path, problems);
             return;
         }
-        Set<String> unsplit = new LinkedHashSet<>();
+        Reasons unsplit = new Reasons();
         compareKeywords(written, read, path, unsplit);
         if (!unsplit.isEmpty()) {
             cases.forEach(alternative -> compareCase(alternative, read, path, problems));
         }
     }
 
-    private void compareCase(JsonConjunction written, JsonNode read, String path, Set<String> problems) {
-        if (++depth > MAX_DEPTH) {
-            throw new TooComplex();
-        }
+    private void compareCase(JsonConjunction written, JsonNode read, String path, Reasons problems) {
+        descend(written);
         if (!written.kinds().isEmpty()) {
             comparePart(written, read, path, problems);
         }
-        depth--;
+        ascend(written);
     }
 
     /** Splits the writer at its first anyOf or oneOf, or by type if the reader has alternatives. It is empty if the writer cannot be split. */
@@ -142,11 +142,12 @@ final class JsonCompatibility {
         for (JsonNode choice : written.parts()) {
             if (choice.has("anyOf") || choice.has("oneOf")) {
                 List<JsonNode> others = written.parts().stream().filter(part -> part != choice).toList();
-                return JsonConjunction.elements(choice.elements().next()).map(branch -> {
+                // Each case excludes all other branches, so the list builds one at a time.
+                return Lists.transform(JsonConjunction.elements(choice.elements().next()).toList(), branch -> {
                     spend(others.size() + choice.path("oneOf").size());
                     Stream<JsonNode> excluded = JsonConjunction.elements(choice.path("oneOf")).filter(other -> other != branch).map(this::negation);
                     return and(others, Stream.concat(Stream.of(branch), excluded).toList());
-                }).toList();
+                });
             }
         }
         List<String> types = written.kinds().stream().filter(kind -> kind != Kind.INTEGER || !written.kinds().contains(Kind.FRACTION))
@@ -157,7 +158,7 @@ final class JsonCompatibility {
         return types.stream().map(type -> and(written.parts(), List.of(typeSchema(type)))).toList();
     }
 
-    private void compareKeywords(JsonConjunction written, JsonNode read, String path, Set<String> problems) {
+    private void compareKeywords(JsonConjunction written, JsonNode read, String path, Reasons problems) {
         Set<Kind> refused = written.kinds();
         refused.removeAll(Kind.allowedBy(read));
         if (!refused.isEmpty()) {
@@ -194,46 +195,46 @@ final class JsonCompatibility {
         });
     }
 
-    private void compareObjects(JsonConjunction written, JsonNode read, String path, Set<String> problems) {
+    private void compareObjects(JsonConjunction written, JsonNode read, String path, Reasons problems) {
         JsonConjunction own = new JsonConjunction(reader, List.of(read));
         Set<String> required = written.required().collect(Collectors.toSet());
         own.required().filter(name -> !required.contains(name)).forEach(name ->
-                problems.add(problem(JsonTrees.child(path, name), "is required, but the data may not have it", "REQUIRED_PROPERTY_ADDED")));
+                problems.add(problem(SchemaLimits.path(path, name), "is required, but the data may not have it", "REQUIRED_PROPERTY_ADDED")));
         for (String name : Stream.concat(own.declaredProperties(), written.declaredProperties()).distinct().toList()) {
             spend(written.parts().size() + read.path("patternProperties").size());
             List<JsonNode> schemas = written.property(name, true);
             for (JsonNode schema : own.property(name, false)) {
-                List<String> found = compare(schemas, schema, JsonTrees.child(path, name));
+                List<String> found = compare(schemas, schema, SchemaLimits.path(path, name));
                 boolean open = !found.isEmpty() && schemas.stream().allMatch(JsonNode::isEmpty)
                         && written.declaredProperties().noneMatch(name::equals);
-                problems.addAll(!open ? found : List.of(problem(JsonTrees.child(path, name), "can have any value, because the writer does not declare"
+                problems.addAll(!open ? found : List.of(problem(SchemaLimits.path(path, name), "can have any value, because the writer does not declare"
                         + " it and does not set additionalProperties to false", "PROPERTY_ADDED_TO_OPEN_CONTENT_MODEL")));
             }
         }
         for (Map.Entry<String, JsonNode> pattern : read.path("patternProperties").properties()) {
             List<JsonNode> same = written.all("patternProperties").filter(patterns -> patterns.has(pattern.getKey()))
                     .map(patterns -> patterns.get(pattern.getKey())).toList();
-            String matching = JsonTrees.child(path, "/" + pattern.getKey() + "/");
+            String matching = SchemaLimits.path(path, "/" + pattern.getKey() + "/");
             problems.addAll(same.isEmpty() ? compareUndeclared(written, BooleanNode.TRUE, pattern.getValue(), matching)
                     : compare(same, pattern.getValue(), matching));
         }
         if (read.has("additionalProperties")) {
-            String additional = JsonTrees.child(path, "*");
+            String additional = SchemaLimits.path(path, "*");
             problems.addAll(compareUndeclared(written, read.path("patternProperties"), read.get("additionalProperties"), additional));
         }
         if (read.has("propertyNames")) {
             problems.addAll(compare(Stream.concat(written.all("propertyNames"), Stream.of(typeSchema("string"))).toList(), read.get("propertyNames"),
-                    JsonTrees.child(path, "(name)")));
+                    SchemaLimits.path(path, "(name)")));
         }
         read.path("dependentSchemas").properties().forEach(dependent -> compareDependent(written, dependent, path, problems));
     }
 
-    private void compareDependent(JsonConjunction written, Map.Entry<String, JsonNode> dependent, String path, Set<String> problems) {
+    private void compareDependent(JsonConjunction written, Map.Entry<String, JsonNode> dependent, String path, Reasons problems) {
         String name = dependent.getKey();
         List<JsonNode> present = new ArrayList<>(List.of(typeSchema("object")));
         written.all("dependentSchemas").filter(schemas -> schemas.has(name)).forEach(schemas -> present.add(schemas.get(name)));
         if (!expand(writer, written.property(name, true)).kinds().isEmpty() && !covers(and(written.parts(), present), dependent.getValue())) {
-            problems.add(problem(JsonTrees.child(path, name), "has a dependency in the reader that the data can violate", "DEPENDENCY_ADDED"));
+            problems.add(problem(SchemaLimits.path(path, name), "has a dependency in the reader that the data can violate", "DEPENDENCY_ADDED"));
         }
     }
 
@@ -244,13 +245,13 @@ final class JsonCompatibility {
             if (!problems.isEmpty() && part.has("additionalProperties")) {
                 problems = Stream.concat(Stream.of(part.get("additionalProperties")), part.path("patternProperties").properties().stream()
                                 .filter(pattern -> !ignoredPatterns.has(pattern.getKey())).map(Map.Entry::getValue))
-                        .flatMap(schema -> compare(List.of(schema), read, path).stream()).toList();
+                        .flatMap(schema -> compare(List.of(schema), read, path).stream()).limit(SchemaLimits.MAX_REASONS).toList();
             }
         }
         return problems;
     }
 
-    private void compareArrays(JsonConjunction written, JsonNode read, String path, Set<String> problems) {
+    private void compareArrays(JsonConjunction written, JsonNode read, String path, Reasons problems) {
         JsonConjunction own = new JsonConjunction(reader, List.of(read));
         int tuple = Math.max(written.tupleLength(), own.tupleLength());
         for (int i = 0; i <= tuple && i < written.maxItems(); i++) {
@@ -260,7 +261,7 @@ final class JsonCompatibility {
         }
     }
 
-    private void compareAlternatives(JsonConjunction written, JsonNode read, String path, Set<String> problems) {
+    private void compareAlternatives(JsonConjunction written, JsonNode read, String path, Reasons problems) {
         List<String> closest = null;
         for (JsonNode branch : read.elements().next()) {
             List<String> found = compare(written, branch, path);
@@ -315,16 +316,19 @@ final class JsonCompatibility {
         if (schema.isBoolean()) {
             return schema.booleanValue();
         }
-        JsonValidator validator = validators.computeIfAbsent(lenient ? id(schema) : ~id(schema), key -> {
-            spend(STEPS_PER_VALIDATOR);
-            return new JsonValidator(source, schema, lenient);
-        });
-        return validator.isValid(value, this::spend);
+        return (lenient ? lenientValidators : strictValidators).computeIfAbsent(source, key -> new JsonValidator(source, lenient))
+                .isValid(schema, value, this::spend);
     }
 
     /** Whether two subschemas have the same keywords and values, with references followed. */
     private boolean same(JsonNode written, JsonNode read) {
         Set<List<Integer>> followed = new HashSet<>();
+        boolean same = same(written, read, followed);
+        memory.refund((long) BYTES_PER_REFERENCE * followed.size());
+        return same;
+    }
+
+    private boolean same(JsonNode written, JsonNode read, Set<List<Integer>> followed) {
         Deque<JsonNode[]> pending = new ArrayDeque<>();
         pending.push(new JsonNode[] {written, read});
         while (!pending.isEmpty()) {
@@ -336,7 +340,8 @@ final class JsonCompatibility {
                     return false;
                 }
                 if (followed.add(List.of(id(writer.target(left)), id(reader.target(right))))) {
-                    pending.push(new JsonNode[] {writer.target(left), reader.target(right)});
+                    memory.spend(BYTES_PER_REFERENCE);
+                    pending.add(new JsonNode[] {writer.target(left), reader.target(right)});
                 }
             } else if (left.size() != right.size() || left.getNodeType() != right.getNodeType()) {
                 return false;
@@ -390,10 +395,7 @@ final class JsonCompatibility {
     }
 
     private void spend(long amount) {
-        steps += amount;
-        if (steps > MAX_STEPS) {
-            throw new TooComplex();
-        }
+        steps.spend(amount);
     }
 
     private static String problem(String path, String text, String code) {

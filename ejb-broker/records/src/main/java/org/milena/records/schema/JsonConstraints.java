@@ -54,6 +54,10 @@ final class JsonConstraints {
         return definitions;
     }
 
+    int subschemas() {
+        return subschemas;
+    }
+
     JsonPatterns patterns() {
         return patterns;
     }

@@ -13,7 +13,8 @@ import org.milena.broker.regex.RegexLimits;
  */
 final class JsonPatterns {
 
-    private static final int MAX_TOTAL_SIZE = 2 * RegexLimits.MAX_SIZE;
+    static final int BYTES_PER_INSTRUCTION = 100;
+    static final int MAX_TOTAL_SIZE = 2 * RegexLimits.MAX_SIZE;
     /** Accounts for the tables of character classes, which the program size leaves out. */
     private static final int SIZE_PER_CHARACTER = 2;
 
@@ -42,6 +43,10 @@ final class JsonPatterns {
         if (totalSize > MAX_TOTAL_SIZE) {
             throw new IllegalArgumentException("its patterns have more than " + MAX_TOTAL_SIZE + " instructions together");
         }
+    }
+
+    long bytes() {
+        return (long) BYTES_PER_INSTRUCTION * totalSize;
     }
 
     /** @param otherwise the result for an expression that cannot be evaluated */

@@ -42,9 +42,11 @@ final class JsonReferences {
 
     private final Map<String, Target> resources = new HashMap<>();
     private final Map<JsonNode, Scope> scopes = new IdentityHashMap<>();
+    private final Allowance nameLength;
     private final Target root;
 
-    JsonReferences(JsonNode schema, List<Dependency> dependencies) throws InvalidPayloadException {
+    JsonReferences(JsonNode schema, List<Dependency> dependencies, Allowance nameLength) throws InvalidPayloadException {
+        this.nameLength = nameLength;
         root = addDocument("", schema, Draft.V7);
         for (Dependency dependency : dependencies) {
             if (!resources.containsKey(dependency.name())) {
@@ -81,10 +83,12 @@ final class JsonReferences {
         scopes.put(node, scope);
         Target target = new Target(node, scope);
         if (id != null) {
+            nameLength.spend(scope.base.length());
             resources.putIfAbsent(isResource ? scope.base : scope.base + id, target);
         }
         for (String anchor : List.of("$anchor", "$dynamicAnchor")) {
             if (node.path(anchor).isTextual()) {
+                nameLength.spend(scope.base.length());
                 resources.putIfAbsent(scope.base + "#" + node.get(anchor).textValue(), target);
             }
         }

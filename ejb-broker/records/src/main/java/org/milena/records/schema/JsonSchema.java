@@ -20,16 +20,20 @@ final class JsonSchema implements ParsedSchema {
         this.tree = tree;
         this.canonicalText = JsonTrees.compact(tree);
         this.constraints = constraints;
-        this.validator = Suppliers.memoize(() -> new JsonValidator(constraints, constraints.root(), true));
+        this.validator = Suppliers.memoize(() -> new JsonValidator(constraints, true));
     }
 
-    static JsonSchema parse(String text, List<Dependency> dependencies, boolean strict) throws InvalidSchemaException {
+    static JsonSchema parse(String text, List<Dependency> dependencies, boolean strict, Allowance nameLength) throws InvalidSchemaException {
         try {
             JsonNode tree = JsonTrees.read(text);
-            return new JsonSchema(tree, new JsonConstraints(new JsonReferences(tree, dependencies), strict));
+            return new JsonSchema(tree, new JsonConstraints(new JsonReferences(tree, dependencies, nameLength), strict));
         } catch (InvalidPayloadException | IllegalArgumentException e) {
             throw new InvalidSchemaException("Invalid JSON Schema: " + SchemaLimits.shorten(e.getMessage()), e);
         }
+    }
+
+    long patternBytes() {
+        return constraints.patterns().bytes();
     }
 
     @Override
@@ -59,7 +63,7 @@ final class JsonSchema implements ParsedSchema {
 
     @Override
     public void validate(ByteBuffer payload) throws InvalidPayloadException {
-        validator.get().validate(read(payload.duplicate()), Payloads.maxSteps(payload.remaining()));
+        validator.get().validate(read(payload.duplicate()), payload.remaining());
     }
 
     /** JSON describes itself, so a value that violates the schema is still decoded. */
@@ -72,7 +76,7 @@ final class JsonSchema implements ParsedSchema {
     public byte[] encode(String json, String messageName) throws InvalidPayloadException {
         JsonNode value = JsonTrees.read(json);
         byte[] payload = JsonTrees.compact(value).getBytes(StandardCharsets.UTF_8);
-        validator.get().validate(value, Payloads.maxSteps(payload.length));
+        validator.get().validate(value, payload.length);
         return payload;
     }
 

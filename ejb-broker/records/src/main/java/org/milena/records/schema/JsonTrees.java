@@ -90,7 +90,11 @@ final class JsonTrees {
         }
     }
 
+    /** A deep tree with many values stays on one line, because indentation could make it a hundred times as long. */
     static String pretty(JsonNode tree) {
+        if (indentation(tree, 0) > SchemaLimits.MAX_TOTAL_LENGTH) {
+            return compact(tree);
+        }
         Separators separators = Separators.createDefaultInstance().withObjectFieldValueSpacing(Separators.Spacing.AFTER)
                 .withObjectEmptySeparator("").withArrayEmptySeparator("");
         try {
@@ -98,6 +102,14 @@ final class JsonTrees {
         } catch (JsonProcessingException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private static long indentation(JsonNode node, int depth) {
+        long spaces = (node.isEmpty() ? 2L : 4L) * depth;
+        for (JsonNode child : node) {
+            spaces += indentation(child, depth + 1);
+        }
+        return spaces;
     }
 
     /** Returns a copy in which the members of every object are sorted by name. */

@@ -1,103 +1,98 @@
 package org.milena.records.schema;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.base.Suppliers;
 import com.networknt.schema.Error;
 import com.networknt.schema.ExecutionConfig;
-import com.networknt.schema.ExecutionContext;
 import com.networknt.schema.OutputFormat;
 import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaContext;
 import com.networknt.schema.SchemaException;
+import com.networknt.schema.SchemaLocation;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SchemaRegistryConfig;
 import com.networknt.schema.SpecificationVersion;
+import com.networknt.schema.dialect.Dialects;
+import com.networknt.schema.i18n.DefaultMessageSource;
+import com.networknt.schema.keyword.KeywordValidator;
 import com.networknt.schema.path.PathType;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.Map;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 
-/** Validates JSON values against a subschema of {@link JsonConstraints} with networknt's validator, within a limit of work. It is thread-safe. */
+/**
+ * Validates JSON values against the subschemas of one {@link JsonConstraints} with networknt's validator. Each subschema is compiled at most once,
+ * so the validator's memory is proportional to the schema. It is thread-safe.
+ */
 final class JsonValidator {
 
-    /** Keywords being evaluated at one time. Each takes two or three stack frames. */
-    private static final int MAX_EVALUATION_DEPTH = 10 * SchemaLimits.MAX_DEPTH;
-    private static final int MAX_ERRORS = 10_000;
+    private static final SchemaLocation SUBSCHEMA = SchemaLocation.DOCUMENT.append("subschema");
 
-    private final Schema schema;
+    private final SchemaContext compiler;
+    private final Schema document;
+    private final Supplier<Schema> root;
 
-    /** Ends a validation that exceeds its limits. */
-    static final class Exhausted extends RuntimeException {
-        private static final long serialVersionUID = 1L;
+    /** Shares compiled subschemas, and leaves a definition uncompiled until a reference to it is followed. */
+    private static final class Compiler extends SchemaContext {
+        private final Map<JsonNode, Schema> compiled = new IdentityHashMap<>();
 
-        Exhausted() {
-            super(null, null, false, false);
-        }
-    }
-
-    /** Alternatives within a recursive schema can take time that is exponential in the depth of the value. */
-    private static final class BoundedContext extends ExecutionContext {
-        private final LongConsumer work;
-
-        BoundedContext(ExecutionConfig config, LongConsumer work) {
-            super(config);
-            this.work = work;
+        Compiler(SchemaRegistry registry) {
+            super(Dialects.getDraft202012(), registry);
         }
 
         @Override
-        public void evaluationPathAddLast(String keyword) {
-            work.accept(1);
-            if (getEvaluationSchema().size() > MAX_EVALUATION_DEPTH) {
-                throw new Exhausted();
+        public Schema newSchema(SchemaLocation location, JsonNode node, Schema parent) {
+            synchronized (getSchemaRegistry()) { // the lock under which networknt follows a reference
+                Schema schema = compiled.get(node);
+                if (schema == null || node.isBoolean()) { // all occurrences of false are one node
+                    schema = super.newSchema(location, node, parent);
+                    compiled.put(node, schema);
+                }
+                return schema;
             }
-            super.evaluationPathAddLast(keyword);
         }
 
         @Override
-        public void addError(Error error) {
-            // networknt 2.0.8 also applies uniqueItems to the members of an object.
-            boolean mistaken = "uniqueItems".equals(error.getKeyword()) && !error.getInstanceNode().isArray();
-            if (!mistaken && getErrors().size() < MAX_ERRORS) {
-                super.addError(error);
-            }
+        public KeywordValidator newValidator(SchemaLocation location, String keyword, JsonNode node, Schema parent) {
+            return keyword.equals("$defs") ? null : super.newValidator(location, keyword, node, parent);
         }
     }
 
     /** @param lenientPatterns whether a pattern that cannot be evaluated counts as matching */
-    JsonValidator(JsonConstraints constraints, JsonNode subschema, boolean lenientPatterns) {
-        ObjectNode document = JsonTrees.MAPPER.createObjectNode();
-        document.putArray("allOf").add(subschema);
-        document.set("$defs", constraints.definitions());
+    JsonValidator(JsonConstraints constraints, boolean lenientPatterns) {
         SchemaRegistryConfig config = SchemaRegistryConfig.builder().locale(Locale.ENGLISH).pathType(PathType.JSON_PATH).preloadSchema(false)
+                .messageSource((key, fallback, locale, arguments) ->
+                        SchemaLimits.shorten(DefaultMessageSource.getInstance().getMessage(key, fallback, locale, arguments)))
                 .regularExpressionFactory(regex -> text -> constraints.patterns().matches(regex, text, lenientPatterns)).build();
-        schema = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12,
-                registry -> registry.schemaRegistryConfig(config).schemaLoader(loader -> loader.allow(uri -> false))).getSchema(document);
+        compiler = new Compiler(SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12,
+                registry -> registry.schemaRegistryConfig(config).schemaLoader(loader -> loader.allow(uri -> false))));
+        document = compiler.newSchema(SchemaLocation.DOCUMENT, JsonTrees.MAPPER.createObjectNode().set("$defs", constraints.definitions()), null);
+        root = Suppliers.memoize(() -> compiler.newSchema(SUBSCHEMA, constraints.root(), document));
     }
 
     /**
      * @param work is notified of each step, and ends the validation by throwing
-     * @throws Exhausted if the evaluation is nested too deeply
+     * @throws Allowance.Exceeded at a limit of {@link JsonEvaluation}
      */
-    boolean isValid(JsonNode value, LongConsumer work) {
-        return errors(value, work).isEmpty();
+    boolean isValid(JsonNode subschema, JsonNode value, LongConsumer work) {
+        return errors(compiler.newSchema(SUBSCHEMA, subschema, document), value, 0, work).isEmpty();
     }
 
-    private List<Error> errors(JsonNode value, LongConsumer work) {
-        return schema.validate(new BoundedContext(schema.createExecutionContext().getExecutionConfig(), work), value, OutputFormat.DEFAULT);
+    private static List<Error> errors(Schema schema, JsonNode value, int payloadBytes, LongConsumer work) {
+        ExecutionConfig config = schema.createExecutionContext().getExecutionConfig();
+        return schema.validate(new JsonEvaluation(config, payloadBytes, work), value, OutputFormat.DEFAULT);
     }
 
-    void validate(JsonNode value, long maxSteps) throws InvalidPayloadException {
+    void validate(JsonNode value, int payloadBytes) throws InvalidPayloadException {
         List<Error> errors;
         try {
-            AtomicLong stepsLeft = new AtomicLong(maxSteps);
-            errors = errors(value, steps -> {
-                if (stepsLeft.addAndGet(-steps) < 0) {
-                    throw new Exhausted();
-                }
-            });
-        } catch (Exhausted e) {
-            throw new InvalidPayloadException("validating it takes too many steps; simplify the alternatives in the schema");
+            errors = errors(root.get(), value, payloadBytes, Allowance.ofValidationSteps(payloadBytes)::spend);
+        } catch (Allowance.Exceeded e) {
+            throw new InvalidPayloadException(e.getMessage() + "; simplify the alternatives in the schema");
         } catch (SchemaException e) {
             throw new InvalidPayloadException("the schema cannot be applied: " + e.getMessage());
         }

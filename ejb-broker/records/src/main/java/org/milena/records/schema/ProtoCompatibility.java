@@ -22,11 +22,13 @@ import java.util.stream.Collectors;
  */
 final class ProtoCompatibility {
 
+    private static final int BYTES_PER_PAIR = 80;
     private static final List<Set<Type>> SAME_ENCODING = List.of(
             Set.of(Type.INT32, Type.UINT32, Type.INT64, Type.UINT64, Type.BOOL, Type.ENUM), Set.of(Type.SINT32, Type.SINT64),
             Set.of(Type.FIXED32, Type.SFIXED32), Set.of(Type.FIXED64, Type.SFIXED64), Set.of(Type.STRING, Type.BYTES));
 
     private final List<String> problems = new ArrayList<>();
+    private final Allowance memory = Allowance.ofComparisonBytes();
     private final Set<Pair> seen = new HashSet<>();
     private final Queue<Pair> pending = new ArrayDeque<>();
 
@@ -42,7 +44,11 @@ final class ProtoCompatibility {
             return List.of("The package '" + writer.getPackage() + "' is read as '" + reader.getPackage() + "', which renames every message"
                     + " (PACKAGE_CHANGED).");
         }
-        return new ProtoCompatibility().compare(reader, writer);
+        try {
+            return new ProtoCompatibility().compare(reader, writer);
+        } catch (Allowance.Exceeded e) {
+            return List.of(SchemaLimits.tooComplex(e.getMessage()));
+        }
     }
 
     private List<String> compare(FileDescriptor reader, FileDescriptor writer) {
@@ -54,14 +60,10 @@ final class ProtoCompatibility {
                 report("Message '" + written.getFullName() + "' is not in the reader's schema (MESSAGE_REMOVED).");
             }
         }
-        long steps = 0;
+        Allowance steps = Allowance.ofComparisonSteps(SchemaLimits.MAX_VALUES);
         while (!pending.isEmpty()) {
             Pair pair = pending.remove();
-            steps += 1 + pair.reader.getFields().size() + pair.writer.getFields().size();
-            if (steps > SchemaLimits.MAX_VALUES) {
-                report("The schemas are too complex to compare (TOO_COMPLEX).");
-                break;
-            }
+            steps.spend(1 + pair.reader.getFields().size() + pair.writer.getFields().size());
             pair.reader.getFields().forEach(field -> compareField(field, pair.writer.findFieldByNumber(field.getNumber())));
             pair.reader.getRealOneofs().forEach(oneOf -> checkExclusive(oneOf, pair.writer));
             pair.writer.getRealOneofs().forEach(oneOf -> checkCasesKnown(oneOf, pair.reader));
@@ -72,6 +74,7 @@ final class ProtoCompatibility {
     private void enqueue(Descriptor reader, Descriptor writer) {
         Pair pair = new Pair(reader, writer);
         if (seen.add(pair)) {
+            memory.spend(BYTES_PER_PAIR);
             pending.add(pair);
         }
     }

@@ -59,10 +59,12 @@ final class ProtoConverter {
 
     private final ProtoFileElement source;
     private final ProtoNames names;
+    private final Allowance nameLength;
     private final boolean proto3;
     private boolean hasCustomOptions;
 
-    ProtoConverter(ProtoFileElement source, ProtoNames names) {
+    ProtoConverter(ProtoFileElement source, ProtoNames names, Allowance nameLength) {
+        this.nameLength = nameLength;
         this.source = source;
         this.names = names;
         this.proto3 = source.getSyntax() == Syntax.PROTO_3;
@@ -119,13 +121,14 @@ final class ProtoConverter {
     private void declare(List<TypeElement> types, String scope) {
         for (TypeElement type : types) {
             String name = checkLength(JsonTrees.child(scope, type.getName()));
+            nameLength.spend(name.length());
             names.add(name, type instanceof MessageElement ? ProtoNames.Kind.MESSAGE : ProtoNames.Kind.ENUM);
             declare(type.getNestedTypes(), name);
         }
     }
 
     /** Every field holds its full name, so a long name would be multiplied. */
-    private static String checkLength(String name) {
+    static String checkLength(String name) {
         require(name.length() <= MAX_NAME_LENGTH, "a full name is longer than " + MAX_NAME_LENGTH + " characters");
         return name;
     }
@@ -262,6 +265,7 @@ final class ProtoConverter {
     private String resolve(String type, String scope, String user) {
         String resolved = names.resolveType(scope, type);
         require(resolved != null, "the type " + type + " of " + JsonTrees.child(scope, user) + " is neither defined nor imported");
+        nameLength.spend(resolved.length());
         return "." + resolved;
     }
 

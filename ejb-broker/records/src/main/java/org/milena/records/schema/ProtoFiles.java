@@ -5,10 +5,12 @@ import com.google.protobuf.ApiProto;
 import com.google.protobuf.DescriptorProtos;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.Descriptors.DescriptorValidationException;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DurationProto;
 import com.google.protobuf.EmptyProto;
 import com.google.protobuf.FieldMaskProto;
+import com.google.protobuf.Message;
 import com.google.protobuf.SourceContextProto;
 import com.google.protobuf.StructProto;
 import com.google.protobuf.TimestampProto;
@@ -65,8 +67,10 @@ final class ProtoFiles {
     private final Map<String, String> supplied = new HashMap<>();
     private final Map<String, FileDescriptor> linked = new HashMap<>(WELL_KNOWN);
     private final Set<String> started = new HashSet<>();
+    private final Allowance nameLength;
 
-    ProtoFiles(List<Dependency> dependencies) {
+    ProtoFiles(List<Dependency> dependencies, Allowance nameLength) {
+        this.nameLength = nameLength;
         dependencies.forEach(dependency -> supplied.putIfAbsent(dependency.name(), dependency.text()));
     }
 
@@ -83,13 +87,13 @@ final class ProtoFiles {
         FileDescriptor[] imports = link(ProtoConverter.imports(source));
         ProtoNames names = new ProtoNames();
         Stream.of(imports).forEach(names::add);
-        ProtoConverter converter = new ProtoConverter(source, names);
-        FileDescriptor file = FileDescriptor.buildFrom(converter.convert(name), imports);
+        ProtoConverter converter = new ProtoConverter(source, names, nameLength.renewed());
+        FileDescriptor file = build(converter.convert(name), imports);
         if (!converter.hasCustomOptions()) {
             return file;
         }
         names.add(file); // the file may define the options that it uses
-        return FileDescriptor.buildFrom(converter.convert(name), imports);
+        return FileDescriptor.buildFrom(new ProtoConverter(source, names, nameLength.renewed()).convert(name), imports);
     }
 
     private String toText(String base64) throws IOException, DescriptorValidationException, InvalidSchemaException {
@@ -105,10 +109,29 @@ final class ProtoFiles {
             throw new IllegalArgumentException(NO_EDITIONS);
         }
         ProtoNames names = new ProtoNames();
-        names.add(FileDescriptor.buildFrom(proto, link(proto.getDependencyList())));
-        String text = ProtoPrinter.print(FileDescriptorProto.parseFrom(bytes, names.extensions()), names, false);
+        names.add(build(proto, link(proto.getDependencyList())));
+        String text = ProtoPrinter.print(FileDescriptorProto.parseFrom(bytes, names.extensions()), names, false, nameLength.renewed());
         SchemaLimits.checkText(SchemaType.PROTOBUF, text);
         return text;
+    }
+
+    private FileDescriptor build(FileDescriptorProto file, FileDescriptor[] imports) throws DescriptorValidationException {
+        measureNames(file, ProtoConverter.checkLength(file.getPackage()).length(), nameLength.renewed());
+        return FileDescriptor.buildFrom(file, imports);
+    }
+
+    /** Linking gives every declaration its full name. */
+    private static void measureNames(Message parent, long scopeLength, Allowance allowance) {
+        for (Object member : parent.getAllFields().values()) {
+            for (Object element : member instanceof List<?> elements ? elements : List.of()) {
+                if (element instanceof Message declaration) {
+                    FieldDescriptor name = declaration.getDescriptorForType().findFieldByName("name");
+                    long length = name == null ? 0 : scopeLength + 1 + declaration.getField(name).toString().length();
+                    allowance.spend(length);
+                    measureNames(declaration, length, allowance);
+                }
+            }
+        }
     }
 
     private FileDescriptor[] link(List<String> imports) throws IOException, DescriptorValidationException, InvalidSchemaException {

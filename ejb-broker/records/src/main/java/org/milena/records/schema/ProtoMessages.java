@@ -22,15 +22,28 @@ import java.util.Set;
 /** Builds a Protobuf message from JSON. A field can be given by its declared name or its JSON name; an unknown field is refused. */
 final class ProtoMessages {
 
+    private static final int MAX_SLOTS = 10 * SchemaLimits.MAX_VALUES;
+
+    /** A message has a slot for each oneof and each optional field of its type, even if it is empty. */
+    private long slots;
+
     private ProtoMessages() {
     }
 
     static DynamicMessage of(Descriptor type, JsonNode json, String path) throws InvalidPayloadException {
+        return new ProtoMessages().fields(type, json, path);
+    }
+
+    private DynamicMessage fields(Descriptor type, JsonNode json, String path) throws InvalidPayloadException {
         JsonTrees.require(json.isObject(), json, path, "an object");
+        slots += type.toProto().getOneofDeclCount();
+        if (slots > MAX_SLOTS) {
+            throw SchemaLimits.tooManyValues();
+        }
         DynamicMessage.Builder message = DynamicMessage.newBuilder(type);
         Set<FieldDescriptor> given = new HashSet<>();
         for (Map.Entry<String, JsonNode> member : json.properties()) {
-            String fieldPath = JsonTrees.child(path, member.getKey());
+            String fieldPath = SchemaLimits.path(path, member.getKey());
             FieldDescriptor field = find(type, member.getKey(), fieldPath);
             if (!given.add(field)) {
                 throw InvalidPayloadException.at(fieldPath, "the field is given under both of its names");
@@ -41,7 +54,7 @@ final class ProtoMessages {
         }
         for (FieldDescriptor field : type.getFields()) {
             if (field.isRequired() && !message.hasField(field)) {
-                throw InvalidPayloadException.at(JsonTrees.child(path, field.getName()), "the required field is missing");
+                throw InvalidPayloadException.at(SchemaLimits.path(path, field.getName()), "the required field is missing");
             }
         }
         return message.buildPartial();
@@ -53,11 +66,11 @@ final class ProtoMessages {
                 .findFirst().orElseThrow(() -> InvalidPayloadException.at(path, type.getFullName() + " has no such field"));
     }
 
-    private static void set(DynamicMessage.Builder message, FieldDescriptor field, JsonNode json, String path) throws InvalidPayloadException {
+    private void set(DynamicMessage.Builder message, FieldDescriptor field, JsonNode json, String path) throws InvalidPayloadException {
         if (field.isMapField()) {
             JsonTrees.require(json.isObject(), json, path, "an object");
             for (Map.Entry<String, JsonNode> entry : json.properties()) {
-                message.addRepeatedField(field, entry(field.getMessageType(), entry, JsonTrees.child(path, entry.getKey())));
+                message.addRepeatedField(field, entry(field.getMessageType(), entry, SchemaLimits.path(path, entry.getKey())));
             }
         } else if (field.isRepeated()) {
             JsonTrees.require(json.isArray(), json, path, "an array");
@@ -73,7 +86,7 @@ final class ProtoMessages {
         }
     }
 
-    private static DynamicMessage entry(Descriptor type, Map.Entry<String, JsonNode> entry, String path) throws InvalidPayloadException {
+    private DynamicMessage entry(Descriptor type, Map.Entry<String, JsonNode> entry, String path) throws InvalidPayloadException {
         FieldDescriptor key = type.findFieldByNumber(1);
         FieldDescriptor value = type.findFieldByNumber(2);
         boolean isBoolean = key.getType() == FieldDescriptor.Type.BOOL && List.of("true", "false").contains(entry.getKey());
@@ -82,7 +95,7 @@ final class ProtoMessages {
                 .buildPartial();
     }
 
-    private static Object value(FieldDescriptor field, JsonNode json, String path) throws InvalidPayloadException {
+    private Object value(FieldDescriptor field, JsonNode json, String path) throws InvalidPayloadException {
         return switch (field.getType()) {
             case INT32, SINT32, SFIXED32 -> integer(json, path, Integer.SIZE, true).intValue();
             case UINT32, FIXED32 -> integer(json, path, Integer.SIZE, false).intValue();
@@ -119,7 +132,7 @@ final class ProtoMessages {
         return value;
     }
 
-    private static DynamicMessage message(Descriptor type, JsonNode json, String path) throws InvalidPayloadException {
+    private DynamicMessage message(Descriptor type, JsonNode json, String path) throws InvalidPayloadException {
         if (ProtoValues.isWrapper(type) && !json.isObject()) {
             FieldDescriptor wrapped = type.findFieldByNumber(1);
             return DynamicMessage.newBuilder(type).setField(wrapped, value(wrapped, json, path)).build();
@@ -133,6 +146,6 @@ final class ProtoMessages {
                 throw JsonTrees.mismatch(json, path, "a timestamp such as 2030-01-31T12:00:00Z");
             }
         }
-        return of(type, json, path);
+        return fields(type, json, path);
     }
 }

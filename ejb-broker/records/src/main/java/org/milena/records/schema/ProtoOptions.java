@@ -1,6 +1,7 @@
 package org.milena.records.schema;
 
 import com.google.protobuf.DescriptorProtos.UninterpretedOption;
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
@@ -63,7 +64,7 @@ final class ProtoOptions {
     }
 
     /** Returns each option of a message such as {@code FieldOptions} as {@code name = value}. */
-    static List<String> print(Message options) {
+    static List<String> print(Message options, Allowance nameLength) {
         if (!options.getUnknownFields().asMap().isEmpty()) {
             throw new IllegalArgumentException("no import defines the options with the numbers " + options.getUnknownFields().asMap().keySet());
         }
@@ -74,21 +75,23 @@ final class ProtoOptions {
                     printed.add(option.getNameList().stream().map(part -> part.getIsExtension() ? "(" + part.getNamePart() + ")" : part.getNamePart())
                             .collect(Collectors.joining(".")) + " = " + option.getAggregateValue());
                 } else {
-                    printed.add((field.isExtension() ? "(" + field.getFullName() + ")" : field.getName()) + " = " + print(field, value));
+                    String name = field.isExtension() ? "(" + field.getFullName() + ")" : field.getName();
+                    printed.add(name + " = " + print(field, value, nameLength));
                 }
             }
         });
         return printed;
     }
 
-    private static String print(FieldDescriptor field, Object value) {
+    private static String print(FieldDescriptor field, Object value, Allowance nameLength) {
+        nameLength.spend(field.getFullName().length() + (value instanceof EnumValueDescriptor symbol ? symbol.getName().length() : 0));
         if (value instanceof List<?> elements) {
-            return elements.stream().map(element -> print(field, element)).collect(Collectors.joining(", ", "[", "]"));
+            return elements.stream().map(element -> print(field, element, nameLength)).collect(Collectors.joining(", ", "[", "]"));
         }
         if (value instanceof Message message) {
             return message.getAllFields().entrySet().stream()
                     .map(member -> (member.getKey().isExtension() ? "[" + member.getKey().getFullName() + "]" : member.getKey().getName()) + ": "
-                            + print(member.getKey(), member.getValue()))
+                            + print(member.getKey(), member.getValue(), nameLength))
                     .collect(Collectors.joining(", ", "{ ", " }"));
         }
         if (value instanceof String text) {

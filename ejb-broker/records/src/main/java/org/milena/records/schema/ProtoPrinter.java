@@ -24,6 +24,7 @@ import java.util.stream.Collectors;
  */
 final class ProtoPrinter {
 
+    private final Allowance nameLength;
     private final StringBuilder out = new StringBuilder();
     private final FileDescriptorProto file;
     private final ProtoNames names;
@@ -31,16 +32,17 @@ final class ProtoPrinter {
     private final boolean proto3;
     private int depth;
 
-    private ProtoPrinter(FileDescriptorProto file, ProtoNames names, boolean sorted) {
+    private ProtoPrinter(FileDescriptorProto file, ProtoNames names, boolean sorted, Allowance nameLength) {
         this.file = file;
         this.names = names;
         this.sorted = sorted;
+        this.nameLength = nameLength;
         this.proto3 = file.getSyntax().equals("proto3");
     }
 
     /** @param sorted whether imports, fields, enums and reservations are sorted */
-    static String print(FileDescriptorProto file, ProtoNames names, boolean sorted) {
-        ProtoPrinter printer = new ProtoPrinter(file, names, sorted);
+    static String print(FileDescriptorProto file, ProtoNames names, boolean sorted, Allowance nameLength) {
+        ProtoPrinter printer = new ProtoPrinter(file, names, sorted, nameLength);
         printer.printFile();
         return printer.out.toString();
     }
@@ -90,7 +92,7 @@ final class ProtoPrinter {
             }
         }
         message.getExtensionRangeList().forEach(range ->
-                line("extensions " + range(range.getStart(), range.getEnd() - 1) + bracketed(ProtoOptions.print(range.getOptions())) + ";"));
+                line("extensions " + range(range.getStart(), range.getEnd() - 1) + bracketed(ProtoOptions.print(range.getOptions(), nameLength)) + ";"));
         message.getNestedTypeList().subList(0, message.getNestedTypeCount() - maps.size()).forEach(nested -> printMessage(nested, scope));
         order(message.getEnumTypeList(), Comparator.comparing(EnumDescriptorProto::getName)).forEach(this::printEnum);
         printExtensions(message.getExtensionList(), scope);
@@ -151,7 +153,7 @@ final class ProtoPrinter {
         if (field.hasJsonName() && !field.getJsonName().equals(ProtoNames.camelCase(field.getName()))) {
             options.add("json_name = " + ProtoOptions.quote(field.getJsonName()));
         }
-        options.addAll(ProtoOptions.print(field.getOptions()));
+        options.addAll(ProtoOptions.print(field.getOptions(), nameLength));
         line(type + " " + field.getName() + " = " + field.getNumber() + bracketed(options) + ";");
     }
 
@@ -164,7 +166,7 @@ final class ProtoPrinter {
         int defaultNumber = type.getValue(0).getNumber();
         order(type.getValueList(), Comparator.comparing((EnumValueDescriptorProto value) -> value.getNumber() != defaultNumber)
                 .thenComparing(EnumValueDescriptorProto::getNumber))
-                .forEach(value -> line(value.getName() + " = " + value.getNumber() + bracketed(ProtoOptions.print(value.getOptions())) + ";"));
+                .forEach(value -> line(value.getName() + " = " + value.getNumber() + bracketed(ProtoOptions.print(value.getOptions(), nameLength)) + ";"));
         close();
     }
 
@@ -198,8 +200,8 @@ final class ProtoPrinter {
         return first == last ? Integer.toString(first) : first + " to " + (last >= ProtoConverter.MAX_FIELD_NUMBER ? "max" : last);
     }
 
-    private static List<String> optionStatements(Message options) {
-        return ProtoOptions.print(options).stream().map(option -> "option " + option + ";").toList();
+    private List<String> optionStatements(Message options) {
+        return ProtoOptions.print(options, nameLength).stream().map(option -> "option " + option + ";").toList();
     }
 
     private static String bracketed(List<String> options) {

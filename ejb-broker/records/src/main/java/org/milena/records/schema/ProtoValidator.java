@@ -24,6 +24,8 @@ final class ProtoValidator {
     private final Deque<String> path = new ArrayDeque<>();
     private final Map<Descriptor, List<FieldDescriptor>> requiredFields = new HashMap<>();
     private long values;
+    /** A decoded message has a slot for each oneof and each optional field of its type, even if it is empty. */
+    private long slots;
 
     private ProtoValidator(CodedInputStream in, long maxValues) {
         this.in = in;
@@ -42,6 +44,10 @@ final class ProtoValidator {
     private void message(Descriptor type) throws IOException, InvalidPayloadException {
         if (path.size() >= SchemaLimits.MAX_DEPTH) {
             throw SchemaLimits.payloadTooDeep();
+        }
+        slots += type.toProto().getOneofDeclCount();
+        if (slots > maxValues) {
+            throw SchemaLimits.tooManyValues();
         }
         List<FieldDescriptor> required = requiredFields.computeIfAbsent(type, ProtoValidator::requiredFields);
         Set<FieldDescriptor> present = required.isEmpty() ? Set.of() : new HashSet<>();
@@ -101,6 +107,6 @@ final class ProtoValidator {
     }
 
     private InvalidPayloadException invalid(String problem) {
-        return InvalidPayloadException.at(String.join(".", path), problem);
+        return InvalidPayloadException.at(path.stream().reduce("", SchemaLimits::path), problem);
     }
 }

@@ -31,23 +31,23 @@ final class ProtobufSchema implements ParsedSchema {
     private record Selection(Descriptor type, int length) {
     }
 
-    private ProtobufSchema(FileDescriptor file) {
+    private ProtobufSchema(FileDescriptor file, Allowance nameLength) {
         this.file = file;
-        this.canonicalText = print(false);
+        this.canonicalText = print(false, nameLength);
     }
 
-    static ProtobufSchema parse(String text, List<Dependency> dependencies) throws InvalidSchemaException {
+    static ProtobufSchema parse(String text, List<Dependency> dependencies, Allowance nameLength) throws InvalidSchemaException {
         try {
-            return new ProtobufSchema(new ProtoFiles(dependencies).parse(FILE_NAME, text));
+            return new ProtobufSchema(new ProtoFiles(dependencies, nameLength).parse(FILE_NAME, text), nameLength.renewed());
         } catch (IOException | DescriptorValidationException | RuntimeException e) { // Wire reports syntax errors as IllegalStateException
             throw new InvalidSchemaException("Invalid Protobuf schema: " + SchemaLimits.shorten(e.getMessage()), e);
         }
     }
 
-    private String print(boolean sorted) {
+    private String print(boolean sorted, Allowance nameLength) {
         ProtoNames names = new ProtoNames();
         names.add(file);
-        return ProtoPrinter.print(file.toProto(), names, sorted);
+        return ProtoPrinter.print(file.toProto(), names, sorted, nameLength);
     }
 
     FileDescriptor model() {
@@ -66,7 +66,7 @@ final class ProtobufSchema implements ParsedSchema {
 
     @Override
     public String normalizedText() {
-        return print(true);
+        return print(true, Allowance.unlimited());
     }
 
     @Override

@@ -30,13 +30,17 @@ public final class SchemaLimits {
         if (dependencies.size() > MAX_DEPENDENCIES) {
             throw new InvalidSchemaException("The schema refers to more than " + MAX_DEPENDENCIES + " other schemas");
         }
-        if (text.length() + dependencies.stream().mapToLong(dependency -> dependency.text().length()).sum() > MAX_TOTAL_LENGTH) {
+        if (length(text, dependencies) > MAX_TOTAL_LENGTH) {
             throw new InvalidSchemaException("The schema and its references are longer than " + MAX_TOTAL_LENGTH + " characters");
         }
         checkText(type, text);
         for (Dependency dependency : dependencies) {
             checkText(type, dependency.text());
         }
+    }
+
+    static long length(String text, List<Dependency> dependencies) {
+        return text.length() + dependencies.stream().mapToLong(dependency -> dependency.text().length()).sum();
     }
 
     static void checkText(SchemaType type, String text) throws InvalidSchemaException {
@@ -79,6 +83,15 @@ public final class SchemaLimits {
             return message;
         }
         return message.substring(0, MAX_MESSAGE_LENGTH - (Character.isLowSurrogate(message.charAt(MAX_MESSAGE_LENGTH)) ? 1 : 0)) + "...";
+    }
+
+    /** The path of a field, for a message. Each level of a recursion holds its own. */
+    static String path(String parent, String name) {
+        return shorten(JsonTrees.child(parent, shorten(name)));
+    }
+
+    static String tooComplex(String cause) {
+        return "The schemas are too complex to compare: " + cause + " (TOO_COMPLEX).";
     }
 
     static InvalidPayloadException payloadTooDeep() {

@@ -5,6 +5,8 @@ import java.util.List;
 /** Parses schemas of all formats, within the {@link SchemaLimits}. */
 public final class Schemas {
 
+    private enum Origin { NEW, SUBMITTED, STORED }
+
     private Schemas() {
     }
 
@@ -14,7 +16,7 @@ public final class Schemas {
      * @param dependencies every schema that it refers to, directly or indirectly, each after its own dependencies; a repeated name is ignored
      */
     public static ParsedSchema parse(SchemaType type, String text, List<Dependency> dependencies) throws InvalidSchemaException {
-        return parse(type, text, dependencies, true);
+        return parse(type, text, dependencies, Origin.NEW);
     }
 
     /**
@@ -22,16 +24,26 @@ public final class Schemas {
      * Avro names and defaults.
      */
     public static ParsedSchema parseStored(SchemaType type, String text, List<Dependency> dependencies) throws InvalidSchemaException {
-        return parse(type, text, dependencies, false);
+        return parse(type, text, dependencies, Origin.STORED);
     }
 
-    private static ParsedSchema parse(SchemaType type, String text, List<Dependency> dependencies, boolean strict) throws InvalidSchemaException {
+    /** Parses a schema that a client looks up or imports: as leniently as a stored one, but with a new one's limit on the length of its names. */
+    public static ParsedSchema parseSubmitted(SchemaType type, String text, List<Dependency> dependencies) throws InvalidSchemaException {
+        return parse(type, text, dependencies, Origin.SUBMITTED);
+    }
+
+    private static ParsedSchema parse(SchemaType type, String text, List<Dependency> dependencies, Origin origin) throws InvalidSchemaException {
         SchemaLimits.check(type, text, dependencies);
+        boolean strict = origin == Origin.NEW;
+        Allowance names = origin == Origin.STORED ? Allowance.unlimited() : Allowance.ofNames(SchemaLimits.length(text, dependencies));
+        if (type == SchemaType.AVRO && origin != Origin.STORED) {
+            AvroNames.check(text, names);
+        }
         try {
             ParsedSchema schema = switch (type) {
                 case AVRO -> AvroSchema.parse(text, dependencies, strict);
-                case PROTOBUF -> ProtobufSchema.parse(text, dependencies);
-                case JSON -> JsonSchema.parse(text, dependencies, strict);
+                case PROTOBUF -> ProtobufSchema.parse(text, dependencies, names);
+                case JSON -> JsonSchema.parse(text, dependencies, strict, names);
             };
             if (strict) { // the canonical text is what is stored and parsed again, and it can be longer or deeper
                 SchemaLimits.check(type, schema.canonicalText(), dependencies);

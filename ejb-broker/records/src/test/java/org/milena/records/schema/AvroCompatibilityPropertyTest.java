@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,7 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.avro.Schema;
+import org.apache.avro.SchemaCompatibility;
 import org.apache.avro.generic.GenericData;
 import org.apache.avro.generic.GenericDatumReader;
 import org.apache.avro.generic.GenericDatumWriter;
@@ -33,6 +35,7 @@ class AvroCompatibilityPropertyTest {
                 long shape = random.nextLong();
                 ParsedSchema before = TestSchemas.avro(record(new Mutations(shape, null), "R", 2));
                 ParsedSchema after = TestSchemas.avro(record(new Mutations(shape, random), "R", 2));
+                assertSameVerdictAsAvro(SchemaModels.avro(after), SchemaModels.avro(before));
                 if (!after.canonicalText().equals(before.canonicalText()) && CompatibilityLevel.BACKWARD.check(after, before).isEmpty()) {
                     accepted++;
                     assertThatCode(() -> readSamples(before, after, random)).as("%s%n%s", before.canonicalText(), after.canonicalText())
@@ -41,6 +44,27 @@ class AvroCompatibilityPropertyTest {
             }
             assertThat(accepted).as("compatible changes").isGreaterThan(PAIRS / 20);
         });
+    }
+
+    @Test
+    void aliasesRecursionAndLargeUnionsHaveTheVerdictOfAvrosChecker() throws Exception {
+        List<Schema> schemas = new ArrayList<>();
+        for (String name : List.of("'a.R'", "'b.R'", "'b.S','aliases':['a.R']")) {
+            for (String field : List.of("'int'", "['long','string']", "['null'," + name.substring(0, 5) + "]", "[]")) {
+                String record = "{'type':'record','name':" + name + ",'fields':[{'name':'f','type':" + field + "}]}";
+                for (String shape : List.of("%s", "['int',%s]", "[{'type':'record','name':'c.R','fields':[]},%s]",
+                        "['null','boolean','long','float','double','string','bytes',{'type':'array','items':'int'},%s]")) {
+                    schemas.add(SchemaModels.avro(TestSchemas.avro(shape.formatted(record))));
+                }
+            }
+        }
+        schemas.forEach(reader -> schemas.forEach(writer -> assertSameVerdictAsAvro(reader, writer)));
+    }
+
+    private static void assertSameVerdictAsAvro(Schema reader, Schema writer) {
+        List<String> problems = new ArrayList<>();
+        assertThat(new AvroCompatibility(problems).check(reader, writer, "")).as(() -> reader + " reads " + writer).isEqualTo(problems.isEmpty())
+                .isEqualTo(SchemaCompatibility.checkReaderWriterCompatibility(reader, writer).getResult().getIncompatibilities().isEmpty());
     }
 
     private static void readSamples(ParsedSchema before, ParsedSchema after, Random random) throws Exception {

@@ -71,17 +71,19 @@ final class Registration {
                 throw SchemaParser.missing(reference);
             }
         }
-        ParsedSchema parsed = parser.parseStrictly(state, schema);
-        List<String> reasons = view.incompatibilities(request.subject(), parsed);
-        if (!reasons.isEmpty()) {
-            throw RegistryError.INCOMPATIBLE_SCHEMA.exception("Schema being registered is incompatible with an earlier schema for subject \""
-                    + request.subject() + "\" at level " + state.config(request.subject()).level() + ", details: " + String.join(" ", reasons));
-        }
-        Schema stored = SchemaParser.toStore(schema, parsed, normalize);
+        Schema stored = view.check(request.subject(), schema, this::accept);
         Optional<SchemaVersion> same = withText(stored).or(() -> withText(schema).filter(verbatim -> !normalize))
                 .or(() -> parser.find(state, request.subject(), schema, normalize, true));
         return same.map(other -> new SchemaVersion(request.subject(), number, other.id(), other.schema(), false))
                 .orElseGet(() -> new SchemaVersion(request.subject(), number, nextId(), stored, false));
+    }
+
+    private Schema accept(ParsedSchema parsed, List<String> reasons) {
+        if (!reasons.isEmpty()) {
+            throw RegistryError.INCOMPATIBLE_SCHEMA.exception("Schema being registered is incompatible with an earlier schema for subject \""
+                    + request.subject() + "\" at level " + state.config(request.subject()).level() + ", details: " + String.join(" ", reasons));
+        }
+        return SchemaParser.toStore(schema, parsed, normalize);
     }
 
     /** An id that another registry has given to several texts is used only for the one that a look-up by id returns. */
@@ -92,7 +94,7 @@ final class Registration {
     private SchemaVersion imported() {
         int id = request.id();
         int number = request.version() == null ? nextNumber() : request.version();
-        Schema stored = SchemaParser.toStore(schema, parser.parse(state, schema), normalize);
+        Schema stored = parser.with(state, schema, parsed -> SchemaParser.toStore(schema, parsed, normalize));
         Optional<Schema> known = state.versionsOf(id).stream().findFirst().map(SchemaVersion::schema);
         if (known.isPresent() && !parser.isSame(state, known.get(), schema, normalize)) {
             throw RegistryError.NOT_PERMITTED.exception("Id " + id + " belongs to another schema, and cannot be overwritten");

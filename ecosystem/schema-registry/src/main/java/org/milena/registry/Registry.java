@@ -1,11 +1,13 @@
 package org.milena.registry;
 
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.registry.SchemaStorage;
 import org.milena.broker.api.registry.SchemaStorage.Right;
+import org.milena.records.schema.InvalidPayloadException;
 import org.milena.records.schema.ParsedSchema;
 import org.milena.registry.model.RegistryException;
 import org.milena.registry.model.Schema;
@@ -118,11 +120,15 @@ public final class Registry {
     }
 
     /**
-     * Parses a stored schema with its references. Recent results are cached.
+     * Parses a stored schema with its references. Recent results are cached. This method and those of the result may wait for memory.
      *
      * @throws RegistryException if it is invalid, or a reference is missing
      */
     public ParsedSchema parsed(Schema schema) {
-        return parser.parse(reader.state(), schema);
+        return parser.forDisplay(reader.state(), schema);
+    }
+
+    void validate(Schema schema, ByteBuffer payload) throws InvalidPayloadException {
+        parser.validate(reader.state(), schema, payload);
     }
 }

@@ -41,7 +41,7 @@ public final class RegistryValidator implements SchemaValidator {
             return Optional.of("the schema has been deleted");
         }
         try {
-            registry.parsed(schema.get()).validate(payload);
+            registry.validate(schema.get(), payload);
             return Optional.empty();
         } catch (InvalidPayloadException e) {
             return Optional.of(e.getMessage());

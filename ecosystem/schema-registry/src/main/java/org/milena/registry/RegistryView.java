@@ -3,6 +3,7 @@ package org.milena.registry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import org.milena.broker.api.registry.SchemaStorage.Right;
 import org.milena.records.schema.CompatibilityLevel;
 import org.milena.records.schema.ParsedSchema;
@@ -119,21 +120,23 @@ public final class RegistryView {
     /** Why the schema cannot be the subject's next version at its compatibility level; empty if it can. */
     public List<String> incompatibilities(String subject, Schema schema) {
         rights.require(Right.READ, subject);
-        return incompatibilities(subject, parser.parseStrictly(state, resolve(schema)));
+        return check(subject, resolve(schema), (parsed, reasons) -> reasons);
     }
 
     /** Checks the schema against one version only. Any valid schema is compatible with the latest version of a subject that has none. */
     public List<String> incompatibilities(String subject, int number, Schema schema) {
         rights.require(Right.READ, subject);
         List<SchemaVersion> earlier = number == LATEST ? state.latest(subject, false).stream().toList() : List.of(version(subject, number, false));
-        return check(state.config(subject).level(), parser.parseStrictly(state, resolve(schema)), earlier);
+        return parser.withCandidate(state, resolve(schema), earlier, parsed -> check(state.config(subject).level(), parsed, earlier));
     }
 
-    List<String> incompatibilities(String subject, ParsedSchema candidate) {
+    /** Passes the parsed candidate and its incompatibilities to a function that does not keep the former. */
+    <T> T check(String subject, Schema candidate, BiFunction<ParsedSchema, List<String>, T> result) {
         CompatibilityLevel level = state.config(subject).level();
-        return check(level, candidate, level.isTransitive()
+        List<SchemaVersion> earlier = level.isTransitive()
                 ? state.versions(subject).descendingMap().values().stream().filter(version -> !version.deleted()).toList()
-                : state.latest(subject, false).stream().toList());
+                : state.latest(subject, false).stream().toList();
+        return parser.withCandidate(state, candidate, earlier, parsed -> result.apply(parsed, check(level, parsed, earlier)));
     }
 
     /** Stops at the first incompatible version. */

@@ -4,6 +4,8 @@ import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
+import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -12,10 +14,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.milena.records.schema.Dependency;
+import org.milena.records.schema.DisplayedSchema;
+import org.milena.records.schema.InvalidPayloadException;
 import org.milena.records.schema.InvalidSchemaException;
 import org.milena.records.schema.ParsedSchema;
 import org.milena.records.schema.SchemaLimits;
+import org.milena.records.schema.SchemaMemory;
+import org.milena.records.schema.SchemaType;
 import org.milena.records.schema.Schemas;
 import org.milena.registry.model.Reference;
 import org.milena.registry.model.RegistryError;
@@ -27,16 +35,30 @@ import org.milena.registry.store.RegistryState;
 /**
  * Parses schemas with their references, and decides which are the same. Stored schemas are parsed only when they are needed. Thread-safe. The caches
  * are dropped after a permanent deletion, since a reference may then name another schema.
+ *
+ * <p>Apart from the cache, a parsed schema is held only under a reservation of {@link SchemaMemory}.
  */
 final class SchemaParser {
 
-    /** Characters of the cached schemas and their dependencies. A parsed schema takes up to 50 times as many bytes. */
-    private static final int CACHED_LENGTH = 1_500_000;
-    private static final int MIN_WEIGHT = 200;
+    /** By the estimates of {@link SchemaMemory}, which are several times what an ordinary schema takes. */
+    private static final int CACHED_BYTES = 150_000_000;
+    private static final int MIN_WEIGHT = 20_000;
+    /** Smaller validations are bounded by the number of the broker's workers, and take no lock. */
+    private static final int UNRESERVED_BYTES = 2 << 20;
+    private static final Duration MEMORY_TIMEOUT = Duration.ofSeconds(15);
 
     private volatile Caches caches = new Caches(-1);
 
-    private record Cached(ParsedSchema schema, int length) {
+    private record Cached(ParsedSchema schema, Source source) {
+    }
+
+    /** What parsing a schema takes: the texts that it refers to, and an estimate of the memory. */
+    private record Source(List<Dependency> dependencies, long bytes, boolean parsedBefore) {
+    }
+
+    /** One of the methods of {@link Schemas}. */
+    private interface Parsing {
+        ParsedSchema parse(SchemaType type, String text, List<Dependency> dependencies) throws InvalidSchemaException;
     }
 
     /** Equal for schemas that differ only in formatting, and {@code normalized} also in meaningless order. */
@@ -48,8 +70,8 @@ final class SchemaParser {
     private record Caches(long deletions, Cache<Schema, Cached> parsed, Map<Schema, Fingerprints> fingerprints) {
 
         Caches(long deletions) {
-            this(deletions, CacheBuilder.newBuilder().concurrencyLevel(1).maximumWeight(CACHED_LENGTH)
-                    .<Schema, Cached>weigher((schema, cached) -> Math.min(CACHED_LENGTH, Math.max(MIN_WEIGHT, cached.length()))).build(),
+            this(deletions, CacheBuilder.newBuilder().concurrencyLevel(1).maximumWeight(CACHED_BYTES)
+                    .<Schema, Cached>weigher((schema, cached) -> (int) Math.min(CACHED_BYTES, Math.max(MIN_WEIGHT, cached.source().bytes()))).build(),
                     new ConcurrentHashMap<>());
         }
     }
@@ -63,28 +85,94 @@ final class SchemaParser {
         return current;
     }
 
-    /** Parses a schema as leniently as any registry has accepted it. */
-    ParsedSchema parse(RegistryState state, Schema schema) {
-        Cache<Schema, Cached> cache = caches(state).parsed();
-        Cached cached = cache.getIfPresent(schema);
-        if (cached == null) {
-            List<Dependency> dependencies = dependencies(state, schema);
-            cached = new Cached(parse(schema, dependencies, false),
-                    schema.text().length() + dependencies.stream().mapToInt(each -> each.text().length()).sum());
-            cache.put(schema, cached);
+    private Source source(RegistryState state, Schema schema) {
+        Cached cached = caches(state).parsed().getIfPresent(schema);
+        if (cached != null) {
+            return cached.source();
         }
-        return cached.schema();
+        List<Dependency> dependencies = dependencies(state, schema);
+        long patterns = schema.type() == SchemaType.JSON ? SchemaMemory.PATTERN_BYTES : 0;
+        return new Source(dependencies, SchemaMemory.ofSchema(schema.text(), dependencies) + patterns, false);
     }
 
-    /** Parses a schema that is about to be registered. */
-    ParsedSchema parseStrictly(RegistryState state, Schema schema) {
-        return parse(schema, dependencies(state, schema), true);
+    /** Parses a schema as leniently as any registry has accepted it. The caller must hold a reservation, as in {@link #withCandidate}. */
+    ParsedSchema parse(RegistryState state, Schema schema) {
+        return parse(state, state.deletions(), schema, source(state, schema));
     }
 
-    private static ParsedSchema parse(Schema schema, List<Dependency> dependencies, boolean strict) {
+    /**
+     * Only stored schemas are cached, so that look-ups cannot displace those that validation needs.
+     *
+     * @param deletions of the state before the source was resolved
+     */
+    private ParsedSchema parse(RegistryState state, long deletions, Schema schema, Source source) {
+        Caches current = caches(state);
+        Cached cached = current.parsed().getIfPresent(schema);
+        if (cached != null) {
+            return cached.schema();
+        }
+        boolean stored = source.parsedBefore() || state.idOf(schema).isPresent();
+        ParsedSchema parsed = parse(stored ? Schemas::parseStored : Schemas::parseSubmitted, schema, source.dependencies());
+        if (stored && current.deletions() == deletions) {
+            long bytes = SchemaMemory.ofSchema(schema.text(), source.dependencies()) + SchemaMemory.ofPatterns(parsed);
+            current.parsed().put(schema, new Cached(parsed, new Source(source.dependencies(), bytes, true)));
+        }
+        return parsed;
+    }
+
+    /** Returns a schema that is known to be valid, and that reserves memory for each of its operations. */
+    ParsedSchema forDisplay(RegistryState state, Schema schema) {
+        long deletions = state.deletions();
+        Source source = source(state, schema);
+        if (!source.parsedBefore()) {
+            SchemaMemory.DISPLAY.run(source.bytes(), () -> parse(state, deletions, schema, source));
+        }
+        return new DisplayedSchema(schema.type(), source.bytes(), () -> parse(state, deletions, schema, source));
+    }
+
+    void validate(RegistryState state, Schema schema, ByteBuffer payload) throws InvalidPayloadException {
+        long deletions = state.deletions();
+        Source source = source(state, schema);
+        long bytes = source.bytes() + SchemaMemory.ofValidation(schema.type(), payload.remaining());
+        SchemaMemory.Work<Void, InvalidPayloadException> validation = () -> {
+            parse(state, deletions, schema, source).validate(payload);
+            return null;
+        };
+        if (bytes <= UNRESERVED_BYTES) {
+            validation.run();
+        } else {
+            SchemaMemory.VALIDATION.run(bytes, validation);
+        }
+    }
+
+    /** Parses a schema leniently, for work that does not keep it. */
+    <T> T with(RegistryState state, Schema schema, Function<ParsedSchema, T> work) {
+        return reserved(source(state, schema).bytes(), () -> work.apply(parse(state, schema)));
+    }
+
+    /** Parses a schema that is about to be registered, for work that compares it with one of the earlier versions at a time. */
+    <T> T withCandidate(RegistryState state, Schema schema, List<SchemaVersion> earlier, Function<ParsedSchema, T> work) {
+        Source source = source(state, schema);
+        long comparison = earlier.stream().mapToLong(version -> comparisonBytes(state, version.schema())).max().orElse(0);
+        return reserved(source.bytes() + comparison, () -> work.apply(parse(Schemas::parse, schema, source.dependencies())));
+    }
+
+    private long comparisonBytes(RegistryState state, Schema earlier) {
         try {
-            return strict ? Schemas.parse(schema.type(), schema.text(), dependencies)
-                    : Schemas.parseStored(schema.type(), schema.text(), dependencies);
+            return source(state, earlier).bytes() + SchemaMemory.COMPARISON_BYTES;
+        } catch (RegistryException e) { // the comparison reports the missing reference
+            return 0;
+        }
+    }
+
+    private static <T> T reserved(long bytes, Supplier<T> work) {
+        return SchemaMemory.REQUESTS.run(bytes, MEMORY_TIMEOUT,
+                () -> RegistryError.TOO_MANY_REQUESTS.exception("The registry's memory is in use for other large schemas. Try again"), work);
+    }
+
+    private static ParsedSchema parse(Parsing parsing, Schema schema, List<Dependency> dependencies) {
+        try {
+            return parsing.parse(schema.type(), schema.text(), dependencies);
         } catch (InvalidSchemaException e) {
             throw invalid(e.getMessage());
         }
@@ -103,7 +191,7 @@ final class SchemaParser {
         if (verbatim.isPresent()) {
             return verbatim;
         }
-        HashCode wanted = fingerprint(schema, parse(state, schema), normalize);
+        HashCode wanted = with(state, schema, parsed -> fingerprint(schema, parsed, normalize));
         SchemaVersion softDeleted = null;
         for (SchemaVersion version : state.versions(subject).descendingMap().values()) {
             if ((deleted || !version.deleted()) && matches(state, version.schema(), schema, wanted, normalize)) {
@@ -117,7 +205,7 @@ final class SchemaParser {
     }
 
     boolean isSame(RegistryState state, Schema stored, Schema schema, boolean normalize) {
-        return matches(state, stored, schema, fingerprint(schema, parse(state, schema), normalize), normalize);
+        return matches(state, stored, schema, with(state, schema, parsed -> fingerprint(schema, parsed, normalize)), normalize);
     }
 
     private boolean matches(RegistryState state, Schema stored, Schema schema, HashCode wanted, boolean normalize) {
@@ -128,9 +216,11 @@ final class SchemaParser {
         Fingerprints fingerprints = known.get(stored);
         if (fingerprints == null) {
             try {
-                ParsedSchema parsed = parse(state, stored);
-                fingerprints = new Fingerprints(fingerprint(stored, parsed, false), fingerprint(stored, parsed, true));
+                fingerprints = with(state, stored, parsed -> new Fingerprints(fingerprint(stored, parsed, false), fingerprint(stored, parsed, true)));
             } catch (RegistryException e) {
+                if (e.error() != RegistryError.INVALID_SCHEMA) {
+                    throw e;
+                }
                 fingerprints = Fingerprints.UNPARSEABLE;
             }
             known.put(stored, fingerprints);

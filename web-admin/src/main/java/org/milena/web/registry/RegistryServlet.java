@@ -30,10 +30,16 @@ public class RegistryServlet extends HttpServlet {
         String uri = request.getRequestURI();
         Caller caller = new Caller(request.getRemoteUser() == null ? Caller.ANONYMOUS : request.getRemoteUser(), Caller.Origin.REST,
                 request.getRemoteAddr());
-        Response result = uri.equals(base) || uri.startsWith(base + "/")
-                ? service.api().handle(new Request(caller, request.getMethod(), uri.substring(base.length()), request.getQueryString(),
-                        request.getContentType(), request.getInputStream()))
-                : Response.error(HttpServletResponse.SC_BAD_REQUEST, HttpServletResponse.SC_BAD_REQUEST, "The path must start with " + base);
+        if (uri.equals(base) || uri.startsWith(base + "/")) {
+            service.api().serve(new Request(caller, request.getMethod(), uri.substring(base.length()), request.getQueryString(),
+                    request.getContentType(), request.getInputStream()), result -> send(result, request, response));
+        } else {
+            int status = HttpServletResponse.SC_BAD_REQUEST;
+            send(Response.error(status, status, "The path must start with " + base), request, response);
+        }
+    }
+
+    private static void send(Response result, HttpServletRequest request, HttpServletResponse response) throws IOException {
         response.setStatus(result.status());
         response.setContentType(Response.contentType(request.getHeader("Accept")));
         response.setHeader("Cache-Control", "no-store");

@@ -8,9 +8,22 @@ final class Cache<K, V> extends LinkedHashMap<K, V> {
 
     private static final long serialVersionUID = 1L;
     private static final int MAX_ENTRIES = 1000;
+    private static final int MAX_LENGTH = 4_000_000;
+
+    private long length;
 
     Cache() {
         super(16, 0.75f, true);
+    }
+
+    /** Adds an entry whose memory grows with the length of its schema. The cache starts anew when the added schemas are too long together. */
+    void put(K key, V value, long schemaLength) {
+        length += schemaLength;
+        if (length > MAX_LENGTH) {
+            clear();
+            length = schemaLength;
+        }
+        put(key, value);
     }
 
     @Override

@@ -38,7 +38,7 @@ public abstract class RegistryConverter implements Converter, Versioned {
     private final Map<List<Object>, Integer> idsBySchema = new Cache<>();
     /** For connectors that build a schema for each record and leave it a {@link SchemaBuilder}, which equals only itself. */
     private final Map<List<String>, Integer> idsByText = new Cache<>();
-    private final Map<Integer, Decoder> decoders = new Cache<>();
+    private final Cache<Integer, Decoder> decoders = new Cache<>();
     private ConverterSettings settings;
     private SchemaStore store;
 
@@ -156,8 +156,9 @@ public abstract class RegistryConverter implements Converter, Versioned {
                 if (!schema.type().equals(format)) {
                     throw new DataException("the schema " + id + " has the type " + schema.type());
                 }
-                decoder = decoder(schema.text(), store.references(schema));
-                decoders.put(id, decoder);
+                Map<String, String> references = store.references(schema);
+                decoder = decoder(schema.text(), references);
+                decoders.put(id, decoder, schema.text().length() + references.values().stream().mapToLong(String::length).sum());
             }
             return decoder.decode(bytes, from);
         } catch (EOFException e) {

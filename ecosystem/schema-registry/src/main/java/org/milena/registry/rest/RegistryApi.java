@@ -1,8 +1,10 @@
 package org.milena.registry.rest;
 
+import com.google.common.primitives.Bytes;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -21,7 +23,8 @@ public final class RegistryApi {
 
     private static final Logger LOG = System.getLogger(RegistryApi.class.getName());
     private static final int INTERNAL_ERROR = 500;
-    private static final int MEMORY_WAIT_SECONDS = 5;
+    private static final int MEMORY_WAIT_SECONDS = 15;
+    private static final int SMALL_BODY_BYTES = 256 << 10;
     private static final Set<String> MEDIA_TYPES = Set.of("", "application/vnd.schemaregistry.v1+json", "application/vnd.schemaregistry+json",
             "application/json", "application/octet-stream");
 
@@ -29,6 +32,16 @@ public final class RegistryApi {
     private final Routes routes = new Routes();
     /** The bytes of the bodies being processed. Parsing multiplies them. */
     private final Semaphore memory = new Semaphore(MAX_BODY_BYTES);
+    /** The large bodies that are being read or wait to be processed. */
+    private final Semaphore uploads = new Semaphore(8, true);
+    /** The lists of all schemas that are being built or sent. */
+    private final Semaphore lists = new Semaphore(2, true);
+
+    /** Sends a response to its client. */
+    @FunctionalInterface
+    public interface Sender {
+        void send(Response response) throws IOException;
+    }
 
     public RegistryApi(Registry registry) {
         this.registry = registry;
@@ -50,14 +63,34 @@ public final class RegistryApi {
 
     /** @throws IOException if the request's body cannot be read */
     public Response handle(Request request) throws IOException {
+        Response[] response = new Response[1];
+        serve(request, sent -> response[0] = sent);
+        return response[0];
+    }
+
+    /** As {@link #handle}, but a large response counts against the limits until a slow client has received it. */
+    public void serve(Request request, Sender sender) throws IOException {
+        List<Semaphore> held = new ArrayList<>();
+        try {
+            sender.send(respond(request, held));
+        } finally {
+            held.forEach(Semaphore::release);
+        }
+    }
+
+    private Response respond(Request request, List<Semaphore> held) throws IOException {
         try {
             List<String> path = Call.segments(request.rawPath());
             if (path.size() > 1 && path.get(0).equals("contexts")) {
                 throw RegistryError.INVALID_SUBJECT.exception("Schema contexts are not supported. Remove /contexts/... from the registry's URL");
             }
             Routes.Match match = routes.match(request.method().equals("HEAD") ? "GET" : request.method(), path);
-            byte[] body = request.method().equals("POST") || request.method().equals("PUT") ? read(request) : new byte[0];
-            reserve(body.length);
+            byte[] body = request.method().equals("POST") || request.method().equals("PUT") ? read(request, held) : new byte[0];
+            if (path.equals(List.of("schemas"))) {
+                reserve(lists, 1);
+                held.add(lists);
+            }
+            reserve(memory, body.length);
             try {
                 return match.handler().apply(new Call(registry, request, match.variables(), body));
             } finally {
@@ -71,8 +104,13 @@ public final class RegistryApi {
         }
     }
 
-    private static byte[] read(Request request) throws IOException {
-        byte[] body = request.body().readNBytes(MAX_BODY_BYTES + 1);
+    private byte[] read(Request request, List<Semaphore> held) throws IOException {
+        byte[] body = request.body().readNBytes(SMALL_BODY_BYTES);
+        if (body.length == SMALL_BODY_BYTES) {
+            reserve(uploads, 1);
+            held.add(uploads);
+            body = Bytes.concat(body, request.body().readNBytes(MAX_BODY_BYTES + 1 - SMALL_BODY_BYTES));
+        }
         if (body.length > MAX_BODY_BYTES) {
             throw RegistryError.REQUEST_TOO_LARGE.exception("The request is larger than " + MAX_BODY_BYTES + " bytes");
         }
@@ -84,9 +122,9 @@ public final class RegistryApi {
         return body;
     }
 
-    private void reserve(int bytes) {
+    private static void reserve(Semaphore limit, int permits) {
         try {
-            if (memory.tryAcquire(bytes, MEMORY_WAIT_SECONDS, TimeUnit.SECONDS)) {
+            if (limit.tryAcquire(permits, MEMORY_WAIT_SECONDS, TimeUnit.SECONDS)) {
                 return;
             }
         } catch (InterruptedException e) {

@@ -9,7 +9,7 @@ import org.apache.avro.Schema;
 import org.apache.avro.SchemaCompatibility;
 
 /**
- * Finds the changes of a namespace that Avro's resolution rules allow, but on which Avro's reader fails. The reader uses full names to apply the aliases of
+ * Finds the changes of a namespace that Avro's rules allow, but on which Avro's reader fails. The reader uses full names to apply the aliases of
  * fields and to select an enum or a fixed type in a union.
  */
 final class AvroNamespaces {

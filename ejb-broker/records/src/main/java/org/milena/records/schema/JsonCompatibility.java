@@ -37,7 +37,8 @@ final class JsonCompatibility {
     private static final int MAX_DEPTH = 2 * SchemaLimits.MAX_DEPTH;
     private static final int MAX_DISJOINT_DEPTH = 3;
     /** Keywords that are compatible if the writer has the same subschema. */
-    private static final List<String> COMPARED_AS_A_WHOLE = List.of("oneOf", "not", "if", "contains", "unevaluatedProperties", "unevaluatedItems");
+    private static final List<String> COMPARED_AS_A_WHOLE = List.of("oneOf", "not", "if", "contains", "unevaluatedProperties", "unevaluatedItems",
+            "pattern", "patternProperties");
 
     private final JsonConstraints reader;
     private final JsonConstraints writer;
@@ -184,7 +185,7 @@ final class JsonCompatibility {
         if (read.has("not") && !disjoint(written, read.get("not"), 0)) {
             problems.add(problem(path, "can match the schema that the reader excludes with 'not'", "NOT_EXTENDED"));
         }
-        if (read.has("if") && !(covers(written, read.path("else"))
+        if (read.has("if") && !widensBranches(written, read) && !(covers(written, read.path("else"))
                 && (disjoint(written, read.get("if"), 0) || covers(written, read.path("then"))))) {
             problems.add(problem(path, "can violate the reader's 'if' condition, which was added or changed", "CONDITION_CHANGED"));
         }
@@ -193,6 +194,12 @@ final class JsonCompatibility {
                 problems.add(problem(path, "has the keyword '" + keyword + "' in a subschema that was added or changed", "CANNOT_BE_COMPARED"));
             }
         });
+    }
+
+    /** Whether the writer has the reader's condition, and each of its branches is compatible with the reader's. */
+    private boolean widensBranches(JsonConjunction written, JsonNode read) {
+        return written.parts().stream().anyMatch(part -> part.has("if") && same(part.get("if"), read.get("if")) && Stream.of("then", "else")
+                .allMatch(branch -> covers(expand(writer, part.has(branch) ? List.of(part.get(branch)) : List.of()), read.path(branch))));
     }
 
     private void compareObjects(JsonConjunction written, JsonNode read, String path, Reasons problems) {
@@ -207,8 +214,8 @@ final class JsonCompatibility {
                 List<String> found = compare(schemas, schema, SchemaLimits.path(path, name));
                 boolean open = !found.isEmpty() && schemas.stream().allMatch(JsonNode::isEmpty)
                         && written.declaredProperties().noneMatch(name::equals);
-                problems.addAll(!open ? found : List.of(problem(SchemaLimits.path(path, name), "can have any value, because the writer does not declare"
-                        + " it and does not set additionalProperties to false", "PROPERTY_ADDED_TO_OPEN_CONTENT_MODEL")));
+                problems.addAll(!open ? found : List.of(problem(SchemaLimits.path(path, name), "can have any value, because the writer does not"
+                        + " declare it and does not set additionalProperties to false", "PROPERTY_ADDED_TO_OPEN_CONTENT_MODEL")));
             }
         }
         for (Map.Entry<String, JsonNode> pattern : read.path("patternProperties").properties()) {

@@ -92,7 +92,8 @@ final class ProtoPrinter {
             }
         }
         message.getExtensionRangeList().forEach(range ->
-                line("extensions " + range(range.getStart(), range.getEnd() - 1) + bracketed(ProtoOptions.print(range.getOptions(), nameLength)) + ";"));
+                line("extensions " + range(range.getStart(), range.getEnd() - 1)
+                        + bracketed(ProtoOptions.print(range.getOptions(), nameLength)) + ";"));
         message.getNestedTypeList().subList(0, message.getNestedTypeCount() - maps.size()).forEach(nested -> printMessage(nested, scope));
         order(message.getEnumTypeList(), Comparator.comparing(EnumDescriptorProto::getName)).forEach(this::printEnum);
         printExtensions(message.getExtensionList(), scope);
@@ -166,7 +167,8 @@ final class ProtoPrinter {
         int defaultNumber = type.getValue(0).getNumber();
         order(type.getValueList(), Comparator.comparing((EnumValueDescriptorProto value) -> value.getNumber() != defaultNumber)
                 .thenComparing(EnumValueDescriptorProto::getNumber))
-                .forEach(value -> line(value.getName() + " = " + value.getNumber() + bracketed(ProtoOptions.print(value.getOptions(), nameLength)) + ";"));
+                .forEach(value -> line(value.getName() + " = " + value.getNumber()
+                        + bracketed(ProtoOptions.print(value.getOptions(), nameLength)) + ";"));
         close();
     }
 

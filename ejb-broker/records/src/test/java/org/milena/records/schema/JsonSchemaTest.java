@@ -121,4 +121,13 @@ class JsonSchemaTest {
         assertThat(after.problemsReading(before)).isEmpty();
         assertThat(before.problemsReading(after)).isNotEmpty();
     }
+
+    @Test
+    void anUnchangedConditionOrLookaheadDoesNotHideACompatibleChange() throws Exception {
+        for (String shape : List.of("{'if':{'required':['a']},'then':{'maxProperties':%d},'else':{'required':['b']}}",
+                "{'maxItems':%d,'items':{'properties':{'a':{'type':'string'}},'patternProperties':{'^(?!a)':{'type':'object'}}}}")) {
+            assertThat(json(shape.formatted(2)).problemsReading(json(shape.formatted(1)))).as(shape).isEmpty();
+            assertThat(json(shape.formatted(1)).problemsReading(json(shape.formatted(2)))).as(shape).hasSize(1);
+        }
+    }
 }

@@ -57,7 +57,7 @@ public class UserResource {
 
     private UserView view(User user) {
         return UserView.of(user, users.loginMethods(me.caller(), user.name()),
-                users.oidcIdentity(me.caller(), user.name()).map(IdentityView::of).orElse(null));
+                users.oidcIdentity(me.caller(), user.name()).map(IdentityView::of));
     }
 
     /** Creates a user without a role, and returns its generated password. */

@@ -56,6 +56,11 @@
       <config-property-confidential>true</config-property-confidential>
     </config-property>
     <config-property>
+      <description>ssl.key.location: the client's PEM key, if the keystore has only its certificates</description>
+      <config-property-name>sslKeyLocation</config-property-name>
+      <config-property-type>java.lang.String</config-property-type>
+    </config-property>
+    <config-property>
       <description>ssl.key.password</description>
       <config-property-name>sslKeyPassword</config-property-name>
       <config-property-type>java.lang.String</config-property-type>
@@ -238,6 +243,11 @@
           <config-property-name>sslKeystorePassword</config-property-name>
           <config-property-type>java.lang.String</config-property-type>
           <config-property-confidential>true</config-property-confidential>
+        </config-property>
+        <config-property>
+          <description>ssl.key.location: the client's PEM key, if the keystore has only its certificates</description>
+          <config-property-name>sslKeyLocation</config-property-name>
+          <config-property-type>java.lang.String</config-property-type>
         </config-property>
         <config-property>
           <description>ssl.key.password</description>

@@ -1,5 +1,6 @@
 package org.milena.tests.connector;
 
+import io.netty.pkitesting.X509Bundle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,9 +27,14 @@ final class SignedOnPool {
         CertificateAuthority authority = new CertificateAuthority();
         Path directory = server.directory();
         String address = "127.0.0.1:" + Ports.reserve();
-        Path keystore = CertificateAuthority.writePemKeystore(authority.issue("CN=broker"), directory.resolve("broker.pem"));
+        // Both sides present this certificate, from separate files and with the authority first.
+        X509Bundle certificate = authority.issue("CN=server");
+        Path chain = Files.writeString(directory.resolve("tls.crt"), authority.root().getCertificatePEM() + certificate.getCertificatePEM());
+        Path key = Files.writeString(directory.resolve("tls.key"), certificate.getPrivateKeyPEM());
+        Path trusted = authority.writePemTruststore(directory.resolve("ca.pem"));
         server.config().putAll(Map.of("listeners", "PLAINTEXT://" + server.bootstrap() + ",SASL_SSL://" + address, "ssl.keystore.type", "PEM",
-                "ssl.keystore.location", keystore.toString(),
+                "ssl.keystore.location", chain.toString(), "ssl.key.location", key.toString(),
+                "ssl.truststore.location", trusted.toString(), "listener.name.sasl_ssl.ssl.client.auth", "required",
                 "sasl.enabled.mechanisms", "PLAIN", "listener.name.sasl_ssl.plain.sasl.jaas.config",
                 "org.apache.kafka.common.security.plain.PlainLoginModule required user_%s=\"%s\";".formatted(USER, PASSWORD)));
         clientConfig = Files.writeString(directory.resolve("client.properties"), """
@@ -37,7 +43,9 @@ final class SignedOnPool {
                 sasl.mechanism=PLAIN
                 ssl.truststore.type=PEM
                 ssl.truststore.location=%s
-                """.formatted(address, authority.writePemTruststore(directory.resolve("ca.pem"))));
+                ssl.keystore.location=%s
+                ssl.key.location=%s
+                """.formatted(address, trusted, chain, key));
         server.jvmOptions().add("-D" + Accounts.COPYING_FACTORY + "=" + (AppServer.isWildFly() ? "java:/milena/signed-on" : "java:app/signed-on"));
         if (AppServer.isWildFly()) {
             configureWildFly(server, ear);

@@ -156,6 +156,14 @@ public class ConnectionProperties implements Serializable {
         set("ssl.keystore.password", value);
     }
 
+    public String getSslKeyLocation() {
+        return keys.get("ssl.key.location");
+    }
+
+    public void setSslKeyLocation(String value) {
+        set("ssl.key.location", stripped(value));
+    }
+
     public String getSslKeyPassword() {
         return keys.get("ssl.key.password");
     }

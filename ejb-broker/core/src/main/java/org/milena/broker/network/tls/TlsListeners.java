@@ -34,7 +34,8 @@ public final class TlsListeners implements Encryption, AutoCloseable {
     }
 
     private static final Logger LOG = System.getLogger(TlsListeners.class.getName());
-    private static final List<String> PROTECTING_KEYS = List.of(TlsSettings.KEYSTORE_LOCATION, "ssl.keystore.key", "ssl.client.auth");
+    private static final List<String> PROTECTING_KEYS = List.of(TlsSettings.KEYSTORE_LOCATION, "ssl.keystore.key", "ssl.key.location",
+            "ssl.client.auth");
 
     private final CurrentBrokerConfig config;
     private final Map<String, Port> ports = new LinkedHashMap<>();

@@ -5,7 +5,9 @@ import jakarta.persistence.LockModeType;
 import jakarta.persistence.TypedQuery;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /** Users, their tokens and the audit, within the transaction of the entity manager. */
@@ -35,6 +37,21 @@ public record AccessRepository(EntityManager entities) {
     public String findSecret(String name) {
         SharedSecret stored = entities.find(SharedSecret.class, name);
         return stored == null ? null : stored.getSecret();
+    }
+
+    public Map<String, String> secrets(String prefix) {
+        return Rows.of(SharedSecret.class, entities).filter(stored -> stored.getName().startsWith(prefix))
+            .collect(Collectors.toMap(SharedSecret::getName, SharedSecret::getSecret));
+    }
+
+    /** Call {@link #countUserChange} first, for its lock. Null deletes the secret. */
+    public void setSecret(String name, String value) {
+        SharedSecret stored = entities.find(SharedSecret.class, name);
+        if (value != null) {
+            entities.merge(new SharedSecret(name, value));
+        } else if (stored != null) {
+            entities.remove(stored);
+        }
     }
 
     /** PostgreSQL's driver quotes the values of a failed batch in its exception, which would put credentials into the log. */

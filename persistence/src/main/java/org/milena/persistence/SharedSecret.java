@@ -5,7 +5,7 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 
-/** A random key that all brokers share. It never changes. */
+/** A random key that all brokers share, or the state of the logins of a service or its job. */
 @Entity
 @Table(name = "milena_secret")
 public class SharedSecret {
@@ -23,6 +23,10 @@ public class SharedSecret {
     SharedSecret(String name, String secret) {
         this.name = name;
         this.secret = secret;
+    }
+
+    String getName() {
+        return name;
     }
 
     String getSecret() {

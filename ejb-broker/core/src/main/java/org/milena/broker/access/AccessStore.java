@@ -2,6 +2,7 @@ package org.milena.broker.access;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.milena.broker.api.access.AuditTrail.Entry;
 import org.milena.broker.api.access.AuditTrail.Query;
@@ -57,6 +58,17 @@ public interface AccessStore {
 
     /** The cluster's secret of this name; null if there is none. */
     String findSecret(String name);
+
+    /** The cluster's secrets whose names begin with the prefix, by name. */
+    Map<String, String> secrets(String prefix);
+
+    /**
+     * Changes one secret atomically, which counts in {@link #userChanges}.
+     *
+     * @param change receives null if there is no such secret, and returns null to delete it
+     * @return what {@code change} has returned
+     */
+    String updateSecret(String name, UnaryOperator<String> change);
 
     List<StoredToken> tokens();
 

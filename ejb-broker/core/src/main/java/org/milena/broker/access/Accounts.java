@@ -29,6 +29,7 @@ final class Accounts {
 
     private final AccessStore store;
     private final Consumer<String> passwordChanged;
+    private final ServiceJobs serviceJobs;
     private final Map<String, Account> accounts = new ConcurrentHashMap<>();
     /** By the hash of the secret. */
     private final Map<String, StoredToken> tokens = new ConcurrentHashMap<>();
@@ -38,9 +39,10 @@ final class Accounts {
     private volatile String serviceSecret;
 
     /** @param passwordChanged receives the name of each user whose password another broker has changed */
-    Accounts(AccessStore store, Consumer<String> passwordChanged) {
+    Accounts(AccessStore store, ServiceJobs serviceJobs, Consumer<String> passwordChanged) {
         this.store = store;
         this.passwordChanged = passwordChanged;
+        this.serviceJobs = serviceJobs;
         reload();
     }
 
@@ -60,7 +62,14 @@ final class Accounts {
         if (serviceSecret == null) {
             serviceSecret = store.findSecret(SERVICE_SECRET);
         }
+        if (serviceSecret != null) {
+            serviceJobs.reload();
+        }
         loadedChanges = changes;
+    }
+
+    ServiceJobs serviceJobs() {
+        return serviceJobs;
     }
 
     /** The secret from which the {@link ServiceLogins} are derived; null until a service is first used in the cluster. */
@@ -74,6 +83,7 @@ final class Accounts {
             synchronized (this) {
                 String secret = store.secret(SERVICE_SECRET, ScramKeys.base64(Secrets.randomBytes(SERVICE_SECRET_BYTES)));
                 store.update(SERVICE_SECRET, stored -> stored); // changes no user, but counts as a change, at which the other brokers reload
+                serviceJobs.reload();
                 serviceSecret = secret;
             }
         }

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.scram.internals.ScramMechanism;
@@ -20,11 +21,11 @@ import org.milena.broker.authorizer.Service;
 import org.milena.broker.authorizer.ServiceUse;
 
 /**
- * The logins of the services, and of the users whose jobs they run (decision 44). Nothing is stored for a login: its name says whose it is, and its
+ * The logins of the services, and of the users whose jobs they run (decisions 44 and 49). A login's name says whose it is, and its
  * password is an HMAC of the name under one secret of the cluster. That secret is created when a service is first used. Thread-safe.
  *
- * <p>A service's own login name is its prefix. A user's is {@code prefix/user id/digest of the user name/job in Base64}, which is ASCII of a bounded
- * length without a colon, as Kafka's SCRAM client and HTTP Basic need it.
+ * <p>A service's own login name is its prefix. A user's is {@code prefix/user id/digest of the user name/job in Base64/job id}, which is ASCII of a
+ * bounded length without a colon, as Kafka's SCRAM client and HTTP Basic need it. An unbound login lacks the id; see {@link ServiceJobs}.
  */
 public final class ServiceLogins {
 
@@ -84,8 +85,14 @@ public final class ServiceLogins {
         return account != null && account.stored().id() == grant.userId();
     }
 
+    /** The jobs, with what other brokers have just changed. May block briefly. */
+    public ServiceJobs jobs() {
+        catchUp.await(false).join();
+        return accounts.serviceJobs();
+    }
+
     /**
-     * Blocks on the store when a service is first used.
+     * Blocks on the store when a service is first used, and for a job's first login.
      *
      * @param grant null for the service's own login
      */
@@ -93,6 +100,11 @@ public final class ServiceLogins {
         accounts.createServiceSecret();
         String name = grant == null ? use.service().prefix() : String.join("/", use.service().prefix(), Long.toHexString(grant.userId()),
                 digest(grant.name()), use.job() == null ? "" : encode(use.job().getBytes(StandardCharsets.UTF_8)));
+        if (grant != null) {
+            boolean isSettled = use.job() == null && accounts.serviceJobs().stage(use.service()) != ServiceJobs.Stage.UNBOUND;
+            ServiceJobs jobs = isSettled ? accounts.serviceJobs() : jobs();
+            name += jobs.stage(use.service()) == ServiceJobs.Stage.UNBOUND ? "" : "/" + jobs.begin(use);
+        }
         return new Credentials(name, password(name));
     }
 
@@ -113,7 +125,7 @@ public final class ServiceLogins {
                 : Optional.empty();
     }
 
-    /** The login that the name stands for; empty if it is malformed, its user is gone, or no service has been used. Does not block. */
+    /** The login that the name stands for; empty if it is malformed, its user or job is gone, or no service has been used. Does not block. */
     CompletionStage<Optional<Login>> find(String name) {
         Optional<Login> known = resolve(name);
         return known.isPresent() ? CompletableFuture.completedFuture(known) : catchUp.await(false).thenApply(done -> resolve(name));
@@ -128,15 +140,20 @@ public final class ServiceLogins {
         if (parts.length == 1) {
             return Optional.of(new Login(principal(name), Principal.Source.SERVICE, Login.NEVER, () -> false, new ServiceUse(service, null)));
         }
-        if (parts.length != 4) {
+        if (parts.length != 4 && parts.length != 5) {
             return Optional.empty();
         }
         try {
             long id = Long.parseUnsignedLong(parts[1], 16);
             String job = parts[3].isEmpty() ? null : new String(Base64.getUrlDecoder().decode(parts[3]), StandardCharsets.UTF_8);
+            ServiceUse use = new ServiceUse(service, job);
+            BooleanSupplier valid = accounts.serviceJobs().validity(use, parts.length == 5 ? parts[4] : null);
+            if (!valid.getAsBoolean()) {
+                return Optional.empty();
+            }
             return accounts.all().filter(account -> account.stored().id() == id && digest(account.name()).equals(parts[2])).findAny().map(Grant::of)
-                    .map(grant -> new Login(principal(grant.name()), Principal.Source.STORED_USER, Login.NEVER, () -> !isCurrent(grant),
-                            new ServiceUse(service, job)));
+                    .map(grant -> new Login(principal(grant.name()), Principal.Source.STORED_USER, Login.NEVER,
+                            () -> !isCurrent(grant) || !valid.getAsBoolean(), use));
         } catch (IllegalArgumentException malformed) {
             return Optional.empty();
         }

@@ -60,7 +60,7 @@ final class ServiceScram implements Mechanism {
                 return e.refusal();
             }
             if (ServiceLogins.isLoginName(first.name())) {
-                return logins.find(first.name()).thenCompose(found -> found.isEmpty() ? refusal(INVALID, "the user of a service login does not exist")
+                return logins.find(first.name()).thenCompose(found -> found.isEmpty() ? refusal(INVALID, "the user or job of a service login is gone")
                         : logins.withKeys(first.name(), client.address().getHostAddress(), queue, keys -> challenge(first, found.get(), keys)));
             }
             if (ofUsers == null) {

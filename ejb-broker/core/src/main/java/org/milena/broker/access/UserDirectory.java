@@ -53,7 +53,7 @@ final class UserDirectory implements Users {
     UserDirectory(AccessStore store, BrokerClock clock, AuditLog audit, CompanyLogin company, Passwords passwords, SecurityLevel level,
                   LevelGate after1b58640c, Executor background, Consumer<String> passwordChanged) {
         this.company = company;
-        accounts = new Accounts(store, passwordChanged);
+        accounts = new Accounts(store, new ServiceJobs(store, background), passwordChanged);
         changes = new UserChanges(accounts, audit, level, clock);
         catchUp = new CatchUp(accounts);
         tokens = new Tokens(accounts, changes);

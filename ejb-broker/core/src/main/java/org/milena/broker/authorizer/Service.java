@@ -14,7 +14,7 @@ public enum Service {
     /** Connect derives the transactional id of its leader from the workers' group. */
     private static final String CONNECT_LEADER = "connect-cluster-_milena-connect";
     /** Ends the job of a sink connector, which needs only its group. A connector's name cannot contain a line break. */
-    private static final String SINK = "\nsink";
+    static final String SINK = "\nsink";
 
     private final String key = name().toLowerCase(Locale.ROOT);
     private final String prefix = COMMON_PREFIX + key;

@@ -50,7 +50,8 @@ final class ServiceRules {
             return owner == use.service() || owner == null && isNeededByService(operation, resource) ? Decision.ALLOWED
                     : Decision.denied(resource, principal.name() + " may only use its own topics, groups and transactional ids");
         }
-        if (use.job() != null && use.service().isNeededByJob(use.job(), operation, resource)) {
+        if (use.job() != null && use.service().isNeededByJob(use.job(), operation, resource)
+                && (owner != null || !isDeniedItsGroup(policy, principal, operation, resource))) {
             return Decision.ALLOWED;
         }
         if (owner != null) {
@@ -65,6 +66,12 @@ final class ServiceRules {
             return Decision.ALLOWED; // a query must know whether its topics are compacted
         }
         return asUser(policy, principal, operation, resource, record);
+    }
+
+    /** A user chooses a connector's name, and so its group. A source only looks up the group's coordinator, when it reads its offsets. */
+    private boolean isDeniedItsGroup(AclPolicy policy, Principal principal, Operation operation, Resource group) {
+        return (operation != Operation.DESCRIBE || principal.service().job().endsWith(Service.SINK))
+                && acls.verdict(policy, principal, operation, group).rule() == Rule.DENY_ACL;
     }
 
     /** Moving replicas reveals nothing, and the console's lists describe every topic and group that the user's prefixes cover. */

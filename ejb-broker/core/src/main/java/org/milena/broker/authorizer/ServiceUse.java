@@ -7,6 +7,11 @@ package org.milena.broker.authorizer;
  */
 public record ServiceUse(Service service, String job) {
 
+    /** The job without the mark of a sink connector. */
+    public String jobName() {
+        return job != null && job.endsWith(Service.SINK) ? job.substring(0, job.length() - Service.SINK.length()) : job;
+    }
+
     /** The form in which it is forwarded to another broker. */
     public String encode() {
         return job == null ? service.key() : service.key() + ":" + job;

@@ -18,6 +18,7 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.milena.broker.access.AccessControl;
 import org.milena.broker.access.Grant;
+import org.milena.broker.access.ServiceJobs;
 import org.milena.broker.access.ServiceLogins;
 import org.milena.broker.api.access.Role;
 import org.milena.broker.api.access.User;
@@ -29,6 +30,7 @@ import org.milena.broker.authorizer.Principal;
 import org.milena.broker.authorizer.Resource;
 import org.milena.broker.authorizer.Service;
 import org.milena.broker.authorizer.ServiceUse;
+import org.milena.broker.cluster.LevelGate;
 import org.milena.broker.config.ListenerConfig;
 import org.milena.broker.controller.TopicAdministration;
 import org.milena.broker.controller.placement.Placement;
@@ -90,12 +92,17 @@ public final class ServiceOperations implements BiFunction<String, Map<String, O
             case "authenticate" -> authenticate(service, arguments);
             case "authorize" -> authorize(service, arguments);
             case "audit" -> audit(arguments);
+            case "jobs" -> jobs(service);
+            case "bind-logins" -> advance(service, ServiceJobs.Stage.SWITCHING);
+            case "refuse-unbound-logins" -> advance(service, ServiceJobs.Stage.BOUND);
+            case "end-job" -> endJob(new ServiceUse(service, arguments.required("job")));
             case "register" -> register(service, arguments);
             case "unregister" -> {
                 registrations.remove(service);
                 yield Map.of();
             }
-            default -> throw ServiceException.invalid("The operation must be client, authenticate, authorize or audit");
+            default -> throw ServiceException.invalid("The operation must be client, authenticate, authorize, audit, jobs, end-job, "
+                    + "bind-logins or refuse-unbound-logins");
         };
     }
 
@@ -112,6 +119,24 @@ public final class ServiceOperations implements BiFunction<String, Map<String, O
         return Map.of("properties", clients.of(login, listener), "username", login.name(), "password", login.password(),
                 "replicationFactor", replicas, "clusterId", topics.image().clusterId(),
                 "certificateRequired", ClientProperties.requiresCertificate(listener));
+    }
+
+    private Map<String, Object> jobs(Service service) {
+        ServiceJobs jobs = logins.jobs();
+        return Map.of("stage", jobs.stage(service).name(), "jobs", jobs.names(service));
+    }
+
+    /** Changes nothing while a broker can join that would refuse bound logins and accept unbound ones. */
+    private Map<String, Object> advance(Service service, ServiceJobs.Stage stage) {
+        if (topics.levelGate(LevelGate.AFTER_1B58640C).isFinal()) {
+            logins.jobs().advance(service, stage);
+        }
+        return jobs(service);
+    }
+
+    private Map<String, Object> endJob(ServiceUse use) {
+        logins.jobs().end(use);
+        return Map.of();
     }
 
     private static String job(Arguments arguments) {

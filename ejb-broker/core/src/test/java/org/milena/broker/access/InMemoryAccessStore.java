@@ -85,6 +85,21 @@ public final class InMemoryAccessStore implements AccessStore {
     }
 
     @Override
+    public synchronized Map<String, String> secrets(String prefix) {
+        ensureUp();
+        Map<String, String> found = new TreeMap<>(secrets);
+        found.keySet().removeIf(name -> !name.startsWith(prefix));
+        return found;
+    }
+
+    @Override
+    public synchronized String updateSecret(String name, UnaryOperator<String> change) {
+        ensureUp();
+        userChanges++;
+        return secrets.compute(name, (key, stored) -> change.apply(stored));
+    }
+
+    @Override
     public synchronized List<StoredToken> tokens() {
         return List.copyOf(tokens.values());
     }

@@ -149,6 +149,22 @@ public final class DatabaseAccessStore implements AccessStore {
     }
 
     @Override
+    public Map<String, String> secrets(String prefix) {
+        return database.read(entities -> new AccessRepository(entities).secrets(prefix));
+    }
+
+    @Override
+    public String updateSecret(String name, UnaryOperator<String> change) {
+        return database.callDurably(entities -> {
+            AccessRepository repository = new AccessRepository(entities);
+            repository.countUserChange();
+            String next = change.apply(repository.findSecret(name));
+            repository.setSecret(name, next);
+            return next;
+        });
+    }
+
+    @Override
     public List<StoredToken> tokens() {
         return database.read(entities -> {
             AccessRepository repository = new AccessRepository(entities);

@@ -77,6 +77,9 @@ class DatabaseAccessStoreTest {
             store.add(token);
             assertThat(store.userChanges()).isEqualTo(2);
             assertThat(store.secret("key", "first")).isEqualTo("first");
+            List.of("job/a", "job/b").forEach(job -> store.updateSecret(job, none -> "1"));
+            store.updateSecret("job/a", stored -> stored + "2");
+            store.updateSecret("job/b", stored -> null);
         }
         Settings other = settings(Map.of("milena.datasource.url", "jdbc:h2:file:" + server.resolve("other")));
         try (Database database = Database.open(other.database())) {
@@ -85,6 +88,7 @@ class DatabaseAccessStoreTest {
             assertThat(store.users()).containsExactly(user);
             assertThat(store.tokens()).containsExactly(token);
             assertThat(store.secret("key", "second")).isEqualTo("first");
+            assertThat(store.secrets("job/")).isEqualTo(Map.of("job/a", "12"));
             store.deleteUser(name);
             assertThat(database.<List<UserCredential>>call(entities -> new AccessRepository(entities).credentials())).as("by cascade").isEmpty();
         }

@@ -88,7 +88,13 @@ public final class LoginFilter implements Filter {
             refuse(response, HttpServletResponse.SC_FORBIDDEN, "The status needs the role viewer or a higher one.");
             return;
         }
-        Optional<ServiceOperations.Report> report = operations.get().report();
+        Optional<ServiceOperations.Report> report;
+        try {
+            report = operations.get().report(caller);
+        } catch (BrokerUnavailableException e) {
+            refuse(response, HttpServletResponse.SC_SERVICE_UNAVAILABLE, e.getMessage());
+            return;
+        }
         if (report.isEmpty()) {
             refuse(response, HttpServletResponse.SC_SERVICE_UNAVAILABLE, "The service is starting.");
             return;

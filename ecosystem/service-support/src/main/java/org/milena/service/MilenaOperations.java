@@ -27,6 +27,7 @@ final class MilenaOperations implements ServiceOperations {
     private final Optional<URI> registryUrl;
     /** The operator's client properties, such as a key store for a listener that requires client certificates. */
     private final Map<String, String> overrides;
+    private final JobLogins jobLogins = new JobLogins((operation, job) -> call(operation, "job", job));
     private volatile Supplier<ServiceStatus> registered;
     /** Of the latest {@link ClientAccess}. */
     private volatile String bootstrapServers;
@@ -52,6 +53,16 @@ final class MilenaOperations implements ServiceOperations {
     @Override
     public ClientAccess client(String grant, String job) {
         return access(Objects.requireNonNull(grant, "grant"), job);
+    }
+
+    @Override
+    public JobLogins jobLogins() {
+        return jobLogins;
+    }
+
+    @Override
+    public Optional<String> grantOf(String user, String password) {
+        return Optional.ofNullable(authenticate(Urls.basic(user, password), sourceAddress()).grant());
     }
 
     private ClientAccess access(String grant, String job) {
@@ -122,6 +133,14 @@ final class MilenaOperations implements ServiceOperations {
     @Override
     public Optional<Report> report() {
         return Optional.ofNullable(registered).map(status -> Report.of(kind, status.get()));
+    }
+
+    @Override
+    public Optional<Report> report(Caller caller) {
+        boolean limited = !caller.isAdministrator() && !caller.role().equals("NONE")
+                && strings(call("authorize", "grant", caller.grant(), "operation", "DESCRIBE", "resourceType", "TOPIC", "names", List.of(ANY_TOPIC),
+                        "address", caller.address()).get("allowed")).isEmpty();
+        return limited ? Optional.ofNullable(registered).map(status -> Report.of(kind, status.get().withoutJobs())) : report();
     }
 
     @Override

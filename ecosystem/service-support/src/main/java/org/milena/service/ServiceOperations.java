@@ -18,6 +18,9 @@ import org.apache.kafka.common.resource.ResourceType;
  */
 public interface ServiceOperations extends AutoCloseable {
 
+    /** A name for {@link #authorize} that no prefix covers, so that only a right on all topics allows it. */
+    String ANY_TOPIC = "*";
+
     /**
      * Chooses the cluster by the settings, without contacting it: Apache Kafka if {@code bootstrap.servers} is set, a remote Milena if
      * {@code milena.url} is set, and otherwise the broker in this application server.
@@ -53,6 +56,20 @@ public interface ServiceOperations extends AutoCloseable {
      * @throws UserGoneException if the user has been deleted
      */
     ClientAccess client(String grant, String job);
+
+    /** Ends the logins that {@link #client(String, String)} has issued for jobs. */
+    default JobLogins jobLogins() {
+        return JobLogins.NONE;
+    }
+
+    /**
+     * The grant of a stored user, for a job whose config has that user's password or token; empty if the cluster has no stored users.
+     *
+     * @throws LoginRefusedException if the credentials are wrong
+     */
+    default Optional<String> grantOf(String user, String password) {
+        return Optional.empty();
+    }
 
     /**
      * @param authorization the value of the {@code Authorization} header, or null
@@ -99,6 +116,11 @@ public interface ServiceOperations extends AutoCloseable {
     /** The registered status, which {@link LoginFilter} serves to a console or a Prometheus on another server; empty before the registration. */
     default Optional<Report> report() {
         return Optional.empty();
+    }
+
+    /** As {@link #report()}, but names no job to a user whose role is limited to some topics. */
+    default Optional<Report> report(Caller caller) {
+        return report();
     }
 
     /** Withdraws the registration. */

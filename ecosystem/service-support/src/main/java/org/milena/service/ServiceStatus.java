@@ -50,6 +50,12 @@ public record ServiceStatus(State state, String message, List<Failure> failures,
         }
     }
 
+    /** Without the failures and the metrics that name a connector or query. */
+    ServiceStatus withoutJobs() {
+        return new ServiceStatus(state, message, List.of(),
+                metrics.stream().filter(metric -> !metric.labels().containsKey("connector") && !metric.labels().containsKey("query")).toList());
+    }
+
     /** The state and the failures, as the console reads them. */
     String toJson() {
         ObjectNode json = JsonNodeFactory.instance.objectNode().put("state", state.name()).put("message", message);

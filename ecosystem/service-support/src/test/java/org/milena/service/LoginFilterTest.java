@@ -22,9 +22,11 @@ class LoginFilterTest {
 
     private static final String AUTHORIZATION = "Authorization";
 
-    /** A broker that knows a viewer and a user without rights. */
+    /** A broker that knows two viewers and a user without rights. */
     private final ServiceOperations operations = ServiceOperations.of(ServiceSettings.of(ServiceKind.SQL, Map.of(), Path.of("unused")),
-            () -> (operation, arguments) -> switch (String.valueOf(arguments.get("authorization"))) {
+            () -> (operation, arguments) -> switch (String.valueOf(arguments.getOrDefault("authorization", operation))) {
+                case "sql/authorize" -> Map.of("allowed", arguments.get("grant").equals("1:vera") ? arguments.get("names") : List.of());
+                case "limited" -> Map.of("name", "lim", "role", "VIEWER", "grant", "1:lim", "rights", List.of("view"));
                 case "viewer" -> Map.of("name", "vera", "role", "VIEWER", "grant", "1:vera", "rights", List.of("view"), "address", "127.0.0.9");
                 case "nobody" -> Map.of("name", "app", "role", "NONE", "grant", "1:app", "rights", List.of());
                 case "locked" -> Map.of("error", "unauthenticated", "message", "Wait.", "retryAfterMs", 3000);
@@ -56,6 +58,7 @@ class LoginFilterTest {
                     List.of(new ServiceStatus.Failure("q", -1, "cause")), List.of()));
             assertThat(send("GET", "/service/status", AUTHORIZATION, "viewer"))
                     .isEqualTo("200 {\"state\":\"RUNNING\",\"message\":\"\",\"failures\":[{\"name\":\"q\",\"task\":-1,\"cause\":\"cause\"}]}");
+            assertThat(send("GET", "/service/status", AUTHORIZATION, "limited")).endsWith("\"failures\":[]}");
             assertThat(send("GET", "/service/metrics", AUTHORIZATION, "viewer")).contains("\nmilena_sql_up 1.0\n");
             assertThat(send("GET", "/service/metrics", AUTHORIZATION, "nobody")).startsWith("403 ");
         }

@@ -13,6 +13,7 @@ import org.milena.sql.common.Threads;
 import org.milena.sql.process.Engine;
 import org.milena.sql.query.Access;
 import org.milena.sql.query.Queries;
+import org.milena.sql.query.QueryLogins;
 import org.milena.sql.query.QueryViews;
 import org.milena.sql.query.Results;
 import org.milena.sql.query.Statements;
@@ -33,6 +34,7 @@ public final class SqlService implements AutoCloseable {
     private final Engine engine;
     private final QueryStore store;
     private final Results results;
+    private final QueryLogins logins;
     private final Status status;
     private final Routes routes;
     private final Threads threads;
@@ -53,7 +55,9 @@ public final class SqlService implements AutoCloseable {
         QueryViews views = new QueryViews(server);
         Queries queries = new Queries(access, engine, store, settings, views);
         status = new Status(settings, engine, store, results, server, views);
-        routes = new Routes(new Statements(access, engine, store, results, queries), results, queries, new Tables(access, engine, store, settings),
+        logins = new QueryLogins(operations.jobLogins(), store, server, settings, threads);
+        Statements statements = new Statements(access, engine, store, results, queries, logins);
+        routes = new Routes(statements, results, queries, new Tables(access, engine, store, settings),
                 status, access);
         store.start(threads, server);
     }
@@ -90,7 +94,7 @@ public final class SqlService implements AutoCloseable {
     /** The store stops first, so that the persistent queries can commit their output. */
     @Override
     public void close() {
-        try (results; engine; store) {
+        try (logins; results; engine; store) {
             stopHousekeeping();
         }
     }

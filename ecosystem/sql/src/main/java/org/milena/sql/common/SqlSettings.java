@@ -2,6 +2,7 @@ package org.milena.sql.common;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -103,6 +104,10 @@ public final class SqlSettings {
 
     public int maxInteractiveQueries() {
         return engine.get("maxInteractive").asInt();
+    }
+
+    public Duration interactiveTimeout() {
+        return Duration.ofMillis(engine.get("interactiveTimeoutMs").asLong());
     }
 
     public int maxResultRows() {

@@ -12,6 +12,7 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.milena.service.AuditEntry;
 import org.milena.service.Caller;
 import org.milena.service.ClientAccess;
+import org.milena.service.JobLogins;
 import org.milena.service.LocalTls;
 import org.milena.service.ServiceOperations;
 import org.milena.sql.common.Json;
@@ -58,12 +59,18 @@ public record Access(ServiceOperations operations) {
         requireTopics(query.grant(), AclOperation.READ, List.of(query.sink())); // the sink finds its open transactions with DescribeProducers
     }
 
+    /** Returns whether the brokers now issue logins that end with their queries. */
+    boolean bindLogins() {
+        return operations.jobLogins().bind() != JobLogins.Stage.UNBOUND;
+    }
+
     /**
      * A request for the engine with the user's login. It must never be stored or logged.
      *
-     * @param job the id of a persistent query, or null
+     * @param job the id of a query, or null for a login that stays in the engine
      */
     ObjectNode request(String grant, String job, Map<String, JsonNode> corrections) {
+        bindLogins();
         ClientAccess client = operations.client(grant, job);
         ObjectNode request = Json.object();
         ObjectNode session = request.putObject("session");

@@ -52,6 +52,8 @@ final class QueryJob {
     /** The process that runs the job, or null. */
     private volatile EngineProcess process;
     private volatile long startedNanos;
+    /** Whether the job was started with a login that ends with the query. */
+    private volatile boolean boundLogin;
     private QueryStatus written;
     private long nextActionNanos = System.nanoTime();
     private long request;
@@ -84,6 +86,10 @@ final class QueryJob {
 
     boolean isActive() {
         return !removed && (busy || !status.state().isAtRest());
+    }
+
+    boolean mayUseUnboundLogin() {
+        return isActive() && !boundLogin;
     }
 
     boolean runsOn(EngineProcess engine) {
@@ -216,6 +222,7 @@ final class QueryJob {
         if (!authorHasRights() || !topicsAreUnchanged()) {
             return;
         }
+        boundLogin = context.access().bindLogins();
         EngineProcess engine = context.engine().process();
         context.lease().bind(engine);
         ObjectNode start = context.access().request(query.grant(), query.id(), Map.of()).put("query", query.id()).put("plan", query.plan())
@@ -237,8 +244,11 @@ final class QueryJob {
     private void checkRightsAndTopics() {
         nextActionNanos = System.nanoTime() + RIGHTS_INTERVAL.toNanos();
         try {
-            if (authorHasRights()) {
-                topicsAreUnchanged();
+            if (authorHasRights() && topicsAreUnchanged() && !boundLogin && context.access().bindLogins()) {
+                context.engine().call("pause", request());
+                process = null;
+                nextActionNanos = System.nanoTime();
+                change(State.RESTARTING, "The query switches to a login that ends with it.", null);
             }
         } catch (BrokerUnavailableException e) {
             LOG.log(Level.DEBUG, "The author's rights are checked again later; the brokers enforce them meanwhile", e);
@@ -298,6 +308,7 @@ final class QueryJob {
             drop = request(); // without a login, open transactions end by their timeout
         }
         context.engine().call("drop", drop);
+        context.access().operations().jobLogins().end(query.id());
         process = null;
         removed = true;
         LOG.log(Level.INFO, "The query " + query.name() + " has been dropped, and its state deleted.");

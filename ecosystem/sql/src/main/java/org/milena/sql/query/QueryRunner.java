@@ -51,6 +51,7 @@ final class QueryRunner implements Candidate.Term {
     private final CountDownLatch jobsStopped = new CountDownLatch(1);
     private final Thread thread;
     private volatile boolean active;
+    private volatile boolean onlyBoundLogins;
     private long lastWriteNanos;
     private boolean lastWriteWasActive = true;
 
@@ -70,6 +71,10 @@ final class QueryRunner implements Candidate.Term {
 
     boolean isActive() {
         return active;
+    }
+
+    boolean hasOnlyBoundLogins() {
+        return onlyBoundLogins;
     }
 
     private void run() {
@@ -124,6 +129,7 @@ final class QueryRunner implements Candidate.Term {
         write(); // before the first step, so that a term never starts a job without a lease
         QueryJob.Report report = report();
         stored.forEach(query -> jobs.get(query.id()).step(query, report));
+        onlyBoundLogins = jobs.values().stream().noneMatch(QueryJob::mayUseUnboundLogin);
     }
 
     private QueryJob.Report report() {

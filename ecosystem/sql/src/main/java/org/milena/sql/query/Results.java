@@ -86,6 +86,11 @@ public final class Results implements AutoCloseable {
                 + "statement again.");
     }
 
+    boolean isRunning(String id) {
+        Result result = results.get(id);
+        return result != null && result.isRunning();
+    }
+
     public long running() {
         return results.values().stream().filter(Result::isRunning).count();
     }

@@ -19,34 +19,44 @@ public final class Statements {
     private final QueryStore store;
     private final Results results;
     private final Queries queries;
+    private final QueryLogins logins;
 
-    public Statements(Access access, Engine engine, QueryStore store, Results results, Queries queries) {
+    public Statements(Access access, Engine engine, QueryStore store, Results results, Queries queries, QueryLogins logins) {
         this.access = access;
         this.engine = engine;
         this.store = store;
         this.results = results;
         this.queries = queries;
+        this.logins = logins;
     }
 
     /** Plans the statement without running it. */
     public ObjectNode check(Caller caller, Statement statement) {
-        JsonNode checked = engine.call("check", request(caller, statement));
+        JsonNode checked = engine.call("check", request(caller, statement, null));
         return Json.object().put("kind", "valid").put("persistent", isPersistent(checked)).set("columns", checked.get("columns"));
     }
 
     public ObjectNode run(Caller caller, Statement statement) {
-        ObjectNode request = request(caller, statement);
         if (!PLAIN_SELECT.matcher(statement.sql()).lookingAt()) {
-            JsonNode checked = engine.call("check", request);
+            JsonNode checked = engine.call("check", request(caller, statement, null));
             if (isPersistent(checked)) {
                 return Json.object().put("kind", "query").set("query", queries.create(caller, statement, checked));
             }
         }
-        return results.start(caller, request.put("limit", statement.limit()));
+        String job = QueryLogins.newInteractiveJob();
+        try {
+            ObjectNode started = results.start(caller, request(caller, statement, job).put("limit", statement.limit()));
+            String id = started.get("id").asText();
+            logins.keepWhile(job, () -> results.isRunning(id));
+            return started;
+        } catch (RuntimeException e) {
+            logins.keepWhile(job, () -> false);
+            throw e;
+        }
     }
 
-    private ObjectNode request(Caller caller, Statement statement) {
-        return access.request(caller.grant(), null, store.current().corrections()).put("statement", statement.sql())
+    private ObjectNode request(Caller caller, Statement statement, String job) {
+        return access.request(caller.grant(), job, store.current().corrections()).put("statement", statement.sql())
                 .set("options", statement.options());
     }
 

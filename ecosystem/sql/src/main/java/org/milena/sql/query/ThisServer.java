@@ -47,6 +47,12 @@ public final class ThisServer implements Candidate {
         return current != null && current.isActive();
     }
 
+    /** Whether this is the active server, and all its queries have logins that end with them. */
+    boolean runsWithBoundLogins() {
+        QueryRunner current = runner;
+        return current != null && current.isActive() && current.hasOnlyBoundLogins();
+    }
+
     public boolean lacksCheckpoints() {
         return lacksCheckpoints;
     }

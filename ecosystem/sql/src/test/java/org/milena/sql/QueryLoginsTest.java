@@ -1,0 +1,48 @@
+package org.milena.sql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.milena.sql.TestServer.ADMIN;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.milena.broker.cluster.ClusterView;
+import org.milena.broker.cluster.LevelGate;
+import org.milena.broker.controller.context.RegisteredBrokers;
+import org.milena.testing.Wait;
+
+/** The lifetime of the logins that the engine receives. */
+class QueryLoginsTest extends ServiceTestBase {
+
+    private boolean accepts(JsonNode request) {
+        String[] quoted = request.at("/session/kafka/sasl.jaas.config").asText().split("\"");
+        return broker.broker().access().serviceLogins().verify(quoted[1], quoted[3]).isPresent();
+    }
+
+    private void setFeatureLevel(int level) {
+        ((RegisteredBrokers) broker.broker().topics().securityLevel()).update(new ClusterView(1, 1, 1, level, List.of()), Map.of());
+    }
+
+    @Test
+    void aRunningQuerySwitchesToALoginThatEndsWithIt() throws Exception {
+        setFeatureLevel(LevelGate.AFTER_1B58640C - 1);
+        TestServer server = server();
+        server.run(ADMIN, "INSERT INTO b SELECT * FROM a").expect(201);
+        JsonNode unbound = server.awaitRequest("start", 1);
+        assertThat(accepts(unbound)).isTrue();
+
+        setFeatureLevel(LevelGate.AFTER_1B58640C);
+        JsonNode bound = server.awaitRequest("start", 2);
+        assertThat(bound.get("resume").asBoolean()).isTrue();
+        assertThat(server.requests("pause")).hasSize(1);
+        Wait.until("the earlier login is refused", () -> !accepts(unbound));
+
+        String result = server.run(ADMIN, "SELECT * FROM a").json().get("id").asText();
+        List<JsonNode> running = List.of(bound, server.awaitRequest("query", 1));
+        assertThat(running).allMatch(this::accepts);
+        server.call(ADMIN, "DELETE /results/" + result);
+        server.call(ADMIN, "DELETE /queries/b").expect(204);
+        Wait.until("both logins have ended", () -> running.stream().noneMatch(this::accepts));
+    }
+}

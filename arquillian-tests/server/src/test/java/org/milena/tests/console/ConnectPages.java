@@ -162,7 +162,8 @@ public final class ConnectPages {
         open(console, page, "connector", connector);
         assertThat(page.locator("#tasks .badge")).hasText("Failed");
         assertThat(page.locator("main button, #config-tab, #delete-tab")).hasCount(0);
-        assertThat(page.content()).doesNotContain(SECRET);
+        assertThat(page.locator("#failures")).containsText("NoSuchFileException");
+        assertThat(page.content()).doesNotContain(SECRET, "out.txt");
         page.context().close();
         admin.call("DELETE", "/users/" + user, null, 204);
     }

@@ -50,9 +50,10 @@ public final class MigrationResource {
 
     @GET
     public List<Status> list(@Context HttpServletRequest request, @Context HttpHeaders headers) {
-        manager(request);
+        Caller caller = manager(request);
         Connectors connectors = new Connectors(supervisor.require(), headers);
-        return connectors.plans().stream().map(connectors::brief).toList();
+        return connectors.plans().stream().filter(plan -> Creator.mayChange(caller, supervisor.require().storedConfig(plan.recordsConnector())))
+                .map(connectors::brief).toList();
     }
 
     @POST
@@ -79,7 +80,7 @@ public final class MigrationResource {
     @GET
     @Path("{name}")
     public Status status(@PathParam("name") String name, @Context HttpServletRequest request, @Context HttpHeaders headers) {
-        return run(request, headers, (migrations, connectors) -> migrations.status(plan(connectors, name)));
+        return run(request, headers, (migrations, connectors) -> migrations.status(ownPlan(connectors, name, request)));
     }
 
     @POST
@@ -106,7 +107,7 @@ public final class MigrationResource {
         }
         try {
             Connectors connectors = new Connectors(supervisor.require(), headers);
-            return step.apply(new Migrations(connectors, operations.client(caller.grant(), "migration")), connectors);
+            return step.apply(new Migrations(connectors, operations.client(caller.grant(), null)), connectors);
         } finally {
             requests.release();
         }

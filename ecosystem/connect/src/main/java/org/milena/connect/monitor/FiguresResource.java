@@ -11,6 +11,7 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import java.net.URI;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,12 +61,16 @@ public final class FiguresResource {
         ObjectNode connectors = result.putObject("connectors");
         TaskFigures.of(worker.worker()).forEach((id, figures) ->
             task(connectors, id.connector(), String.valueOf(id.task())).setAll(json.<ObjectNode>valueToTree(figures)));
+        Collection<String> visible = worker.herder().connectors();
+        connectors.retain(visible);
+        connectors.properties().stream().filter(connector -> !Creator.isManagedByCaller(worker.storedConfig(connector.getKey())))
+            .forEach(connector -> connector.getValue().path("tasks").forEach(task -> ((ObjectNode) task).remove("blockedTopic")));
         if ("worker".equals(scope)) {
             return result;
         }
         Map<String, CompletableFuture<Optional<SinkLag>>> lags = new HashMap<>();
         Set<String> others = new TreeSet<>();
-        for (String name : worker.herder().connectors()) {
+        for (String name : visible) {
             connectors.withObjectProperty(name).withObjectProperty("tasks");
             Map<String, String> config = worker.storedConfig(name);
             Creator.of(config).ifPresent(creator -> connectors.withObjectProperty(name).put("creator", creator));
@@ -80,6 +85,7 @@ public final class FiguresResource {
         others.remove(worker.setup().workerId());
         if (!others.isEmpty()) {
             addOtherWorkers(connectors, worker, others, headers.getHeaderString(HttpHeaders.AUTHORIZATION), deadline);
+            connectors.retain(visible); // a worker of release 1b58640c reports all
         }
         lags.forEach((name, pending) -> await(pending, deadline).flatMap(lag -> lag).ifPresent(lag -> {
             connectors.withObjectProperty(name).put("lag", lag.total());

@@ -19,6 +19,7 @@ import org.apache.kafka.connect.runtime.WorkerConfigTransformer;
 import org.apache.kafka.connect.runtime.distributed.DistributedConfig;
 import org.apache.kafka.connect.runtime.isolation.LoaderSwap;
 import org.apache.kafka.connect.runtime.isolation.Plugins;
+import org.apache.kafka.connect.storage.ConfigBackingStore;
 import org.apache.kafka.connect.storage.Converter;
 import org.apache.kafka.connect.storage.KafkaConfigBackingStore;
 import org.apache.kafka.connect.storage.KafkaOffsetBackingStore;
@@ -76,13 +77,18 @@ public final class RunningWorker {
             var statuses = new KafkaStatusBackingStore(Time.SYSTEM, worker.getInternalValueConverter(), topicAdmin, clientId);
             statuses.configure(config);
             configs = new KafkaConfigBackingStore(worker.getInternalValueConverter(), config, transformer, topicAdmin, clientId);
-            herder = new SupervisedHerder(config, worker, statuses, configs, setup, policy, onFailure);
+            ConfigBackingStore store = configs;
+            for (WorkerExtension extension : extensions) {
+                store = extension.configStore(store);
+            }
+            herder = new SupervisedHerder(config, worker, statuses, store, setup, policy, onFailure);
             undo.push(herder::stopServices);
             Herder wrapped = herder;
             for (WorkerExtension extension : extensions) {
                 wrapped = extension.herder(wrapped);
             }
             restHerder = wrapped;
+            extensions.forEach(extension -> extension.starting(this));
             herder.start();
             undo.clear();
         } finally {
@@ -116,6 +122,11 @@ public final class RunningWorker {
     /** An admin client with the worker's own login. Do not close it. */
     public Admin admin() {
         return admin;
+    }
+
+    /** Whether this worker led its group after the last rebalance. */
+    public boolean isLeader() {
+        return herder.leads();
     }
 
     /** Whether the worker has read the internal topics and joined its group. */

@@ -16,6 +16,7 @@ import org.milena.connect.logging.LogLevels;
 final class SupervisedHerder extends DistributedHerder {
     private final Consumer<Throwable> onFailure;
     private Throwable cause;
+    private volatile boolean leads;
 
     SupervisedHerder(DistributedConfig config, Worker worker, StatusBackingStore statuses, ConfigBackingStore configs, WorkerSetup setup,
                      ConnectorClientConfigOverridePolicy policy, Consumer<Throwable> onFailure) {
@@ -42,6 +43,16 @@ final class SupervisedHerder extends DistributedHerder {
     @Override
     public void tick() {
         rememberFailure(super::tick);
+    }
+
+    @Override
+    protected void rebalanceSuccess() {
+        leads = isLeader();
+    }
+
+    /** May be called by any thread. */
+    boolean leads() {
+        return leads;
     }
 
     /** Called when another worker has set a level for the whole cluster. */

@@ -5,6 +5,7 @@ import java.util.Set;
 import org.apache.kafka.connect.runtime.Herder;
 import org.apache.kafka.connect.runtime.Worker;
 import org.apache.kafka.connect.runtime.WorkerConfigTransformer;
+import org.apache.kafka.connect.storage.ConfigBackingStore;
 
 /** Adds a feature to the worker and its REST API. One instance serves all the workers that a deployment starts, one after the other. */
 public interface WorkerExtension extends AutoCloseable {
@@ -15,6 +16,15 @@ public interface WorkerExtension extends AutoCloseable {
     /** Wraps the transformer that turns a stored connector or task config into the one that runs. */
     default WorkerConfigTransformer configTransformer(Worker worker, WorkerConfigTransformer transformer) {
         return transformer;
+    }
+
+    /** Wraps the config store that the herder reads and writes. */
+    default ConfigBackingStore configStore(ConfigBackingStore store) {
+        return store;
+    }
+
+    /** Called when the worker is assembled, before its herder starts. */
+    default void starting(RunningWorker worker) {
     }
 
     /** Wraps the herder that the REST API calls. */

@@ -104,12 +104,13 @@ record ConfigChanges(ConfigPolicy policy, ServiceOperations operations) {
         }
     }
 
-    /** For the audit: the masked configs that the other config lacks or has with another value; null if there are none. */
+    /** For the audit, which outlives the connector: the masked configs that the other lacks or has with another value; null if there are none. */
     static String difference(Map<String, String> config, Map<String, String> other, Secrets secrets) {
         Map<String, String> changed = new TreeMap<>();
         config.forEach((key, value) -> {
             if (!Objects.equals(value, other.get(key))) {
-                changed.put(key.equals(Creator.KEY) ? "(creator)" : key, key.equals(Creator.KEY) ? Caller.nameOf(value) : secrets.mask(key, value));
+                changed.put(key.equals(Creator.KEY) ? "(creator)" : key,
+                        key.equals(Creator.KEY) ? Caller.nameOf(value) : HarmlessValues.mask(key, secrets.mask(key, value)));
             }
         });
         String text = changed.toString();

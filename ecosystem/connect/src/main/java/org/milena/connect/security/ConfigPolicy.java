@@ -87,7 +87,7 @@ record ConfigPolicy(AllowedSources sources, WorkerConfigTransformer providers) {
         return config.containsKey(prefix + "bootstrap.servers") || config.containsKey(prefix + "bootstrap.controllers");
     }
 
-    private static boolean isSecurityKey(String key) {
+    static boolean isSecurityKey(String key) {
         return key.equals("security.protocol") || key.startsWith("sasl.") || key.startsWith("ssl.");
     }
 
@@ -95,6 +95,8 @@ record ConfigPolicy(AllowedSources sources, WorkerConfigTransformer providers) {
     private String check(String key, String value) {
         if (PROVIDER_KEY.matcher(key).matches()) {
             return "A connector cannot define config providers. It can use the worker's, such as ${file:/path:key}";
+        } else if (value.contains(TaskLogins.REFERENCE)) {
+            return "The provider name milena.login is reserved";
         } else if (UNRESOLVED.matcher(value).find()) {
             return "The placeholder cannot be resolved. The file must have this key, and be in a directory that " + sources.directoriesKey()
                     + " lists";
@@ -117,11 +119,15 @@ record ConfigPolicy(AllowedSources sources, WorkerConfigTransformer providers) {
     }
 
     /** Parses it with Kafka's own parser, so that the client cannot read it differently. That loads no class. */
+    static AppConfigurationEntry parseJaas(String value) {
+        return JaasContext.loadClientContext(Map.of(SaslConfigs.SASL_JAAS_CONFIG, new Password(value))).configurationEntries().get(0);
+    }
+
     private String checkJaas(String value) {
         String modules = "It must name exactly one of Kafka's PlainLoginModule, ScramLoginModule and OAuthBearerLoginModule, in JAAS syntax";
         AppConfigurationEntry entry;
         try {
-            entry = JaasContext.loadClientContext(Map.of(SaslConfigs.SASL_JAAS_CONFIG, new Password(value))).configurationEntries().get(0);
+            entry = parseJaas(value);
         } catch (IllegalArgumentException | KafkaException e) {
             return modules;
         }

@@ -2,17 +2,22 @@ package org.milena.connect.security;
 
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.connect.runtime.Herder;
 import org.apache.kafka.connect.runtime.Worker;
 import org.apache.kafka.connect.runtime.WorkerConfigTransformer;
+import org.apache.kafka.connect.storage.ConfigBackingStore;
+import org.milena.connect.runtime.RunningWorker;
 import org.milena.connect.runtime.WorkerExtension;
 import org.milena.connect.runtime.WorkerSupervisor;
+import org.milena.service.JobLogins;
 import org.milena.service.ServiceOperations;
 import org.milena.service.ServiceSettings;
 
 /**
- * Secures a worker in three places. {@link RouteGuard} admits and audits requests, {@link GuardedHerder} checks the configs that enter and masks
- * those that leave, and {@link CreatorTransformer} gives a connector its creator's login when it starts.
+ * Secures a worker in four places. {@link RouteGuard} admits and audits requests, {@link GuardedHerder} checks the configs that enter and masks
+ * those that leave, {@link CreatorTransformer} gives a connector its creator's login when it starts, and {@link GuardedConfigStore} keeps that
+ * login out of the config topic.
  */
 public final class ConnectSecurity implements WorkerExtension {
 
@@ -22,6 +27,9 @@ public final class ConnectSecurity implements WorkerExtension {
     private Map<String, String> workerConfig;
     private ConfigPolicy policy;
     private CreatorTransformer creators;
+    private CreatorLogins logins;
+    private AtomicReference<RunningWorker> running;
+    private AtomicReference<Herder> unguarded;
 
     public ConnectSecurity(ServiceSettings settings, ServiceOperations operations) {
         this.operations = operations;
@@ -37,13 +45,29 @@ public final class ConnectSecurity implements WorkerExtension {
     @Override
     public WorkerConfigTransformer configTransformer(Worker worker, WorkerConfigTransformer transformer) {
         policy = new ConfigPolicy(sources, transformer);
-        creators = new CreatorTransformer(worker, transformer, policy, new CreatorLogins(operations), workerConfig);
+        logins = new CreatorLogins(operations);
+        running = new AtomicReference<>();
+        unguarded = new AtomicReference<>();
+        creators = new CreatorTransformer(worker, transformer, policy, logins, new OwnLogins(operations, workerConfig), workerConfig, running::get);
         return creators;
     }
 
     @Override
+    public ConfigBackingStore configStore(ConfigBackingStore store) {
+        JobLogins jobs = operations.jobLogins();
+        LoginSwitch upgrade = new LoginSwitch(jobs, store, logins, running::get, unguarded::get);
+        return new GuardedConfigStore(store, new LoginLifecycle(store, jobs, upgrade, running::get), logins).proxy();
+    }
+
+    @Override
+    public void starting(RunningWorker worker) {
+        running.set(worker);
+    }
+
+    @Override
     public Herder herder(Herder herder) {
-        return GuardedHerder.of(herder, policy, creators, operations);
+        unguarded.set(herder);
+        return GuardedHerder.of(herder, policy, creators, operations, new ConnectorGroups(operations, running::get));
     }
 
     @Override

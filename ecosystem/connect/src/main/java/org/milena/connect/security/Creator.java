@@ -22,6 +22,16 @@ public final class Creator {
         ConfigChanges.requireMayChange(caller, connector, storedConfig);
     }
 
+    /** Whether the caller is the connector's creator or an administrator. */
+    public static boolean mayChange(Caller caller, Map<String, String> storedConfig) {
+        return ConfigChanges.mayChange(caller, storedConfig);
+    }
+
+    /** Whether the caller of this thread's REST request can manage the connector. */
+    public static boolean isManagedByCaller(Map<String, String> storedConfig) {
+        return Call.current().map(Call::caller).filter(caller -> caller.has(Caller.MANAGE) && mayChange(caller, storedConfig)).isPresent();
+    }
+
     /** The user's name. */
     public static Optional<String> of(Map<String, String> storedConfig) {
         return grant(storedConfig).map(Caller::nameOf);

@@ -3,6 +3,7 @@ package org.milena.connect.security;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.milena.service.BrokerUnavailableException;
 import org.milena.service.Caller;
@@ -16,13 +17,20 @@ import org.milena.service.UserGoneException;
  */
 final class CreatorLogins {
 
-    private static final Duration FRESH = Duration.ofSeconds(10);
+    static final Duration FRESH = Duration.ofSeconds(10);
+    /** Ends a job whose clients need no access to the offsets topic, which a subscription by regex would otherwise include. */
+    static final String SINK = "\nsink";
+
     /** Connect never restarts a connector that failed to start, so a short outage must not fail it. */
     private static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final Duration RETRY_PAUSE = Duration.ofMillis(250);
     private static final int MOST_CACHED = 10_000;
 
-    private record Key(String grant, String connector) {
+    private record Key(String grant, String job) {
+
+        boolean isOf(String connector) {
+            return job.equals(connector) || job.equals(connector + SINK);
+        }
     }
 
     private record Cached(ClientAccess access, long atNanos) {
@@ -45,8 +53,7 @@ final class CreatorLogins {
     ClientAccess refresh(String grant, String connector) {
         Key key = new Key(grant, connector);
         Cached known = cache.get(key);
-        long start = System.nanoTime();
-        while (true) {
+        return patiently(() -> {
             try {
                 return remember(key, operations.client(grant, connector));
             } catch (UserGoneException e) {
@@ -54,14 +61,35 @@ final class CreatorLogins {
                 throw new ConnectException("The connector's creator, " + Caller.nameOf(grant) + ", has been deleted. An administrator can take the "
                         + "connector over by saving its config again");
             } catch (BrokerUnavailableException e) {
-                if (known != null) {
-                    return remember(key, known.access());
+                if (known == null) {
+                    throw e;
                 }
+                return remember(key, known.access());
+            }
+        });
+    }
+
+    /** Repeats the call during a short outage of the broker. */
+    static <T> T patiently(Supplier<T> call) {
+        long start = System.nanoTime();
+        while (true) {
+            try {
+                return call.get();
+            } catch (BrokerUnavailableException e) {
                 if (System.nanoTime() - start > PATIENCE.toNanos() || !pause()) {
                     throw new ConnectException("The broker did not provide the connector's login. Restart the connector when it is available", e);
                 }
             }
         }
+    }
+
+    /** Makes the next use call the broker. */
+    void expire(String connector) {
+        cache.replaceAll((key, known) -> key.isOf(connector) ? new Cached(known.access(), System.nanoTime() - FRESH.toNanos()) : known);
+    }
+
+    void forget(String connector) {
+        cache.keySet().removeIf(key -> key.isOf(connector));
     }
 
     private ClientAccess remember(Key key, ClientAccess access) {

@@ -2,6 +2,7 @@ package org.milena.connect.security;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.runtime.ConnectorConfig;
@@ -11,6 +12,7 @@ import org.apache.kafka.connect.runtime.WorkerConfigTransformer;
 import org.apache.kafka.connect.runtime.isolation.Plugins;
 import org.apache.kafka.connect.runtime.rest.errors.BadRequestException;
 import org.apache.kafka.connect.sink.SinkConnector;
+import org.milena.connect.runtime.RunningWorker;
 
 /**
  * Turns a stored connector or task config into the one that runs: it resolves the placeholders, applies the {@link ConfigPolicy} to the result, and
@@ -18,18 +20,21 @@ import org.apache.kafka.connect.sink.SinkConnector;
  */
 final class CreatorTransformer extends WorkerConfigTransformer {
 
-    /** Tells the broker that the connector needs no access to the offsets topic, which a subscription by regex would otherwise include. */
-    private static final String SINK = "\nsink";
-
+    private final Worker worker;
     private final Plugins plugins;
     private final WorkerConfigTransformer providers;
     private final ConfigPolicy policy;
     private final CreatorLogins logins;
+    private final OwnLogins ownLogins;
     private final Map<String, String> workerConfig;
+    private final Supplier<RunningWorker> running;
 
-    CreatorTransformer(Worker worker, WorkerConfigTransformer providers, ConfigPolicy policy, CreatorLogins logins,
-                       Map<String, String> workerConfig) {
+    CreatorTransformer(Worker worker, WorkerConfigTransformer providers, ConfigPolicy policy, CreatorLogins logins, OwnLogins ownLogins,
+                       Map<String, String> workerConfig, Supplier<RunningWorker> running) {
         super(worker, Map.of());
+        this.worker = worker;
+        this.ownLogins = ownLogins;
+        this.running = running;
         this.plugins = worker.getPlugins();
         this.providers = providers;
         this.policy = policy;
@@ -57,6 +62,13 @@ final class CreatorTransformer extends WorkerConfigTransformer {
         if (stored == null) {
             return null;
         }
+        if (connector != null && stored.containsKey(TaskConfig.TASK_CLASS_CONFIG) && TaskLogins.hasReferences(stored)) {
+            return complete(connector, TaskLogins.resolve(stored, complete(connector, running.get().storedConfig(connector))));
+        }
+        return complete(connector, stored);
+    }
+
+    private Map<String, String> complete(String connector, Map<String, String> stored) {
         String grant = Creator.grant(stored).orElse(null);
         if (grant == null && stored.containsKey(TaskConfig.TASK_CLASS_CONFIG)) {
             return providers.transform(connector, stored); // a task config that the connector has built from scratch
@@ -75,8 +87,8 @@ final class CreatorTransformer extends WorkerConfigTransformer {
             }
         }
         try {
-            return new LoginInjection(resolved, logins.of(grant, job(name, resolved)), workerConfig).result();
-        } catch (ConnectException e) {
+            return withLogins(name, grant, resolved);
+        } catch (KafkaException | IllegalArgumentException e) {
             if (connector == null) {
                 return resolved;
             }
@@ -84,10 +96,20 @@ final class CreatorTransformer extends WorkerConfigTransformer {
         }
     }
 
+    private Map<String, String> withLogins(String connector, String grant, Map<String, String> config) {
+        String job = job(connector, config);
+        LoginInjection injection = new LoginInjection(config, logins.of(grant, job), workerConfig);
+        injection.setPluginLogin(() -> logins.of(grant, connector + CreatorLogins.SINK)); // MirrorMaker must not copy the offsets topic
+        if (job.equals(connector) && worker.config().exactlyOnceSourceEnabled()) {
+            ownLogins.grants(connector, config).forEach((prefix, own) -> injection.replaceLogin(prefix, logins.of(own, job)));
+        }
+        return injection.result();
+    }
+
     private String job(String connector, Map<String, String> config) {
         String type = config.get(ConnectorConfig.CONNECTOR_CLASS_CONFIG);
         try {
-            return type != null && SinkConnector.class.isAssignableFrom(plugins.connectorClass(type)) ? connector + SINK : connector;
+            return type != null && SinkConnector.class.isAssignableFrom(plugins.connectorClass(type)) ? connector + CreatorLogins.SINK : connector;
         } catch (ConnectException | LinkageError missingOrBroken) {
             return connector; // Kafka reports that when it starts the connector
         }

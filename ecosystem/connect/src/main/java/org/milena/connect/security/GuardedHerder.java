@@ -4,13 +4,16 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.errors.AlreadyExistsException;
 import org.apache.kafka.connect.errors.NotFoundException;
@@ -28,6 +31,7 @@ import org.apache.kafka.connect.util.Callback;
 import org.apache.kafka.connect.util.ConnectUtils;
 import org.apache.kafka.connect.util.ConnectorTaskId;
 import org.apache.kafka.connect.util.Stage;
+import org.milena.service.BrokerUnavailableException;
 import org.milena.service.Caller;
 import org.milena.service.ServiceOperations;
 
@@ -43,51 +47,88 @@ final class GuardedHerder implements InvocationHandler {
     private static final Set<String> CHANGES = Set.of("deleteConnectorConfig", "resetConnectorActiveTopics", "restartTask", "restartConnector",
             "restartConnectorAndTasks", "stopConnector", "pauseConnector", "resumeConnector", "alterConnectorOffsets", "resetConnectorOffsets");
     private static final Set<String> READS = Set.of("connectorInfo", "connectorConfig", "taskConfigs", "connectorStatus", "taskStatus",
-            "connectorOffsets");
+            "connectorOffsets", "connectorActiveTopics");
+    private static final Set<String> USE_THE_GROUP = Set.of("restartTask", "restartConnector", "restartConnectorAndTasks", "resumeConnector",
+            "alterConnectorOffsets", "resetConnectorOffsets");
     private static final Secrets OF_UNKNOWN_PLUGIN = Secrets.ofUnknownPlugin();
 
     private final Herder herder;
     private final ConfigPolicy policy;
     private final CreatorTransformer creators;
     private final ConfigChanges changes;
+    private final ServiceOperations operations;
+    private final ConnectorGroups groups;
     /** By the names of the connector classes that exist. */
     private final Map<String, Secrets> secrets = new ConcurrentHashMap<>();
 
-    private GuardedHerder(Herder herder, ConfigPolicy policy, CreatorTransformer creators, ServiceOperations operations) {
+    private GuardedHerder(Herder herder, ConfigPolicy policy, CreatorTransformer creators, ServiceOperations operations, ConnectorGroups groups) {
         this.herder = herder;
+        this.operations = operations;
+        this.groups = groups;
         this.policy = policy;
         this.creators = creators;
         this.changes = new ConfigChanges(policy, operations);
     }
 
-    static Herder of(Herder herder, ConfigPolicy policy, CreatorTransformer creators, ServiceOperations operations) {
+    static Herder of(Herder herder, ConfigPolicy policy, CreatorTransformer creators, ServiceOperations operations, ConnectorGroups groups) {
         return (Herder) Proxy.newProxyInstance(GuardedHerder.class.getClassLoader(), new Class<?>[] {Herder.class},
-                new GuardedHerder(herder, policy, creators, operations));
+                new GuardedHerder(herder, policy, creators, operations, groups));
     }
 
     @Override
     public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
+        try {
+            return dispatch(method, arguments);
+        } catch (BrokerUnavailableException e) {
+            throw new ConnectRestException(503, e.getMessage());
+        }
+    }
+
+    private Object dispatch(Method method, Object[] arguments) throws Throwable {
         String name = method.getName();
         if (name.equals("putConnectorConfig") || name.equals("patchConnectorConfig")) {
             return write(method, arguments.clone());
         } else if (name.equals("validateConnectorConfig")) {
             return validate(method, arguments.clone());
+        } else if (name.equals("connectors") && arguments == null) {
+            return viewer().map(this::visibleConnectors).orElseGet(herder::connectors);
         } else if (!CHANGES.contains(name) && !READS.contains(name)) {
             return delegate(method, arguments);
         }
         String connector = connector(arguments);
-        Map<String, String> stored = stored(connector);
+        Map<String, String> stored = READS.contains(name) ? storedForRead(connector) : stored(connector);
         if (stored.isEmpty() && ConfigChanges.hasUrlSyntax(connector)) {
             throw new ConnectRestException(404, "Connector " + connector + " not found");
         }
         if (CHANGES.contains(name)) {
             ConfigChanges.requireMayChange(manager().caller(), connector, stored);
         }
+        if (USE_THE_GROUP.contains(name) && !stored.isEmpty()) {
+            groups.requireUsable(manager().caller(), connector, name.equals("resetConnectorOffsets") ? AclOperation.DELETE : AclOperation.READ);
+        }
         if (name.startsWith("restart") && !stored.isEmpty()) {
             creators.requireStartable(connector, stored);
         }
         Redaction redaction = redaction(stored);
-        return redacted(method, arguments.clone(), redaction, result -> redact(result, redaction));
+        ViewerAccess viewer = viewer().filter(access -> READS.contains(name) && !access.manages(stored)).orElse(null);
+        if (viewer == null) {
+            return redacted(method, arguments.clone(), redaction::text, result -> redact(result, redaction));
+        }
+        if (viewer.visible(Map.of(connector, stored)).isEmpty()) {
+            throw new NotFoundException("Connector " + connector + " not found");
+        }
+        UnaryOperator<String> errors = name.equals("connectorOffsets") ? HarmlessValues::trace : redaction::text;
+        return redacted(method, arguments.clone(), errors, result -> viewer.restrict(connector, redact(result, redaction)));
+    }
+
+    /** Empty outside a request, and for an administrator. */
+    private Optional<ViewerAccess> viewer() {
+        return Call.current().map(Call::caller).filter(caller -> !caller.isAdministrator())
+                .map(caller -> new ViewerAccess(caller, herder, operations));
+    }
+
+    private Collection<String> visibleConnectors(ViewerAccess viewer) {
+        return viewer.visible(herder.connectors().stream().collect(Collectors.toMap(name -> name, this::stored)));
     }
 
     /** Serves PUT, POST and PATCH of a config. The arguments begin with the name and the config. */
@@ -111,8 +152,9 @@ final class GuardedHerder implements InvocationHandler {
         call.changes(action, connector, ConfigChanges.difference(stored, next, secretsOf(stored)),
                 ConfigChanges.difference(next, stored, redaction.secrets()));
         changes.check(connector, next, stored, redaction.secrets());
+        groups.requireUsable(call.caller(), connector, AclOperation.READ);
         arguments[1] = sent;
-        return redacted(method, arguments, redaction, result -> redact(result, redaction));
+        return redacted(method, arguments, redaction::text, result -> redact(result, redaction));
     }
 
     /** A form that edits a connector validates it with masked secrets, which are restored if the caller may change that connector. */
@@ -128,14 +170,14 @@ final class GuardedHerder implements InvocationHandler {
         Map<String, String> allowed = new HashMap<>(config);
         allowed.keySet().removeAll(violations.keySet());
         arguments[0] = allowed;
-        return redacted(method, arguments, redaction, result -> redaction.validation((ConfigInfos) result, violations));
+        return redacted(method, arguments, redaction::text, result -> redaction.validation((ConfigInfos) result, violations));
     }
 
     /** Calls the herder, and applies {@code redact} to the result that it returns or passes to the callback among the arguments. */
-    private Object redacted(Method method, Object[] arguments, Redaction redaction, UnaryOperator<Object> redact) throws Throwable {
+    private Object redacted(Method method, Object[] arguments, UnaryOperator<String> errors, UnaryOperator<Object> redact) throws Throwable {
         for (int i = 0; i < arguments.length; i++) {
             if (arguments[i] instanceof Callback<?> callback) {
-                arguments[i] = new RedactingCallback(callback, Call.current().orElse(null), redaction, redact);
+                arguments[i] = new RedactingCallback(callback, Call.current().orElse(null), errors, redact);
             }
         }
         Object result = delegate(method, arguments);
@@ -187,6 +229,15 @@ final class GuardedHerder implements InvocationHandler {
         return info == null || info.config() == null ? Map.of() : info.config();
     }
 
+    /** A status outlives its config for a moment, and then nothing tells who may see it. */
+    private Map<String, String> storedForRead(String connector) {
+        Map<String, String> stored = stored(connector);
+        if (stored.isEmpty() && viewer().isPresent()) {
+            throw new NotFoundException("Connector " + connector + " not found");
+        }
+        return stored;
+    }
+
     private Redaction redaction(Map<String, String> config) {
         return new Redaction(secretsOf(config), policy, config);
     }
@@ -211,7 +262,8 @@ final class GuardedHerder implements InvocationHandler {
     }
 
     /** @param call null outside a request */
-    private record RedactingCallback(Callback<?> callback, Call call, Redaction redaction, UnaryOperator<Object> redact) implements Callback<Object> {
+    private record RedactingCallback(Callback<?> callback, Call call, UnaryOperator<String> errors, UnaryOperator<Object> redact)
+            implements Callback<Object> {
 
         @Override
         @SuppressWarnings("unchecked")
@@ -231,7 +283,7 @@ final class GuardedHerder implements InvocationHandler {
 
         /** An error without a secret keeps its class, by which Kafka's resources choose the status or forward the request. */
         private Throwable scrub(Throwable error) {
-            String message = redaction.text(error.getMessage());
+            String message = errors.apply(error.getMessage());
             if (message == null || message.equals(error.getMessage()) || error instanceof RequestTargetException) {
                 return error;
             }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.common.config.SaslConfigs;
@@ -16,7 +17,7 @@ import org.milena.service.RegistryAccess;
 
 /**
  * Adds a login to one connector config: for the clients that Connect creates, for those of MirrorMaker and Debezium, and for the bundled converters.
- * Connectors copy their config into those of their tasks, so the added keys are listed in it, to be hidden from users and replaced at the next start.
+ * Connectors copy their config into those of their tasks, so the added keys are listed in it, for {@link TaskLogins} to remove.
  */
 final class LoginInjection {
 
@@ -31,11 +32,25 @@ final class LoginInjection {
     private final ClientAccess login;
     private final Map<String, String> workerConfig;
     private final SortedSet<String> added = new TreeSet<>();
+    private Supplier<ClientAccess> pluginLogin;
 
     LoginInjection(Map<String, String> config, ClientAccess login, Map<String, String> workerConfig) {
         this.config = new HashMap<>(config);
         this.login = login;
         this.workerConfig = workerConfig;
+        this.pluginLogin = () -> login;
+    }
+
+    /** Sets another login for the clients that the plugin creates itself. */
+    void setPluginLogin(Supplier<ClientAccess> access) {
+        pluginLogin = access;
+    }
+
+    /** Replaces the login that the config has for one of Connect's clients. */
+    void replaceLogin(String prefix, ClientAccess access) {
+        config.keySet().removeIf(key -> key.startsWith(prefix + "bootstrap.")
+                || key.startsWith(prefix) && ConfigPolicy.isSecurityKey(key.substring(prefix.length())));
+        addLogin(prefix, access);
     }
 
     /** The config without what an injection has added. */
@@ -73,7 +88,7 @@ final class LoginInjection {
             add(prefix + CommonClientConfigs.SECURITY_PROTOCOL_CONFIG, CommonClientConfigs.DEFAULT_SECURITY_PROTOCOL);
             add(prefix + SaslConfigs.SASL_JAAS_CONFIG, NO_LOGIN);
         } else {
-            addLogin(prefix);
+            addLogin(prefix, login);
         }
     }
 
@@ -81,12 +96,12 @@ final class LoginInjection {
     private void addCluster(String bootstrapKey, List<String> prefixes) {
         if (!config.containsKey(bootstrapKey) && prefixes.stream().noneMatch(prefix -> config.containsKey(prefix + BOOTSTRAP))) {
             add(bootstrapKey, workerConfig.get(BOOTSTRAP));
-            prefixes.forEach(this::addLogin);
+            prefixes.forEach(prefix -> addLogin(prefix, pluginLogin.get()));
         }
     }
 
-    private void addLogin(String prefix) {
-        login.properties().forEach((key, value) -> {
+    private void addLogin(String prefix, ClientAccess access) {
+        access.properties().forEach((key, value) -> {
             if (!key.equals(BOOTSTRAP)) {
                 add(prefix + key, value);
             }

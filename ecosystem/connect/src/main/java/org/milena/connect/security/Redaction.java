@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.connect.runtime.rest.entities.ConfigInfo;
 import org.apache.kafka.connect.runtime.rest.entities.ConfigInfos;
 import org.apache.kafka.connect.runtime.rest.entities.ConfigValueInfo;
@@ -38,14 +39,22 @@ record Redaction(Secrets secrets, ConfigPolicy policy, Map<String, String> confi
     }
 
     ConnectorStateInfo status(ConnectorStateInfo status) {
+        return withTraces(status, this::text);
+    }
+
+    static ConnectorStateInfo withTraces(ConnectorStateInfo status, UnaryOperator<String> change) {
         ConnectorState connector = status.connector();
         return new ConnectorStateInfo(status.name(),
-                new ConnectorState(connector.state(), connector.workerId(), text(connector.trace()), connector.version()),
-                status.tasks().stream().map(this::task).toList(), status.type());
+                new ConnectorState(connector.state(), connector.workerId(), change.apply(connector.trace()), connector.version()),
+                status.tasks().stream().map(task -> withTrace(task, change)).toList(), status.type());
     }
 
     TaskState task(TaskState task) {
-        return new TaskState(task.id(), task.state(), task.workerId(), text(task.trace()), task.version());
+        return withTrace(task, this::text);
+    }
+
+    static TaskState withTrace(TaskState task, UnaryOperator<String> change) {
+        return new TaskState(task.id(), task.state(), task.workerId(), change.apply(task.trace()), task.version());
     }
 
     /** @param violations are added as errors; the herder has validated the config without their keys */

@@ -41,7 +41,11 @@ record Secrets(Predicate<String> isPassword) {
     }
 
     boolean isSecret(String key) {
-        return isPassword.test(key) || SECRET_KEY.matcher(key).find();
+        return isPassword.test(key) || isSecretName(key);
+    }
+
+    static boolean isSecretName(String key) {
+        return SECRET_KEY.matcher(key).find();
     }
 
     /** Without the configs that Milena has added. */

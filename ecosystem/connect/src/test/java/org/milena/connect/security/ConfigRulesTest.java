@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -97,6 +98,18 @@ class ConfigRulesTest {
         assertThat(Secrets.ofUnknownPlugin().mask(Map.of("name", "a", "pin", "1234"))).isEqualTo(Map.of("name", "a", "pin", "********"));
         assertThat(Secrets.scrub("org.postgresql: wrong password 'postgres'", Set.of("postgres")))
                 .isEqualTo("org.postgresql: wrong password '********'");
+    }
+
+    @Test
+    void aLoginThatAConnectorPassesOnUnderAnotherKeyIsStoredAsAReference() {
+        UnaryOperator<String> jaas = password -> "Module required username=\"_milena-connect/1/a/b/c\" password=\"" + password + "\";";
+        String key = "producer.override.sasl.jaas.config";
+        Map<String, String> task = Map.of("copy", jaas.apply("the-first-password"), "json", "{\"p\":\"the-first-password\"}", "topic", "t");
+        Map<String, String> stored = TaskLogins.withReferences(task, Map.of(key, task.get("copy"), LoginInjection.ADDED_KEYS, key));
+        assertThat(stored.toString()).doesNotContain("the-first-password", "_milena-connect/");
+        assertThat(TaskLogins.resolve(stored, Map.of(key, jaas.apply("next"), LoginInjection.ADDED_KEYS, key)))
+                .isEqualTo(Map.of("copy", jaas.apply("next"), "json", "{\"p\":\"next\"}", "topic", "t"));
+        assertThat(policy.violations(stored)).containsOnlyKeys("copy", "json");
     }
 
     @Test

@@ -8,12 +8,18 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.api.access.AuditTrail;
 import org.milena.broker.api.access.Role;
+import org.milena.broker.api.access.User;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.connect.testing.TestWorker;
 import org.milena.connect.testing.TestWorker.Reply;
@@ -37,7 +43,7 @@ class ConnectSecurityTest {
         secrets = Files.createDirectory(dir.resolve("secrets"));
         broker = EmbeddedBroker.start(dir.resolve("broker"));
         cluster = new SecuredWorker(broker, dir, Map.of("allowed.directories", secrets.toString(), "worker.offset.flush.interval.ms", "100",
-                "worker.heartbeat.interval.ms", "200"));
+                "worker.heartbeat.interval.ms", "200", "worker.task.shutdown.graceful.timeout.ms", "2000"));
         admin = cluster.login("root", Role.ADMINISTRATOR);
         leader = cluster.start();
         follower = cluster.start();
@@ -140,6 +146,77 @@ class ConnectSecurityTest {
         assertThat(audit).anyMatch(entry -> "database.password=********, tasks.max=1".equals(entry.after()));
         assertThat(audit).filteredOn(entry -> entry.operation().equals("PauseConnector")).extracting(entry -> entry.user() + " " + entry.result())
                 .containsExactly("mia DENIED", "olga DENIED");
+    }
+
+    @Test
+    void othersSeeOnlyHarmlessValuesOfTheConnectorsWithinTheirLimits() {
+        leader.as(admin).put("staff", sink("hr.staff", "one.url", "https://app:ab/PRIVATE@db.invalid/x", "file", dir + "/PRIVATE/out"));
+        assertThat(leader.awaitTasks("staff", "FAILED").toString()).contains("PRIVATE");
+        List<String> paths = Stream.of("", "/config", "/status", "/tasks", "/tasks/0/status", "/topics", "/offsets")
+                .map(path -> "/connectors/staff" + path).toList();
+        List<String> lists = List.of("/connectors", "/connectors?expand=info&expand=status", "/milena/figures");
+        for (String login : List.of(cluster.login("vera", Role.VIEWER, "hr."), cluster.manager("max"))) {
+            leader.as(login);
+            assertThat(Stream.concat(paths.stream(), lists.stream()).map(leader::get))
+                    .allMatch(reply -> reply.status() == 200 && !reply.text().contains("PRIVATE"));
+            assertThat(leader.get(lists.get(1)).text()).contains("hr.staff", "NoSuchFileException");
+        }
+        leader.as(cluster.login("otto", Role.OPERATOR, "other."));
+        assertThat(paths).allMatch(path -> leader.get(path).status() == 404);
+        assertThat(Stream.concat(lists.stream(), Stream.of("/service/status", "/service/metrics")).map(leader::get))
+                .allMatch(reply -> reply.status() == 200 && !reply.text().contains("staff"));
+        assertThat(cluster.audit("staff").toString()).contains("one.url").doesNotContain("PRIVATE");
+    }
+
+    @Test
+    void aConnectorsNameDoesNotOpenTheGroupOfOtherTopics() throws Exception {
+        leader.as(cluster.manager("team"));
+        cluster.users().save(SecuredWorker.ANNA, new User("team", Role.OPERATOR, List.of("team."), List.of("team."), false));
+        assertThat(leader.send("POST", "/connectors", Map.of("name", "early", "initial_state", "STOPPED", "config", sink("team.x"))).status())
+                .isEqualTo(201);
+        try (Admin client = Admin.create(broker.properties())) {
+            client.createTopics(List.of(new NewTopic("archive", 1, (short) 1))).all().get();
+            for (String group : List.of("connect-early", "connect-late")) {
+                client.alterConsumerGroupOffsets(group, Map.of(new TopicPartition("archive", 0), new OffsetAndMetadata(0))).all().get();
+            }
+        }
+        assertThat(List.of(leader.send("PUT", "/connectors/late/config", sink("team.x")), leader.send("DELETE", "/connectors/early/offsets", null),
+                leader.send("PUT", "/connectors/early/resume", null))).allMatch(reply -> reply.status() == 403 && reply.text().contains("group"));
+    }
+
+    @Test
+    void aSourceRunsWithTheRightsOfItsOwnLogin() throws Exception {
+        cluster.login("writer", Role.OPERATOR, "own.");
+        String jaas = "org.apache.kafka.common.security.plain.PlainLoginModule required username=writer password=\""
+                + cluster.users().generatePassword(SecuredWorker.ANNA, "writer", null) + "\";";
+        String[] login = {"producer.override.sasl.jaas.config", jaas, "producer.override.sasl.mechanism", "PLAIN"};
+        leader.as(admin).put("own", source("own.lines", login));
+        Wait.until("the source has committed", () -> leader.get("/connectors/own/offsets").text().contains("\"position\":11"));
+        assertThat(cluster.compactedConfigs().get("task-own-0")).doesNotContain("LoginModule");
+        assertThat(leader.as(cluster.login("rita", Role.READER)).get("/connectors/own/offsets").text()).contains(":11").doesNotContain("own.lines");
+
+        leader.as(admin).put("own", source("foreign", login));
+        assertThat(leader.awaitTasks("own", "FAILED").toString()).contains("TopicAuthorizationException");
+    }
+
+    @Test
+    void aDeletedConnectorLeavesNeitherALoginNorASecret() {
+        Map<String, String> config = sink("brief", "database.password", "brief-secret");
+        follower.as(admin).put("brief", with(config, "tasks.max", "2"));
+        follower.awaitTasks("brief", "RUNNING", "RUNNING");
+        Map<String, Object> first = cluster.loginOf("root", "brief");
+        assertThat(cluster.compactedConfigs().toString()).contains("task-brief-1").doesNotContain("_milena-connect/");
+
+        send(follower, "DELETE", "/connectors/brief", null);
+        follower.put("brief", config);
+        follower.awaitTasks("brief", "RUNNING");
+        assertThat(cluster.accepts(first)).isFalse();
+        assertThat(cluster.compactedConfigs().get("task-brief-1")).doesNotContain("brief-secret");
+
+        Map<String, Object> second = cluster.loginOf("root", "brief");
+        send(follower, "DELETE", "/connectors/brief", null);
+        Wait.until("the login has ended", () -> !cluster.accepts(second));
+        Wait.until("the secret is overwritten", () -> !cluster.compactedConfigs().toString().contains("brief-secret"));
     }
 
     @Test

@@ -43,7 +43,7 @@ public final class ConnectPages {
         String topic = "connect-" + UUID.randomUUID();
         String name = "주문 <i>&+" + UUID.randomUUID();
         Path file = directory.resolve("missing/out.txt");
-        produce(console, topic, "1", "{not JSON", "3");
+        produce(console, topic, "1", "{not JSON" + " ".repeat(2_000_000), "3"); // Its dead letter fits only compressed.
         Page page = console.admin();
 
         create(console, page, name, topic, file);
@@ -175,7 +175,8 @@ public final class ConnectPages {
 
     private static void produce(Console console, String topic, String... values) throws Exception {
         try (Admin admin = console.kafka(); KafkaProducer<String, String> producer = new KafkaProducer<>(
-                Map.of("bootstrap.servers", console.bootstrap()), new StringSerializer(), new StringSerializer())) {
+                Map.of("bootstrap.servers", console.bootstrap(), "compression.type", "gzip", "max.request.size", 3_000_000),
+                new StringSerializer(), new StringSerializer())) {
             admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1))).all().get();
             for (String value : values) {
                 producer.send(new ProducerRecord<>(topic, value)).get();

@@ -39,8 +39,8 @@ final class ShareGroupPages {
         try (Admin admin = console.kafka()) {
             admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1), new NewTopic(topic + FAILED, 1, (short) 1))).all().get();
         }
-        try (KafkaProducer<String, String> producer = new KafkaProducer<>(Map.of("bootstrap.servers", console.bootstrap()), new StringSerializer(),
-                new StringSerializer())) {
+        Map<String, Object> config = Map.of("bootstrap.servers", console.bootstrap(), "compression.type", "gzip", "max.request.size", 2_000_000);
+        try (KafkaProducer<String, String> producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
             for (String value : values) {
                 producer.send(new ProducerRecord<>(topic, value));
             }
@@ -54,7 +54,7 @@ final class ShareGroupPages {
 
     /** A group is created and configured, fails on a record whose dead letter is replayed, and is then reset and deleted. */
     static void aShareGroupIsOperated(Console console) throws Exception {
-        String topic = createTopics(console, "첫째", "ungültig", "마지막");
+        String topic = createTopics(console, "첫째", "ungültig".repeat(150_000), "마지막"); // The second fits only compressed.
         Page page = console.admin();
         try {
             page.navigate(console.url() + "/new-group?type=share");
@@ -111,6 +111,8 @@ final class ShareGroupPages {
         assertThat(page.locator(".letters tbody tr")).containsText(topic + GROUP);
         page.check(".letters tbody [name=letter]");
         page.click("[id$=chosen]");
+        assertThat(page.locator("#progress .notice[data-running=false]")).isVisible();
+        page.reload();
         assertThat(page.locator(".letters tbody [name=letter]")).hasCount(0);
     }
 

@@ -50,6 +50,10 @@ class RouteRightsTest extends ServiceTestBase {
         assertThat(server.requests("configure")).as("starts of the engine").isEmpty();
         assertThat(broker.broker().access().trail().latest(ANNA, 100)).filteredOn(entry -> "DENIED".equals(entry.result()))
                 .extracting(entry -> entry.operation()).contains("AlterTableColumns", "DropQuery", "PauseQuery", "ResumeQuery");
+
+        saveUser("otto", Role.OPERATOR);
+        acl("otto", Acl.Permission.DENY, Acl.Operation.READ, "service:sql", "*");
+        assertThat(server.call("otto", "GET /tables/t/row?key=a").problem(403)).contains("READ on service:sql");
     }
 
     @Test

@@ -69,6 +69,7 @@ class SqlIT {
             assertThat(query.keySet()).contains("lag", "lastCheckpoint", "lateRecords", "recordsInPerSecond");
         });
         tutorial.run("Clean up", null);
+        assertThat(sql.csv("?escapeFormulas=true", "SELECT '=1+1' AS f")).isEqualTo("\"f\"\r\n\"'=1+1\"\r\n");
     }
 
     @Test
@@ -93,6 +94,7 @@ class SqlIT {
             JsonObject error = sql.run(400, "SELECT motto,\n  nothing FROM sql_cities");
             assertThat(List.of(error.get("line").getAsInt(), error.get("column").getAsInt())).containsExactly(2, 3);
             assertThat(server.get("/milena-sql/api/v1" + path).statusCode()).as("without a login").isEqualTo(401);
+            assertThat(sql.getAsViewer(path)).as("without the right to query").contains("READ on service:sql");
             sql.expect(413, "POST", "/statements", " ".repeat(256 * 1024 + 1));
             admin.deleteTopics(List.of("sql_cities")).all().get();
         }

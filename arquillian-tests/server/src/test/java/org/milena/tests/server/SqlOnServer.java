@@ -86,6 +86,27 @@ record SqlOnServer(AppServer server) {
         return text.lines().filter(line -> line.startsWith("{\"op\"")).map(line -> parse(line).get("values").toString()).toList();
     }
 
+    String csv(String parameters, String sql) throws IOException, InterruptedException {
+        return HTTP.send(request("/milena-sql/api/v1/statements" + parameters).header("Accept", "text/csv").header("Content-Type", "application/sql")
+                .POST(HttpRequest.BodyPublishers.ofString(sql)).build(), HttpResponse.BodyHandlers.ofString()).body();
+    }
+
+    /** The body of the response to a user with the role viewer, who exists only for this request. */
+    String getAsViewer(String path) throws IOException, InterruptedException {
+        String user = "/milena/api/v1/users/sql-viewer";
+        HttpResponse<String> created = HTTP.send(request(user).header("Content-Type", "application/json")
+                .PUT(HttpRequest.BodyPublishers.ofString("{\"role\":\"viewer\",\"password\":\"only-looking-around\"}")).build(),
+                HttpResponse.BodyHandlers.ofString());
+        assertThat(created.statusCode()).as(created.body()).isBetween(200, 204);
+        try {
+            String login = Base64.getEncoder().encodeToString("sql-viewer:only-looking-around".getBytes(StandardCharsets.UTF_8));
+            return HTTP.send(request("/milena-sql/api/v1" + path).setHeader("Authorization", "Basic " + login).build(),
+                    HttpResponse.BodyHandlers.ofString()).body();
+        } finally {
+            HTTP.send(request(user).DELETE().build(), HttpResponse.BodyHandlers.discarding());
+        }
+    }
+
     String metrics() throws IOException, InterruptedException {
         return HTTP.send(request("/milena/metrics").build(), HttpResponse.BodyHandlers.ofString()).body();
     }

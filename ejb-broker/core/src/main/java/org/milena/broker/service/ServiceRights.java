@@ -25,7 +25,8 @@ final class ServiceRights {
         if (check.has(Acl.Operation.DESCRIBE, Role.VIEWER)) {
             rights.add("view");
         }
-        if (service == Service.SQL && (manages || check.has(Acl.Operation.READ, Role.READER))) {
+        if (service == Service.SQL && (manages && !check.exists(Acl.Permission.DENY, Acl.Operation.READ)
+                || check.has(Acl.Operation.READ, Role.READER))) {
             rights.add("query");
         }
         if (manages) {

@@ -13,7 +13,7 @@ import org.milena.records.schema.SchemaType;
 public final class SchemaContent {
 
     /** JSON repeats the schema's names for every value, so its length is limited in proportion to the payload. */
-    private static final int BASE_LENGTH = 500_000;
+    private static final int BASE_LENGTH = 2_000_000;
     private static final int LENGTH_PER_BYTE = 200;
     private static final int MAX_LENGTH = 32_000_000;
 

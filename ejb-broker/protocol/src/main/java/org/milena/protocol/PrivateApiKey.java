@@ -75,7 +75,8 @@ public enum PrivateApiKey {
     ENVELOPE(30_020, "BrokerEnvelope", BROKER, new Version(EnvelopeSchemas.REQUEST, EnvelopeSchemas.RESPONSE)),
     /** Accepts records of a share group within a transaction. */
     TXN_SHARE_ACKNOWLEDGE(30_021, "TxnShareAcknowledge", CONNECTOR,
-            new Version(TxnShareAcknowledgeSchemas.REQUEST, TxnShareAcknowledgeSchemas.RESPONSE)),
+            new Version(TxnShareAcknowledgeSchemas.REQUEST, TxnShareAcknowledgeSchemas.RESPONSE),
+            new Version(TxnShareAcknowledgeSchemas.REQUEST_V1, TxnShareAcknowledgeSchemas.RESPONSE)),
     /** Reads or changes the durable state of a share-partition at its group's coordinator. */
     UPDATE_SHARE_STATE(30_022, "UpdateShareState", BROKER, new Version(ShareStateSchemas.REQUEST, ShareStateSchemas.RESPONSE)),
     /** Appends to the schema registry's topic, if its log still ends at the expected offset. */

@@ -27,7 +27,7 @@ import org.milena.web.page.Texts;
 public class HealthPage {
 
     /** The checks whose names are translated; others are shown as they are. */
-    private static final Set<String> KNOWN = Set.of("metadata", "logs", "disk space", "topics", "cluster", "threads");
+    private static final Set<String> KNOWN = Set.of("metadata", "logs", "disk space", "topics", "cluster", "dead letters", "threads");
     private static final String DISK_SPACE = "disk space";
     /** The startup phases whose names are translated; others are shown as they are. */
     private static final Set<String> PHASES = Set.of("server", "configuration", "metadata", "logs", "partitions", "groups", "transactions",

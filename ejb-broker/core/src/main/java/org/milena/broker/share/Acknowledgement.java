@@ -7,6 +7,16 @@ package org.milena.broker.share;
  */
 public record Acknowledgement(long firstOffset, long lastOffset, Type type) {
 
-    /** Kafka's acknowledge types. The ordinal is the id on the wire. */
-    public enum Type { GAP, ACCEPT, RELEASE, REJECT, RENEW }
+    /** Kafka's acknowledge types, whose ordinal is the id on the wire, and then the two {@link org.milena.protocol.PrivateAcknowledgeTypes}. */
+    public enum Type {
+        GAP, ACCEPT, RELEASE, REJECT, RENEW, RELEASE_UNCOUNTED, RENEW_FOR_DEAD_LETTER;
+
+        public boolean renews() {
+            return this == RENEW || this == RENEW_FOR_DEAD_LETTER;
+        }
+
+        boolean releases() {
+            return this == RELEASE || this == RELEASE_UNCOUNTED;
+        }
+    }
 }

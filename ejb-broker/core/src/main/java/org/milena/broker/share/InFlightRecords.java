@@ -170,6 +170,7 @@ final class InFlightRecords {
             redeliveries += run.size();
         }
         run.member = acquisition.member();
+        run.awaitsDeadLetter = false;
         runs.move(run, ACQUIRED);
         setDeadline(run, nowMs + config.recordLockDurationMs());
         acquisition.add(run.first, run.last, run.deliveryCount);
@@ -181,11 +182,16 @@ final class InFlightRecords {
         for (AcquiredRecords range : acquisition.ranges()) {
             for (Run run : runs.carve(range.firstOffset(), range.lastOffset())) {
                 if (run.isHeldBy(acquisition.member()) && run.deliveryCount == range.deliveryCount()) {
-                    run.deliveryCount--;
-                    runs.move(run, AVAILABLE);
+                    releaseUncounted(run);
                 }
             }
         }
+    }
+
+    /** Needs no write, because the durable count does not include a delivery in progress. */
+    private void releaseUncounted(Run run) {
+        run.deliveryCount--;
+        runs.move(run, AVAILABLE);
     }
 
     /** Finishes offsets that have no record to deliver: deleted, compacted or aborted ones, and markers. Those that are in use are left alone. */
@@ -211,23 +217,29 @@ final class InFlightRecords {
     // ---- acknowledging
 
     /**
-     * Applies all of the acknowledgements or none. Offsets below the start offset are ignored.
+     * Applies all of the acknowledgements or none. Offsets below the start offset are ignored. The release of a pending record takes effect
+     * only if its transaction aborts.
      *
      * @param acknowledgements ascending and disjoint
      */
     void acknowledge(String member, List<Acknowledgement> acknowledgements, long nowMs) {
         for (Acknowledgement each : acknowledgements) {
-            if (each.type() == Acknowledgement.Type.RENEW && !config.renewEnabled()) {
+            if (each.type().renews() && !config.renewEnabled()) {
                 throw new InvalidRecordStateException("Renewing record locks is disabled for this group by share.renew.acknowledge.enable");
             }
             if (each.lastOffset() >= runs.endOffset() && !runs.all().isEmpty()) {
                 throw new InvalidRequestException("Offset " + each.lastOffset() + " is past the last offset that has been delivered");
             }
-            requireAll(Math.max(each.firstOffset(), runs.startOffset()), each.lastOffset(), run -> run.isHeldBy(member));
+            requireAll(Math.max(each.firstOffset(), runs.startOffset()), each.lastOffset(),
+                    run -> run.isHeldBy(member) || run.awaitsReleaseBy(member) && (each.type().releases() || each.type().renews()));
         }
         for (Acknowledgement each : acknowledgements) {
             for (Run run : runs.carve(each.firstOffset(), each.lastOffset())) {
-                apply(run, each.type(), nowMs);
+                if (run.state != PENDING) {
+                    apply(run, each.type(), nowMs);
+                } else if (each.type().releases()) {
+                    run.releaseOnAbort = each.type();
+                }
             }
         }
     }
@@ -252,17 +264,22 @@ final class InFlightRecords {
                 released += run.size();
                 deliveryFailed(run);
             }
+            case RELEASE_UNCOUNTED -> releaseUncounted(run);
             case REJECT -> {
                 rejected += run.size();
                 archive(run, true);
             }
-            case RENEW -> setDeadline(run, nowMs + config.recordLockDurationMs());
+            case RENEW, RENEW_FOR_DEAD_LETTER -> {
+                run.awaitsDeadLetter = type == Acknowledgement.Type.RENEW_FOR_DEAD_LETTER;
+                setDeadline(run, nowMs + config.recordLockDurationMs());
+            }
             default -> finish(run);
         }
     }
 
     /** Releases all locks of a member whose session has ended. */
     void releaseAll(String member) {
+        matching(each -> each.awaitsReleaseBy(member)).forEach(run -> run.releaseOnAbort = Acknowledgement.Type.RELEASE);
         for (Run run : matching(each -> each.isHeldBy(member))) {
             released += run.size();
             deliveryFailed(run);
@@ -343,6 +360,7 @@ final class InFlightRecords {
             for (Run run : runs.carve(range.firstOffset(), range.lastOffset())) {
                 if (run.state == ACQUIRED) {
                     run.pending = acknowledgement;
+                    run.releaseOnAbort = acknowledgement.onAbort.awaitsRelease() ? null : Acknowledgement.Type.RELEASE;
                     runs.move(run, PENDING);
                 }
                 pinned.ranges().add(StateRange.available(run.first, run.last, run.deliveryCount));
@@ -384,14 +402,23 @@ final class InFlightRecords {
         Set<Run> undecided = Collections.newSetFromMap(new IdentityHashMap<>());
         state.pending().forEach(range -> undecided.addAll(runs.carve(range.firstOffset(), range.lastOffset())));
         for (Run run : matching(each -> each.state == PENDING && each.pending.isShownBy(read) && !undecided.contains(each))) {
-            released += run.size();
-            deliveryFailed(run);
-            if (run.state == AVAILABLE && run.pending.backoffMs > 0) {
-                runs.move(run, BACKOFF);
-                setDeadline(run, nowMs + run.pending.backoffMs);
-            }
+            aborted(run, nowMs);
         }
         return runs.count(PENDING) < before;
+    }
+
+    /** A durable delivery count never decreases, so the run stays pending until the member's release, for at most one lock duration. */
+    private void aborted(Run run, long nowMs) {
+        PendingAcknowledgement pending = run.pending;
+        pending.releaseDeadlineMs = Math.min(pending.releaseDeadlineMs, nowMs + config.recordLockDurationMs());
+        if (run.releaseOnAbort == null && nowMs < pending.releaseDeadlineMs) {
+            return;
+        }
+        apply(run, run.releaseOnAbort == null ? Acknowledgement.Type.RELEASE : run.releaseOnAbort, nowMs);
+        if (run.state == AVAILABLE && pending.onAbort.backoffMs() > 0) {
+            runs.move(run, BACKOFF);
+            setDeadline(run, nowMs + pending.onAbort.backoffMs());
+        }
     }
 
     /** Also finishes available records, which a transaction has committed whose acknowledgement reached the coordinator late. */
@@ -472,8 +499,9 @@ final class InFlightRecords {
     SharePartitionStatistics statistics(String groupId, TopicPartition partition) {
         long awaitingRedelivery = runs.count(BACKOFF) + (runs.count(AVAILABLE) == 0 ? 0
                 : matching(run -> run.state == AVAILABLE && run.deliveryCount > 0).stream().mapToLong(Run::size).sum());
-        return new SharePartitionStatistics(groupId, partition, (int) runs.count(ACQUIRED), (int) runs.count(PENDING), (int) awaitingRedelivery,
-                (int) runs.count(ARCHIVING), config.maxRecordLocks(), accepted, released, rejected, lockTimeouts, redeliveries, exhausted,
-                deadLetters);
+        long heldForDeadLetter = matching(run -> run.state == ACQUIRED && run.awaitsDeadLetter).stream().mapToLong(Run::size).sum();
+        return new SharePartitionStatistics(groupId, partition, (int) (runs.count(ACQUIRED) - heldForDeadLetter), (int) runs.count(PENDING),
+                (int) awaitingRedelivery, (int) (runs.count(ARCHIVING) + heldForDeadLetter), config.maxRecordLocks(), accepted, released, rejected,
+                lockTimeouts, redeliveries, exhausted, deadLetters);
     }
 }

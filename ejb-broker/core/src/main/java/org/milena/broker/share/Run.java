@@ -16,6 +16,10 @@ final class Run {
     boolean rejected;
     /** Not null while the records are pending. */
     PendingAcknowledgement pending;
+    /** While pending: the release that applies if the transaction aborts; null until the member has chosen one. */
+    Acknowledgement.Type releaseOnAbort = Acknowledgement.Type.RELEASE;
+    /** While acquired: whether the member has reported that it cannot write the dead letter. */
+    boolean awaitsDeadLetter;
 
     Run(long first, long last, RecordState state, int deliveryCount) {
         this.first = first;
@@ -32,6 +36,10 @@ final class Run {
         return state == RecordState.ACQUIRED && member.equals(memberId);
     }
 
+    boolean awaitsReleaseBy(String memberId) {
+        return state == RecordState.PENDING && releaseOnAbort == null && member.equals(memberId);
+    }
+
     /** Shortens this run, and returns the part from {@code offset} on. */
     Run splitAt(long offset) {
         Run tail = new Run(offset, last, state, deliveryCount);
@@ -39,6 +47,8 @@ final class Run {
         tail.deadlineMs = deadlineMs;
         tail.rejected = rejected;
         tail.pending = pending;
+        tail.releaseOnAbort = releaseOnAbort;
+        tail.awaitsDeadLetter = awaitsDeadLetter;
         last = offset - 1;
         return tail;
     }

@@ -128,7 +128,8 @@ final class RunMap {
     /** Joins a newly acquired run to its predecessor if both belong to one acquisition, so that small batches do not need a run each. */
     void mergeAcquired(Run run) {
         Run before = at(run.first - 1);
-        if (before != null && before.isHeldBy(run.member) && before.deadlineMs == run.deadlineMs && before.deliveryCount == run.deliveryCount) {
+        if (before != null && before.isHeldBy(run.member) && before.deadlineMs == run.deadlineMs && before.deliveryCount == run.deliveryCount
+                && !before.awaitsDeadLetter) {
             join(before, run);
         }
     }

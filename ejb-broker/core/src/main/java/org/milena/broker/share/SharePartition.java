@@ -225,7 +225,7 @@ public final class SharePartition {
         return change(() -> {
             loaded().acknowledge(member, acknowledgements, now());
             for (Acknowledgement each : acknowledgements) {
-                if (each.type() != Acknowledgement.Type.RENEW) {
+                if (!each.type().renews()) {
                     return nextWrite();
                 }
             }
@@ -246,16 +246,15 @@ public final class SharePartition {
     /**
      * Accepts records within a transaction. They are pending until the coordinator reports its outcome, whatever happens to the member.
      *
-     * @param ranges    ascending and disjoint
-     * @param backoffMs how long the records stay unavailable if the transaction aborts
+     * @param ranges ascending and disjoint
      */
     public CompletableFuture<Void> acknowledgeInTransaction(String member, List<Acknowledgement> ranges, String transactionalId, long producerId,
-                                                            short producerEpoch, int backoffMs) {
+                                                            short producerEpoch, AbortPolicy onAbort) {
         InFlightRecords.Pinned pinned;
         long epoch;
         synchronized (this) {
             try {
-                pinned = loaded().pin(member, ranges, new PendingAcknowledgement(producerId, producerEpoch, backoffMs));
+                pinned = loaded().pin(member, ranges, new PendingAcknowledgement(producerId, producerEpoch, onAbort));
             } catch (ApiException e) {
                 return CompletableFuture.failedFuture(e);
             }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.milena.broker.share.Acknowledgement.Type.ACCEPT;
 import static org.milena.broker.share.Acknowledgement.Type.REJECT;
 import static org.milena.broker.share.Acknowledgement.Type.RELEASE;
+import static org.milena.broker.share.Acknowledgement.Type.RELEASE_UNCOUNTED;
 import static org.milena.broker.share.Acknowledgement.Type.RENEW;
 
 import java.util.ArrayList;
@@ -32,6 +33,7 @@ class InFlightRecordsTest {
     private InFlightRecords records = load(config(5, 100, null), 0, List.of(), List.of());
     private int batchSize = 10;
     private long now;
+    private AbortPolicy onAbort = new AbortPolicy(500, false);
 
     private static ShareGroupConfig config(int deliveries, int locks, String deadLetterTopic) {
         return new ShareGroupConfig(null, false, true, LOCK_MS, deliveries, locks, deadLetterTopic);
@@ -70,7 +72,7 @@ class InFlightRecordsTest {
     }
 
     private InFlightRecords.Pinned pin(String member, long first, long last, long producerId) {
-        return records.pin(member, List.of(new Acknowledgement(first, last, ACCEPT)), new PendingAcknowledgement(producerId, (short) 0, 500));
+        return records.pin(member, List.of(new Acknowledgement(first, last, ACCEPT)), new PendingAcknowledgement(producerId, (short) 0, onAbort));
     }
 
     private SharePartitionStatistics statistics() {
@@ -81,6 +83,54 @@ class InFlightRecordsTest {
     void theRecordLimitIsExactOrRoundedUpToABatch() {
         assertThat(take("a", 3)).isEqualTo("0-2x1");
         assertThat(text(acquire("b", 8, false))).isEqualTo("3-19x1");
+    }
+
+    @Test
+    void anUncountedReleaseKeepsEarlierDeliveriesAndNeverReachesTheLimit() {
+        records = load(config(2, 100, null), 0, List.of(StateRange.available(0, 0, 1)), List.of());
+        for (int i = 0; i < 3; i++) {
+            assertThat(take("a", 2)).isEqualTo("0-0x2 1-1x1");
+            assertThatThrownBy(() -> ack("b", 0, 1, RELEASE_UNCOUNTED)).isInstanceOf(InvalidRecordStateException.class);
+            ack("a", 0, 1, RELEASE_UNCOUNTED);
+            now += 2 * LOCK_MS;
+            records.expire(now);
+        }
+        records.changeAll();
+        assertThat(records.takeChanges()).containsExactly(StateRange.available(0, 0, 1));
+    }
+
+    @Test
+    void anAbortCountsUnlessTheMemberReleasesUncountedInTime() {
+        onAbort = new AbortPolicy(0, true);
+        ShareState aborted = state(0, List.of(), List.of());
+        take("a", 4);
+        take("gone", 1);
+        records.pinCompleted(pin("a", 0, 3, 7), true, 1);
+        records.pinCompleted(pin("gone", 4, 4, 8), true, 1);
+        ack("a", 0, 0, RELEASE_UNCOUNTED);
+        records.resolve(aborted, 1, now);
+        assertThat(records.hasChanges()).isFalse();
+        ack("a", 1, 1, RELEASE_UNCOUNTED);
+        ack("a", 2, 2, RELEASE);
+        records.releaseAll("gone");
+        records.resolve(aborted, 2, LOCK_MS - 1);
+        assertThat(statistics().pending()).isEqualTo(1);
+        records.resolve(aborted, 3, LOCK_MS);
+        assertThat(take("b", 5)).isEqualTo("0-1x1 2-4x2");
+    }
+
+    @Test
+    void aReleaseDoesNotFreeARecordWhoseTransactionIsInDoubtOrCommits() {
+        onAbort = new AbortPolicy(0, true);
+        take("a", 1);
+        records.pinCompleted(pin("a", 0, 0, 7), true, 1);
+        assertThatThrownBy(() -> ack("a", 0, 0, ACCEPT)).isInstanceOf(InvalidRecordStateException.class);
+        assertThatThrownBy(() -> ack("b", 0, 0, RELEASE)).isInstanceOf(InvalidRecordStateException.class);
+        ack("a", 0, 0, RELEASE_UNCOUNTED);
+        records.resolve(state(0, List.of(), List.of(new PendingRange(0, 0, 1, 7))), 1, 100 * LOCK_MS);
+        assertThat(take("b", 1)).isEqualTo("1-1x1");
+        records.resolve(state(1, List.of(), List.of()), 2, 100 * LOCK_MS);
+        assertThat(records.startOffset()).isEqualTo(1);
     }
 
     @Test

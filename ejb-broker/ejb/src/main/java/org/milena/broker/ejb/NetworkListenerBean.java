@@ -20,6 +20,7 @@ import org.milena.broker.api.BrokerStatus;
 import org.milena.broker.api.MetricsService;
 import org.milena.broker.api.NetworkListener;
 import org.milena.broker.config.BrokerConfig;
+import org.milena.broker.operation.DeadLetterCheck;
 import org.milena.broker.time.Timer;
 
 /** Opens the door, when everything behind it is ready; closes it first of all. */
@@ -48,6 +49,7 @@ public class NetworkListenerBean implements NetworkListener, MetricsService {
         StartPhase.run(parts, "listener", this::listen, broker::close);
         door.open(broker.inVmAccess());
         broker.report().register(BrokerStatus.current());
+        BrokerStatus.current().addReadiness(DeadLetterCheck.NAME, () -> DeadLetterCheck.of(broker.sharePartitions().statistics()));
         parts.get(DatabaseCheck.class).observe(broker.report()::heartbeatFailure);
         BrokerStatus.current().started();
         LOG.log(Level.INFO, "Milena is ready: listening on {0}, clients are told {1}", parts.get(BrokerConfig.class).listeners(), advertised());
@@ -81,6 +83,7 @@ public class NetworkListenerBean implements NetworkListener, MetricsService {
         welcome.cancel();
         BrokerStatus.current().stopped();
         broker.report().unregister(BrokerStatus.current());
+        BrokerStatus.current().removeChecks(DeadLetterCheck.NAME);
         door.close();
         broker.close();
     }

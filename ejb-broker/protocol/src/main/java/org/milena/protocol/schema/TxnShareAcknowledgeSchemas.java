@@ -24,12 +24,16 @@ public final class TxnShareAcknowledgeSchemas {
     public static final Field LAST_OFFSET = new Field("last_offset", Type.INT64, "Inclusive");
     public static final Field RANGES = new Field("ranges", new ArrayOf(new Schema(FIRST_OFFSET, LAST_OFFSET)), "Ascending and disjoint");
     public static final Field BACKOFF = new Field("backoff_ms", Type.INT32, "How long the records stay unavailable after an abort");
+    public static final Field AWAIT_RELEASE = new Field("await_release", Type.BOOLEAN,
+            "Whether the member releases the records after an abort, and thereby decides whether the delivery counts");
 
     public static final Field ERROR = new Field("error_code", Type.INT16, "INVALID_RECORD_STATE if the member does not hold all the locks");
     public static final Field MESSAGE = new Field("error_message", Type.NULLABLE_STRING);
 
     public static final Schema REQUEST =
             new Schema(TRANSACTIONAL_ID, PRODUCER_ID, PRODUCER_EPOCH, GROUP, MEMBER, TOPIC_ID, PARTITION, RANGES, BACKOFF);
+    public static final Schema REQUEST_V1 =
+            new Schema(TRANSACTIONAL_ID, PRODUCER_ID, PRODUCER_EPOCH, GROUP, MEMBER, TOPIC_ID, PARTITION, RANGES, BACKOFF, AWAIT_RELEASE);
     public static final Schema RESPONSE = new Schema(ERROR, MESSAGE);
 
     private TxnShareAcknowledgeSchemas() {

@@ -11,11 +11,14 @@ import org.apache.kafka.common.requests.ApiError;
 import org.milena.broker.share.Acknowledgement;
 import org.milena.broker.share.Acknowledgement.Type;
 import org.milena.broker.share.SharePartitions;
+import org.milena.protocol.PrivateAcknowledgeTypes;
 
 /** The acknowledgements of one ShareFetch or ShareAcknowledge request. Each partition succeeds or fails as a whole. */
 final class Acknowledgements {
 
     private static final Type[] TYPES = Type.values();
+    private static final Map<Byte, Type> PRIVATE_TYPES = Map.of(PrivateAcknowledgeTypes.RELEASE_UNCOUNTED, Type.RELEASE_UNCOUNTED,
+            PrivateAcknowledgeTypes.RENEW_FOR_DEAD_LETTER, Type.RENEW_FOR_DEAD_LETTER);
 
     /** An acknowledgement batch as on the wire: one type for all of its offsets, or one for each. */
     record Batch(long firstOffset, long lastOffset, List<Byte> types) {
@@ -24,9 +27,14 @@ final class Acknowledgements {
     private final Map<PartitionId, List<Batch>> batches = new LinkedHashMap<>();
     private final Map<PartitionId, CompletableFuture<ApiError>> results = new LinkedHashMap<>();
     private final boolean mayRenew;
+    private final boolean privateTypes;
 
-    /** @param mayRenew the request's {@code IsRenewAck} */
-    Acknowledgements(boolean mayRenew) {
+    /**
+     * @param mayRenew     the request's {@code IsRenewAck}
+     * @param privateTypes whether the request may use {@link PrivateAcknowledgeTypes}
+     */
+    Acknowledgements(boolean mayRenew, boolean privateTypes) {
+        this.privateTypes = privateTypes;
         this.mayRenew = mayRenew;
     }
 
@@ -100,12 +108,13 @@ final class Acknowledgements {
     }
 
     private Type type(byte id) {
-        if (id < 0 || id >= TYPES.length) {
+        Type type = id >= 0 && id <= Type.RENEW.ordinal() ? TYPES[id] : privateTypes ? PRIVATE_TYPES.get(id) : null;
+        if (type == null) {
             throw new InvalidRequestException("Unknown acknowledge type " + id);
         }
-        if (TYPES[id] == Type.RENEW && !mayRenew) {
+        if (type.renews() && !mayRenew) {
             throw new InvalidRequestException("A request that renews record locks must set IsRenewAck");
         }
-        return TYPES[id];
+        return type;
     }
 }

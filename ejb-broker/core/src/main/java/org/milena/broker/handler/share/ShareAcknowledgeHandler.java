@@ -20,6 +20,7 @@ import org.milena.broker.handler.Throttling;
 import org.milena.broker.handler.audit.Audit;
 import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.share.SharePartitions;
+import org.milena.protocol.PrivateAcknowledgeTypes;
 
 /** ShareAcknowledge v1-2. It needs READ on the group and on each topic. The response is sent when the acknowledgements are durable. */
 public final class ShareAcknowledgeHandler implements RequestHandler<ShareAcknowledgeRequestData> {
@@ -51,7 +52,8 @@ public final class ShareAcknowledgeHandler implements RequestHandler<ShareAcknow
             throw new InvalidShareSessionEpochException("Only ShareFetch can open a share session");
         }
         ShareSession session = sessions.resume(context, key, request.shareSessionEpoch());
-        Acknowledgements acknowledgements = new Acknowledgements(request.isRenewAck());
+        Acknowledgements acknowledgements = new Acknowledgements(request.isRenewAck(),
+                request.unknownTaggedFields().stream().anyMatch(field -> field.tag() == PrivateAcknowledgeTypes.TAG));
         request.topics().forEach(topic -> topic.partitions().forEach(partition -> acknowledgements.add(
                 new PartitionId(topic.topicId(), partition.partitionIndex()), partition.acknowledgementBatches().stream()
                         .map(batch -> new Acknowledgements.Batch(batch.firstOffset(), batch.lastOffset(), batch.acknowledgeTypes())).toList())));

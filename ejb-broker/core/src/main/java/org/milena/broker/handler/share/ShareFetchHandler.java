@@ -76,7 +76,7 @@ public final class ShareFetchHandler implements RequestHandler<ShareFetchRequest
     public void handle(RequestContext context, ShareFetchRequestData request) {
         ShareSession.Key key = ShareSessions.key(request.groupId(), request.memberId());
         List<PartitionId> named = new ArrayList<>();
-        Acknowledgements acknowledgements = new Acknowledgements(request.isRenewAck());
+        Acknowledgements acknowledgements = new Acknowledgements(request.isRenewAck(), false);
         request.topics().forEach(topic -> topic.partitions().forEach(partition -> {
             PartitionId id = new PartitionId(topic.topicId(), partition.partitionIndex());
             named.add(id);

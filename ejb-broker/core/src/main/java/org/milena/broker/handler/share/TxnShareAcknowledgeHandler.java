@@ -1,5 +1,6 @@
 package org.milena.broker.handler.share;
 
+import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.AWAIT_RELEASE;
 import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.BACKOFF;
 import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.ERROR;
 import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.FIRST_OFFSET;
@@ -36,6 +37,7 @@ import org.milena.broker.handler.Throttling;
 import org.milena.broker.handler.audit.Audit;
 import org.milena.broker.replication.Partition;
 import org.milena.broker.replication.ReplicaManager;
+import org.milena.broker.share.AbortPolicy;
 import org.milena.broker.share.Acknowledgement;
 import org.milena.broker.share.SharePartitions;
 import org.milena.protocol.PrivateApiKey;
@@ -83,8 +85,9 @@ public final class TxnShareAcknowledgeHandler implements RequestHandler<StructMe
             if (ranges.isEmpty() || transactionalId.isEmpty() || producerId < 0 || producerEpoch < 0 || backoffMs < 0) {
                 throw new InvalidRequestException("A transactional acknowledgement needs records, a producer and a backoff that is not negative");
             }
+            AbortPolicy onAbort = new AbortPolicy(backoffMs, request.hasField(AWAIT_RELEASE.name) && (Boolean) request.get(AWAIT_RELEASE.name));
             partitions.withLocks(key.groupId(), partition)
-                    .acknowledgeInTransaction(key.memberId(), ranges, transactionalId, producerId, producerEpoch, backoffMs)
+                    .acknowledgeInTransaction(key.memberId(), ranges, transactionalId, producerId, producerEpoch, onAbort)
                     .whenComplete((done, error) -> context.reply(response(error)));
         } catch (ApiException e) {
             context.reply(response(e));

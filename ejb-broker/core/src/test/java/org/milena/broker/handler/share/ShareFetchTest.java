@@ -36,6 +36,7 @@ import org.milena.broker.config.Proves;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.network.WireClient;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.protocol.PrivateAcknowledgeTypes;
 import org.milena.testing.Wait;
 
 /** Share sessions, acquisitions and acknowledgements, request by request. */
@@ -113,6 +114,8 @@ class ShareFetchTest {
             b.take(2);
             assertThat(List.of(a.acknowledge(0, 1), a.acknowledge(0, 1, 1, 1, 1), a.acknowledge(0, 1, 9), a.acknowledge(1, 0, ACCEPT),
                     a.acknowledge(-1, 0, ACCEPT), a.acknowledge(0, Long.MAX_VALUE, ACCEPT), a.acknowledge(0, 4, ACCEPT), a.acknowledge(0, 1, RENEW)))
+                    .containsOnly(Errors.INVALID_REQUEST);
+            assertThat(List.of(a.acknowledge(0, 1, 5), a.acknowledge(0, 1, PrivateAcknowledgeTypes.RELEASE_UNCOUNTED)))
                     .containsOnly(Errors.INVALID_REQUEST);
             assertThat(a.acknowledge(0, 2, ACCEPT)).isEqualTo(Errors.INVALID_RECORD_STATE);
             assertThat(queue.statistics().acquired()).isEqualTo(4);

@@ -179,6 +179,10 @@ final class BrokerConnection implements AutoCloseable {
         return introduction.apiKeys().find(api.id()) != null;
     }
 
+    boolean serves(PrivateApiKey api, short version) {
+        return serves(api) && introduction.apiKeys().find(api.id()).maxVersion() >= version;
+    }
+
     /** Sends; {@link Answer#await} waits. */
     Answer<ApiMessage> send(ApiKeys key, short version, ApiMessage request) {
         RequestHeaderData header = header(key.id, version);

@@ -3,7 +3,9 @@ package org.milena.client;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +13,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InvalidMetadataException;
 import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.milena.connector.OutboundRecord;
 import org.milena.connector.RecordMetadata;
@@ -26,6 +29,9 @@ final class Delivery {
     private final BatchOwner producer;
     private final Deadline deadline;
     private final Map<TopicPartition, Deque<Batch>> waiting = new LinkedHashMap<>();
+    /** The codecs that remain to be tried if the broker refuses a single record as too large. */
+    private Iterator<CompressionType> fallbackCodecs = Collections.emptyIterator();
+    private CompressionType compression;
     private RecordMetadata[] results;
     private Batch refused;
     /** Since the round began a batch was acknowledged, refused or halved. */
@@ -35,6 +41,13 @@ final class Delivery {
         this.cluster = cluster;
         this.producer = producer;
         this.deadline = deadline;
+        this.compression = cluster.config().compression();
+    }
+
+    /** Compresses the record if its topic requires that. Every consumer reads gzip, and zstd finds repetitions that are further apart. */
+    List<RecordMetadata> deliverCompressingToFit(OutboundRecord record) throws ClientException {
+        fallbackCodecs = List.of(CompressionType.GZIP, CompressionType.ZSTD).iterator();
+        return deliver(List.of(record));
     }
 
     List<RecordMetadata> deliver(List<OutboundRecord> records) throws ClientException {
@@ -125,8 +138,7 @@ final class Delivery {
             throw ClientException.of(batch.topic() + "-" + batch.partition() + " has no leader now", Errors.LEADER_NOT_AVAILABLE);
         }
         if (!batch.encodedFor(topic)) {
-            batch.encode(producer.identity(deadline), producer.transactionalId() != null, topic, cluster.config().compression(),
-                    System.currentTimeMillis());
+            batch.encode(producer.identity(deadline), producer.transactionalId() != null, topic, compression, System.currentTimeMillis());
         }
         return leader;
     }
@@ -169,6 +181,12 @@ final class Delivery {
 
     /** A topic's {@code max.message.bytes} is for whole batches: halves may fit. */
     private void tooLarge(Batch batch, PartitionProduceResponse answer) {
+        if (fallbackCodecs.hasNext() && !batch.outcomeUnknown()) {
+            progress = true;
+            compression = fallbackCodecs.next();
+            batch.discardEncoding();
+            return;
+        }
         if (batch.count() == 1 || batch.outcomeUnknown()) {
             failed(batch, said(batch, answer));
             return;

@@ -85,7 +85,7 @@ final class PartitionLocks {
     void acknowledged() {
         for (Sent each : sent) {
             suspects.remove(each.lock);
-            if (each.type == RecordLock.RENEW) {
+            if (RecordLock.isRenewal(each.type)) {
                 each.lock.renewed(sentNanos);
             } else {
                 each.lock.end();

@@ -33,6 +33,11 @@ public final class Producer implements BatchOwner {
         return new Delivery(cluster, this, Deadline.after(cluster.config().deliveryTimeoutMs())).deliver(records);
     }
 
+    /** Like {@link #send}, but compresses the record if it exceeds the topic's {@code max.message.bytes}. */
+    public void sendCompressingToFit(OutboundRecord record) throws ClientException {
+        new Delivery(cluster, this, Deadline.after(cluster.config().deliveryTimeoutMs())).deliverCompressingToFit(record);
+    }
+
     @Override
     public String transactionalId() {
         return null;

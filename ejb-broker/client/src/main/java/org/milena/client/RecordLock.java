@@ -2,6 +2,7 @@ package org.milena.client;
 
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.TopicIdPartition;
+import org.milena.protocol.PrivateAcknowledgeTypes;
 
 /**
  * The acquisition lock on one record, or on a range of offsets that has no readable records. The {@link ShareConsumer} renews it until it is
@@ -11,8 +12,11 @@ import org.apache.kafka.common.TopicIdPartition;
  */
 public final class RecordLock {
 
-    /** HELD leads to any other state. ACCEPTING, SKIPPING and RELEASING lead to ENDED. IN_TRANSACTION and ENDED are final. */
-    private enum State { HELD, ACCEPTING, SKIPPING, RELEASING, IN_TRANSACTION, ENDED }
+    /**
+     * HELD leads to any other state. PENDING is in a transaction, after whose abort the broker expects a release; it leads to RELEASING or ENDED.
+     * ACCEPTING, SKIPPING and RELEASING lead to ENDED.
+     */
+    private enum State { HELD, ACCEPTING, SKIPPING, RELEASING, PENDING, ENDED }
 
     /** The acknowledge types of the protocol. */
     static final byte GAP = 0;
@@ -25,9 +29,10 @@ public final class RecordLock {
     /**
      * The member that holds a lock.
      *
-     * @param broker the partition's leader at the time of the acquisition; no other broker knows the lock
+     * @param broker       the partition's leader at the time of the acquisition; no other broker knows the lock
+     * @param privateTypes whether that broker knows the {@link PrivateAcknowledgeTypes}
      */
-    record Holder(String groupId, String memberId, int broker) {
+    record Holder(String groupId, String memberId, int broker, boolean privateTypes) {
     }
 
     private final Holder holder;
@@ -38,6 +43,10 @@ public final class RecordLock {
     private long renewedNanos = System.nanoTime();
     private boolean releaseScheduled;
     private long releaseNanos;
+    private byte releaseType = RELEASE;
+    private byte renewalType = RENEW;
+    private boolean renewAtOnce;
+    private boolean inTransaction;
 
     RecordLock(Holder holder, TopicIdPartition partition, long firstOffset, long lastOffset) {
         this.holder = holder;
@@ -53,7 +62,17 @@ public final class RecordLock {
 
     /** Whether the broker has added the acknowledgement to a transaction, whose outcome now decides what becomes of the record. */
     public synchronized boolean isInTransaction() {
-        return state == State.IN_TRANSACTION;
+        return inTransaction;
+    }
+
+    /** Whether nothing remains to be sent for this lock. */
+    public synchronized boolean isEnded() {
+        return state == State.ENDED;
+    }
+
+    /** False for Apache Kafka and for brokers up to release 1b58640c. */
+    public boolean canReleaseUncounted() {
+        return holder.privateTypes();
     }
 
     /** Acknowledges the record as processed. Does nothing unless the lock is held. */
@@ -63,8 +82,32 @@ public final class RecordLock {
         }
     }
 
-    /** Releases the record for another delivery after a delay, unless it is acknowledged before. Replaces an earlier schedule. */
-    public synchronized void releaseAfter(long delayMs) {
+    /** Reports that the delivery has succeeded, so that a lock in a transaction needs no release. */
+    public synchronized void committed() {
+        if (state == State.PENDING) {
+            state = State.ENDED;
+        }
+    }
+
+    /**
+     * Releases the record for another delivery after a delay, unless it is acknowledged before. Replaces an earlier schedule. A record in a
+     * transaction is released only if that aborts, and after the transaction's backoff instead.
+     */
+    public void releaseAfter(long delayMs) {
+        scheduleRelease(RELEASE, delayMs);
+    }
+
+    /** Like {@link #releaseAfter}, but the acquisition does not count as a delivery if the broker {@link #canReleaseUncounted}. */
+    public void releaseUncountedAfter(long delayMs) {
+        scheduleRelease(canReleaseUncounted() ? PrivateAcknowledgeTypes.RELEASE_UNCOUNTED : RELEASE, delayMs);
+    }
+
+    private synchronized void scheduleRelease(byte type, long delayMs) {
+        if (state == State.PENDING) {
+            state = State.RELEASING;
+            renewedNanos = System.nanoTime();
+        }
+        releaseType = type;
         releaseScheduled = true;
         releaseNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(delayMs);
     }
@@ -72,6 +115,18 @@ public final class RecordLock {
     /** Cancels a scheduled release. */
     public synchronized void keep() {
         releaseScheduled = false;
+    }
+
+    /** Has the broker report the record as awaiting its dead letter, if it can. */
+    public synchronized void awaitDeadLetter() {
+        if (holder.privateTypes() && renewalType == RENEW) {
+            renewalType = PrivateAcknowledgeTypes.RENEW_FOR_DEAD_LETTER;
+            renewAtOnce = true;
+        }
+    }
+
+    static boolean isRenewal(byte type) {
+        return type == RENEW || type == PrivateAcknowledgeTypes.RENEW_FOR_DEAD_LETTER;
     }
 
     public TopicIdPartition partition() {
@@ -95,27 +150,27 @@ public final class RecordLock {
         state = State.SKIPPING;
     }
 
-    synchronized void addedToTransaction() {
-        state = State.IN_TRANSACTION;
+    synchronized void addedToTransaction(boolean awaitsRelease) {
+        inTransaction = true;
+        state = awaitsRelease ? State.PENDING : State.ENDED;
     }
 
     /** The lock was acknowledged or lost. */
     synchronized void end() {
-        if (state != State.IN_TRANSACTION) {
-            state = State.ENDED;
-        }
+        state = State.ENDED;
     }
 
     synchronized void renewed(long nanos) {
         renewedNanos = nanos;
+        renewAtOnce = false;
     }
 
     /** Whether the session can forget this lock. One that could not be renewed in time ends here. */
     synchronized boolean isOver(long now, long timeoutNanos) {
-        if (now - renewedNanos > timeoutNanos) {
+        if (state != State.PENDING && now - renewedNanos > timeoutNanos) {
             end();
         }
-        return state == State.IN_TRANSACTION || state == State.ENDED;
+        return state == State.ENDED;
     }
 
     /** Returns the acknowledge type to send now, or {@link #NOTHING}. */
@@ -124,20 +179,21 @@ public final class RecordLock {
             state = State.RELEASING;
         }
         return switch (state) {
-            case HELD -> now - renewedNanos >= renewalNanos ? RENEW : NOTHING;
+            case HELD -> renewAtOnce || now - renewedNanos >= renewalNanos ? renewalType : NOTHING;
             case ACCEPTING -> ACCEPT;
             case SKIPPING -> GAP;
-            case RELEASING -> RELEASE;
-            case IN_TRANSACTION, ENDED -> NOTHING;
+            case RELEASING -> releaseType;
+            case PENDING, ENDED -> NOTHING;
         };
     }
 
     /** The time until {@link #due} has something to send, if no other thread changes the state. */
     synchronized long nanosUntilDue(long now, long renewalNanos) {
         return switch (state) {
-            case HELD -> Math.max(0, Math.min(renewedNanos + renewalNanos - now, releaseScheduled ? releaseNanos - now : Long.MAX_VALUE));
+            case HELD -> renewAtOnce ? 0
+                    : Math.max(0, Math.min(renewedNanos + renewalNanos - now, releaseScheduled ? releaseNanos - now : Long.MAX_VALUE));
             case ACCEPTING, SKIPPING, RELEASING -> 0;
-            case IN_TRANSACTION, ENDED -> Long.MAX_VALUE;
+            case PENDING, ENDED -> Long.MAX_VALUE;
         };
     }
 

@@ -65,8 +65,8 @@ public final class ShareConsumer {
         membership.maintain();
         Map<Integer, Map<PartitionId, TopicIdPartition>> byLeader = fetchable();
         for (int leader : byLeader.keySet()) {
-            sessions.computeIfAbsent(leader,
-                    broker -> new ShareSession(fetching, config, new RecordLock.Holder(config.groupId(), membership.memberId(), broker), outcomes));
+            sessions.computeIfAbsent(leader, broker ->
+                    new ShareSession(fetching, config, new RecordLock.Holder(config.groupId(), membership.memberId(), broker, false), outcomes));
         }
         int share = byLeader.isEmpty() || maxRecords == 0 ? 0 : (maxRecords - 1) / byLeader.size() + 1;
         sessions.forEach((broker, session) -> session.send(byLeader.getOrDefault(broker, Map.of()), share));
@@ -101,6 +101,7 @@ public final class ShareConsumer {
     public void leave(long atMostMs) {
         Deadline deadline = Deadline.after(atMostMs);
         while (!deadline.over() && !Thread.currentThread().isInterrupted()) {
+            acquired.forEach(record -> record.lock().releaseUncountedAfter(0));
             sessions.values().forEach(ShareSession::sendLast);
             sessions.values().removeIf(ShareSession::isClosed);
             if (sessions.isEmpty()) {

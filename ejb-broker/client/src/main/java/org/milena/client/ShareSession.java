@@ -24,6 +24,9 @@ import org.apache.kafka.common.message.ShareFetchResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.protocol.types.RawTaggedField;
+import org.milena.protocol.PrivateAcknowledgeTypes;
+import org.milena.protocol.PrivateApiKey;
 
 /**
  * A member's share session with one broker, and the locks acquired in it. Used by one thread, which never waits for a response.
@@ -61,11 +64,11 @@ final class ShareSession {
 
     private final Cluster cluster;
     private final ConsumerConfig config;
-    private final RecordLock.Holder holder;
     private final Listener listener;
     private final Map<PartitionId, PartitionLocks> locks = new HashMap<>();
     /** The partitions of the last fetch, which the broker keeps in the session. */
     private Map<PartitionId, TopicIdPartition> fetched = Map.of();
+    private RecordLock.Holder holder;
     private int epoch = OPEN_EPOCH;
     /** Set by every response, so before the first lock is acquired. */
     private long lockTimeoutNanos = TimeUnit.SECONDS.toNanos(30);
@@ -164,11 +167,15 @@ final class ShareSession {
                 }
                 request.topics().find(partition.topic()).partitions()
                         .add(new AcknowledgePartition().setPartitionIndex(partition.partition()).setAcknowledgementBatches(batches));
-                request.setIsRenewAck(request.isRenewAck() || batches.stream().anyMatch(each -> each.acknowledgeTypes().contains(RecordLock.RENEW)));
+                request.setIsRenewAck(request.isRenewAck()
+                        || batches.stream().anyMatch(each -> RecordLock.isRenewal(each.acknowledgeTypes().get(0))));
             }
         });
         if (request.topics().isEmpty()) {
             return false;
+        }
+        if (holder.privateTypes()) {
+            request.unknownTaggedFields().add(new RawTaggedField(PrivateAcknowledgeTypes.TAG, new byte[0]));
         }
         acknowledgedLast = true;
         send(ApiKeys.SHARE_ACKNOWLEDGE, request);
@@ -210,6 +217,10 @@ final class ShareSession {
 
     private void send(ApiKeys api, ApiMessage request) throws ClientException {
         BrokerConnection broker = cluster.leader(holder.broker(), Deadline.after(CONNECT_MS));
+        if (epoch == OPEN_EPOCH) { // the broker may have been upgraded since the last session
+            holder = new RecordLock.Holder(holder.groupId(), holder.memberId(), holder.broker(),
+                    broker.serves(PrivateApiKey.TXN_SHARE_ACKNOWLEDGE, PrivateAcknowledgeTypes.TXN_SHARE_ACKNOWLEDGE_VERSION));
+        }
         inFlight = broker.send(api, broker.version(api, VERSION, VERSION), request);
     }
 

@@ -63,6 +63,18 @@ public final class Transaction implements BatchOwner {
         }
     }
 
+    /** Like {@link #send}, but compresses the record if it exceeds the topic's {@code max.message.bytes}. */
+    public void sendCompressingToFit(OutboundRecord record) throws ClientException {
+        checkUsable();
+        try {
+            new Delivery(cluster, this, sending()).deliverCompressingToFit(record);
+            checkOpen();
+        } catch (ClientException e) {
+            doom = e;
+            throw e;
+        }
+    }
+
     /**
      * Makes offsets of a group a part of the transaction: they hold once it is committed.
      *

@@ -1,5 +1,6 @@
 package org.milena.client;
 
+import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.AWAIT_RELEASE;
 import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.BACKOFF;
 import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.ERROR;
 import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.FIRST_OFFSET;
@@ -12,6 +13,7 @@ import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.PRODUCER_EPO
 import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.PRODUCER_ID;
 import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.RANGES;
 import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.REQUEST;
+import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.REQUEST_V1;
 import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.TOPIC_ID;
 import static org.milena.protocol.schema.TxnShareAcknowledgeSchemas.TRANSACTIONAL_ID;
 
@@ -24,7 +26,8 @@ import org.milena.protocol.PrivateApiKey;
 
 /**
  * Accepts records of a share group as part of a transaction, which it may begin. The request goes to the broker that granted the locks.
- * It is not redirected to a new leader, which would not know them.
+ * It is not redirected to a new leader, which would not know them. When the transaction has ended, the caller releases each lock or reports it as
+ * {@link RecordLock#committed}.
  */
 final class TxnAcknowledgement {
 
@@ -34,6 +37,7 @@ final class TxnAcknowledgement {
     private final RecordLock.Holder holder;
     private final TopicIdPartition partition;
     private final int backoffMs;
+    private final boolean awaitsRelease;
 
     /** @param locks of one partition, in offset order */
     TxnAcknowledgement(Cluster cluster, BatchOwner owner, List<RecordLock> locks, int backoffMs) {
@@ -43,6 +47,7 @@ final class TxnAcknowledgement {
         this.holder = locks.get(0).holder();
         this.partition = locks.get(0).partition();
         this.backoffMs = backoffMs;
+        this.awaitsRelease = holder.privateTypes();
     }
 
     /** What the broker must have when it votes. One offset stands for all, since the request is atomic. */
@@ -56,7 +61,7 @@ final class TxnAcknowledgement {
         for (int attempt = 0; !deadline.over(); attempt++) {
             try {
                 sendOnce(deadline);
-                locks.forEach(RecordLock::addedToTransaction);
+                locks.forEach(lock -> lock.addedToTransaction(awaitsRelease));
                 return;
             } catch (ClientException e) {
                 failure = e.orBefore(failure);
@@ -91,7 +96,8 @@ final class TxnAcknowledgement {
     }
 
     private Struct request(ProducerIdentity identity) {
-        Struct request = new Struct(REQUEST).set(TRANSACTIONAL_ID.name, owner.transactionalId()).set(PRODUCER_ID.name, identity.id())
+        Struct request = awaitsRelease ? new Struct(REQUEST_V1).set(AWAIT_RELEASE.name, true) : new Struct(REQUEST);
+        request.set(TRANSACTIONAL_ID.name, owner.transactionalId()).set(PRODUCER_ID.name, identity.id())
                 .set(PRODUCER_EPOCH.name, identity.epoch()).set(GROUP.name, holder.groupId()).set(MEMBER.name, holder.memberId())
                 .set(TOPIC_ID.name, partition.topicId()).set(PARTITION.name, partition.partition()).set(BACKOFF.name, backoffMs);
         List<Struct> ranges = new ArrayList<>();

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** From a ShareFetch response to locks, and from locks to acknowledgements. Acknowledge types: 0 gap, 1 accept, 2 release, 4 renew. */
 class RecordLocksTest {
 
-    private static final RecordLock.Holder HOLDER = new RecordLock.Holder("group", "member", 1);
+    private static final RecordLock.Holder HOLDER = new RecordLock.Holder("group", "member", 1, false);
     private static final TopicIdPartition PARTITION = new TopicIdPartition(Uuid.randomUuid(), 0, "topic");
     private static final long HOUR = TimeUnit.HOURS.toNanos(1);
 
@@ -70,7 +70,7 @@ class RecordLocksTest {
         locks.get(0).accept();
         locks.get(1).accept();
         locks.get(2).releaseAfter(TimeUnit.HOURS.toMillis(2));
-        locks.get(3).addedToTransaction();
+        locks.get(3).addedToTransaction(false);
         assertThat(due(0)).containsExactly("10-11[1]");
         held.acknowledged();
         assertThat(due(HOUR)).containsExactly("12-12[4]");

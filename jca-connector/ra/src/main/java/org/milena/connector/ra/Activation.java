@@ -98,6 +98,11 @@ final class Activation implements GroupActivation, GroupConsumer.Listener {
     }
 
     @Override
+    public synchronized int awaitingDeadLetter() {
+        return (int) slots.values().stream().filter(slot -> slot.delivery.isDeadLetterBlocked()).count();
+    }
+
+    @Override
     public boolean isMember() {
         return consumer.isMember();
     }

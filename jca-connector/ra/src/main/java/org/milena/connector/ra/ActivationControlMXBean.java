@@ -13,6 +13,12 @@ public interface ActivationControlMXBean {
 
     boolean isPaused();
 
+    /** The failure that has paused deliveries until a resource is available again, or null. */
+    String getResourceOutage();
+
+    /** The number of records whose dead letter could not be written yet. */
+    int getAwaitingDeadLetter();
+
     /** Nothing more is delivered, what is being delivered is finished; the partitions stay this member's. */
     void pause();
 

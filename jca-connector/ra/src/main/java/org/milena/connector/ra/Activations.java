@@ -225,15 +225,16 @@ final class Activations implements AutoCloseable {
             ShareGroupConfigs groupConfigs = config.queue() ? configureShareGroup(config, client) : null;
             Cluster fetching = client.openCluster();
             DeadLetters deadLetters = new DeadLetters(config, client);
+            ResourceOutage outage = new ResourceOutage(config, System::nanoTime);
             GroupActivation activation = config.queue()
                     ? new QueueActivation(config, new ShareConsumer(client.cluster(), fetching, config.consumer(), groupConfigs), threads, application,
-                            deliverings, deserialization, new QueueDelivery(config, deadLetters, endpoints.isTransacted()))
+                            deliverings, deserialization, new QueueDelivery(config, deadLetters, outage, endpoints.isTransacted()))
                     : new Activation(config, client.cluster(), fetching, threads, application, deliverings,
-                            new PartitionDelivery.Shared(config, deadLetters, deserialization));
+                            new PartitionDelivery.Shared(config, deadLetters, deserialization, outage));
             threads.execute(activation);
             // The identity of a bean without transactions need not have the right to recover.
             boolean recovers = endpoints.isTransacted() || config.client().security().equals(SecurityConfig.PLAINTEXT);
-            return new Running(activation, client, fetching, deserialization, register(factory, activation), recovers);
+            return new Running(activation, client, fetching, deserialization, register(factory, activation, outage), recovers);
         } catch (ResourceException | RuntimeException | Error e) {
             client.close();
             throw e;
@@ -253,11 +254,12 @@ final class Activations implements AutoCloseable {
     }
 
     /** Without management it goes, too. */
-    private static ObjectName register(MessageEndpointFactory factory, GroupActivation activation) {
+    private static ObjectName register(MessageEndpointFactory factory, GroupActivation activation, ResourceOutage outage) {
         try {
             ObjectName name = new ObjectName("org.milena.connector:type=Activation,group=" + ObjectName.quote(activation.groupId())
                     + ",name=" + ObjectName.quote(String.valueOf(factory.getActivationName())));
-            ManagementFactory.getPlatformMBeanServer().registerMBean(new StandardMBean(new Control(activation), ActivationControlMXBean.class, true), name);
+            Control control = new Control(activation, outage);
+            ManagementFactory.getPlatformMBeanServer().registerMBean(new StandardMBean(control, ActivationControlMXBean.class, true), name);
             return name;
         } catch (JMException | RuntimeException e) {
             LOG.log(Level.WARNING, "Group " + activation.groupId() + " can't be managed: " + e.getMessage());
@@ -301,7 +303,7 @@ final class Activations implements AutoCloseable {
         }
     }
 
-    private record Control(GroupActivation activation) implements ActivationControlMXBean {
+    private record Control(GroupActivation activation, ResourceOutage outage) implements ActivationControlMXBean {
 
         @Override
         public String getGroupId() {
@@ -321,6 +323,16 @@ final class Activations implements AutoCloseable {
         @Override
         public boolean isPaused() {
             return activation.isPaused();
+        }
+
+        @Override
+        public String getResourceOutage() {
+            return outage.reason();
+        }
+
+        @Override
+        public int getAwaitingDeadLetter() {
+            return activation.awaitingDeadLetter();
         }
 
         @Override

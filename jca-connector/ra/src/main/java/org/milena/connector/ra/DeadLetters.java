@@ -1,7 +1,6 @@
 package org.milena.connector.ra;
 
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.milena.client.ClientException;
@@ -23,6 +22,10 @@ import org.milena.connector.OutboundRecord;
  * whoever fails pauses without a thread, and comes again. Thread-safe.
  */
 final class DeadLetters {
+
+    /** An exception's message may quote the whole record, which would double the size of the dead letter. */
+    private static final int MAX_MESSAGE_CHARS = 2_000;
+    private static final int MAX_CAUSES = 16;
 
     private final InboundConfig config;
     private final Cluster cluster;
@@ -65,7 +68,7 @@ final class DeadLetters {
         GroupMember member = feed.member();
         Transaction transaction = new Transaction(cluster, id, config.transactionTimeoutMs(), false);
         try {
-            transaction.send(List.of(letter(record, attempts, cause)));
+            transaction.sendCompressingToFit(letter(record, attempts, cause));
             transaction.sendOffsets(member, Map.of(feed.topicPartition(), next));
         } catch (ClientException e) {
             transaction.rollback();
@@ -78,7 +81,7 @@ final class DeadLetters {
     synchronized void writeAndAccept(ConsumedRecord record, int attempts, Throwable cause, RecordLock lock, int backoffMs) throws ClientException {
         Transaction transaction = new Transaction(cluster, id, config.transactionTimeoutMs(), false);
         try {
-            transaction.send(List.of(letter(record, attempts, cause)));
+            transaction.sendCompressingToFit(letter(record, attempts, cause));
             transaction.acknowledge(lock, backoffMs);
         } catch (ClientException e) {
             transaction.rollback();
@@ -89,14 +92,12 @@ final class DeadLetters {
 
     /** Writes a share group's dead letter without a transaction. The caller accepts the record afterwards. */
     synchronized void write(ConsumedRecord record, int attempts, Throwable cause) throws ClientException {
-        producer.send(List.of(letter(record, attempts, cause)));
+        producer.sendCompressingToFit(letter(record, attempts, cause));
     }
 
+    /** The dead letter has the current time. With the record's timestamp, retention could delete it at once. */
     private OutboundRecord letter(ConsumedRecord record, int attempts, Throwable cause) {
         OutboundRecord letter = OutboundRecord.to(topic(record)).key(record.key()).value(record.value());
-        if (record.timestamp() >= 0) {
-            letter.timestamp(record.timestamp());
-        }
         record.headers().forEach(header -> letter.header(header.key(), header.value()));
         letter.header(DeadLetter.TOPIC, record.topic()).header(DeadLetter.PARTITION, Integer.toString(record.partition()))
                 .header(DeadLetter.OFFSET, Long.toString(record.offset())).header(DeadLetter.TIMESTAMP, Long.toString(record.timestamp()))
@@ -113,9 +114,12 @@ final class DeadLetters {
     /** The messages of the causes, without those that repeat what another says. */
     static String message(Throwable cause) {
         StringBuilder text = new StringBuilder();
-        for (Throwable t = cause; t != null; t = t.getCause()) {
-            if (t.getMessage() != null && text.indexOf(t.getMessage()) < 0) {
-                text.append(text.isEmpty() ? "" : "; ").append(t.getMessage());
+        Throwable t = cause;
+        for (int depth = 0; t != null && depth < MAX_CAUSES && text.length() < 3 * MAX_MESSAGE_CHARS; depth++, t = t.getCause()) {
+            String whole = t.getMessage();
+            String message = whole != null && whole.length() > MAX_MESSAGE_CHARS ? whole.substring(0, MAX_MESSAGE_CHARS) + "..." : whole;
+            if (message != null && text.indexOf(message) < 0) {
+                text.append(text.isEmpty() ? "" : "; ").append(message);
             }
         }
         return text.isEmpty() ? cause.getClass().getName() : text.toString();

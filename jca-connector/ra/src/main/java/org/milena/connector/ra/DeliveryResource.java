@@ -20,6 +20,8 @@ final class DeliveryResource extends BranchResource {
     private volatile End end;
     /** The transaction manager asked for a vote, and none reached it. */
     private volatile boolean unheard;
+    private volatile Thread deliveryThread;
+    private volatile boolean timedOut;
 
     DeliveryResource(ResourceManager manager, Cluster cluster, int transactionTimeoutMs, AutomaticRecovery recovery) {
         super(manager, cluster, transactionTimeoutMs, recovery);
@@ -30,10 +32,17 @@ final class DeliveryResource extends BranchResource {
         return end;
     }
 
+    /** Whether another thread has rolled the last transaction back, which WildFly does at its timeout. */
+    boolean timedOut() {
+        return timedOut;
+    }
+
     @Override
     public void start(Xid xid, int flags) throws XAException {
         end = null; // also if it fails, and the server does not mind: nothing is to be taken for the end of this delivery
         unheard = false;
+        timedOut = false;
+        deliveryThread = Thread.currentThread();
         last = BranchXid.of(xid);
         super.start(xid, flags);
     }
@@ -60,6 +69,9 @@ final class DeliveryResource extends BranchResource {
 
     @Override
     public void rollback(Xid xid) throws XAException {
+        if (Thread.currentThread() != deliveryThread && BranchXid.of(xid).equals(last)) {
+            timedOut = true;
+        }
         try {
             super.rollback(xid);
             ended(xid, rolledBack());

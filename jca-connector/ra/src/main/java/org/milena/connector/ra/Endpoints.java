@@ -9,6 +9,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import javax.transaction.xa.XAResource;
 import org.milena.connector.BatchListener;
 import org.milena.connector.InboundRecord;
@@ -28,11 +29,13 @@ final class Endpoints {
     private final boolean batch;
     private final Method method;
     private final boolean transacted;
+    private final Supplier<PayaraInvocation> payara;
 
     /** @param batch whether the bean takes many records at a time */
     Endpoints(MessageEndpointFactory factory, boolean batch) {
         this.factory = factory;
         this.batch = batch;
+        this.payara = PayaraInvocation.finder(factory);
         try {
             method = batch ? BatchListener.class.getMethod("onRecords", List.class) : RecordListener.class.getMethod("onRecord", InboundRecord.class);
             transacted = factory.isDeliveryTransacted(method);
@@ -44,6 +47,11 @@ final class Endpoints {
     /** Whether the bean wants to be called within a transaction that the adapter takes part in. */
     boolean isTransacted() {
         return transacted;
+    }
+
+    /** Of the delivery that this thread has begun; null on other servers. */
+    PayaraInvocation payaraInvocation() {
+        return payara.get();
     }
 
     Method method() {

@@ -13,6 +13,9 @@ interface GroupActivation extends Runnable {
 
     boolean isPaused();
 
+    /** The number of records whose dead letter could not be written yet. */
+    int awaitingDeadLetter();
+
     /** Starts no further deliveries, and stays in the group. */
     void pause();
 

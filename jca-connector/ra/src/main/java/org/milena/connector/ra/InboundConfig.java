@@ -15,10 +15,11 @@ import org.milena.client.ConsumerConfig;
  * @param redeliveryBackoffMs the pause after the first failed delivery; doubles with each
  * @param deadLetterTopic     its name, with {@value #TOPIC} for that of the record
  * @param resourceManager     under which name deliveries take part in transactions; null: in none
+ * @param resourceOutageTimeoutMs how long failures that an unavailable resource causes do not count as deliveries
  */
 record InboundConfig(ClientSettings client, ConsumerConfig consumer, boolean queue, int batch, int maxConcurrency, int deliveryCountLimit,
                      int redeliveryBackoffMs, int redeliveryBackoffMaxMs, String deadLetterTopic, int transactionTimeoutMs,
-                     String resourceManager) {
+                     String resourceManager, int resourceOutageTimeoutMs) {
 
     static final String TOPIC = "{topic}";
 

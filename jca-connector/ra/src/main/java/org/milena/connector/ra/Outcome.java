@@ -16,6 +16,8 @@ record Outcome(Kind kind, Throwable cause) {
         FAILED,
         /** It was not delivered, or nothing of it is left, for a reason that has nothing to do with the record. */
         PREVENTED,
+        /** It does not count, and is repeated when the {@link ResourceOutage} admits it. Without a cause, the bean was not called. */
+        PAUSED,
         /** Who knows whether it was committed; or whether the record is the reason that it was not. */
         UNKNOWN
     }

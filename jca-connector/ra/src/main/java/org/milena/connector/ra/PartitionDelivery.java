@@ -32,7 +32,7 @@ final class PartitionDelivery {
     private static final int TELL_AFTER = 5;
 
     /** What the partitions of an activation have in common. */
-    record Shared(InboundConfig config, DeadLetters deadLetters, Deserialization deserialization) {
+    record Shared(InboundConfig config, DeadLetters deadLetters, Deserialization deserialization, ResourceOutage outage) {
     }
 
     private final PartitionFeed feed;
@@ -56,6 +56,7 @@ final class PartitionDelivery {
     /** Of the delivery that is unresolved: how many records it had, if it is not among the attempts yet. */
     private int uncounted;
     private boolean condemned;
+    private volatile boolean deadLetterBlocked;
     private Throwable cause;
     private int prevented;
     /** The access failure that was last logged, until a delivery succeeds. */
@@ -105,7 +106,12 @@ final class PartitionDelivery {
 
     /** So long it waits before it tries again; 0: not at all. */
     long nanosToWait() {
-        return Math.max(0, waitUntil - System.nanoTime());
+        return Math.max(shared.outage().nanosToWait(), waitUntil - System.nanoTime());
+    }
+
+    /** For any thread. */
+    boolean isDeadLetterBlocked() {
+        return deadLetterBlocked;
     }
 
     boolean hasWork() {
@@ -121,7 +127,7 @@ final class PartitionDelivery {
         try {
             if (unresolved) {
                 resolve(config.clientConfig().deliveryTimeoutMs());
-                if (nanosToWait() > 0) {
+                if (waitUntil - System.nanoTime() > 0) {
                     return false;
                 }
             }
@@ -201,7 +207,8 @@ final class PartitionDelivery {
             }
         }
         GroupOffset next = after(records.size(), records.get(records.size() - 1).record());
-        Outcome outcome = AccessFailures.excuse(() -> delivering.deliver(records, new Progress.Offset(feed, next)));
+        Outcome outcome = shared.outage().deliver(inHand.peekFirst(),
+                () -> AccessFailures.excuse(() -> delivering.deliver(records, new Progress.Offset(feed, next))));
         switch (outcome.kind()) {
             case DONE -> goOn(next, true);
             case NOT_COMMITTED -> {
@@ -215,6 +222,11 @@ final class PartitionDelivery {
             case PREVENTED -> {
                 askFirst(0);
                 prevented(outcome.cause());
+            }
+            case PAUSED -> {
+                if (outcome.cause() != null) {
+                    askFirst(0);
+                }
             }
             case UNKNOWN -> {
                 prevented = 0;
@@ -241,6 +253,7 @@ final class PartitionDelivery {
             LOG.log(Level.INFO, "Delivery of {0} to group {1} has resumed", feed, config.consumer().groupId());
         }
         condemned = false;
+        deadLetterBlocked = false;
         cause = null;
         prevented = 0;
     }
@@ -294,6 +307,7 @@ final class PartitionDelivery {
         try {
             shared.deadLetters().write(feed, record, attempts, cause, next);
         } catch (ClientException e) {
+            deadLetterBlocked = true;
             askFirst(0);
             throw e;
         }

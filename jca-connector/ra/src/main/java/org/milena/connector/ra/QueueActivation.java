@@ -3,6 +3,7 @@ package org.milena.connector.ra;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
@@ -33,6 +34,7 @@ final class QueueActivation implements GroupActivation {
     private final Deliverings deliverings;
     private final Deserialization deserialization;
     private final QueueDelivery delivery;
+    private final ResourceOutage outage;
     private final WorkQueue queue;
     private final CrashSuspects suspects;
     private final CountDownLatch ended = new CountDownLatch(1);
@@ -52,6 +54,7 @@ final class QueueActivation implements GroupActivation {
         this.deliverings = deliverings;
         this.deserialization = deserialization;
         this.delivery = delivery;
+        this.outage = delivery.outage();
         this.queue = new WorkQueue(config.maxConcurrency(), Math.max(1, config.batch()));
         this.suspects = new CrashSuspects(queue.capacity(), QueueDelivery.deadLetterCount(config), System.currentTimeMillis());
     }
@@ -74,6 +77,11 @@ final class QueueActivation implements GroupActivation {
     @Override
     public boolean isPaused() {
         return paused;
+    }
+
+    @Override
+    public synchronized int awaitingDeadLetter() {
+        return queue.awaitingDeadLetter();
     }
 
     @Override
@@ -115,6 +123,9 @@ final class QueueActivation implements GroupActivation {
             while (!stopping || hasWorkers()) { // locks are renewed until the last delivery has ended
                 pollOnce();
             }
+            synchronized (this) {
+                queue.releaseWaiting();
+            }
             consumer.leave(LEAVE_MS);
         } finally {
             ended.countDown();
@@ -133,14 +144,18 @@ final class QueueActivation implements GroupActivation {
                 if (isDelivering()) {
                     waitNanos = Math.min(waitNanos, queue.advance(System.nanoTime()));
                     dispatch();
+                } else if (stopping || paused) {
+                    queue.releaseWaiting();
                 } else {
-                    queue.releaseReady();
+                    queue.releaseOrKeepWaiting();
+                    waitNanos = Math.min(waitNanos, outage.nanosToWait());
                 }
                 demand = demand();
             }
             List<AcquiredRecord> records = withoutSuspects(consumer.poll(demand, TimeUnit.NANOSECONDS.toMillis(waitNanos) + 1));
             // If all workers hang, a record that waits for one goes to another member. A delivery restarts this time.
-            records.forEach(record -> record.lock().releaseAfter(config.consumer().maxPollIntervalMs()));
+            records.forEach(record -> record.lock().releaseUncountedAfter(config.consumer().maxPollIntervalMs()));
+            Collections.rotate(records, -outage.nextProbe()); // probes use different records, in case one of them causes the failure
             synchronized (this) {
                 queue.add(records);
                 dispatch();
@@ -172,7 +187,7 @@ final class QueueActivation implements GroupActivation {
     }
 
     private boolean isDelivering() {
-        return !stopping && !paused;
+        return !stopping && !paused && outage.nanosToWait() == 0;
     }
 
     private synchronized int demand() {
@@ -257,7 +272,7 @@ final class QueueActivation implements GroupActivation {
                 queue.end(System.nanoTime() - start, again);
             }
         }
-        if (demand() > 0 || !records.stream().allMatch(record -> record.lock().isInTransaction())) {
+        if (demand() > 0 || !records.stream().allMatch(record -> record.lock().isEnded())) {
             consumer.wakeup();
         }
     }

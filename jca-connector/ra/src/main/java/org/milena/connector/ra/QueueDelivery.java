@@ -20,6 +20,7 @@ import org.milena.connector.schema.RegistryUnavailableException;
  * <li>After a failed delivery the lock is kept for the backoff and then released. The broker counts the next acquisition.
  * <li>After the last allowed delivery the record is written to the dead-letter topic and accepted.
  * <li>An attempt that could not be made is repeated under the same lock, so it does not count.
+ * <li>While a {@link ResourceOutage} pauses the bean, records return to the {@link WorkQueue}, which releases them uncounted.
  * </ul>
  */
 final class QueueDelivery {
@@ -43,6 +44,7 @@ final class QueueDelivery {
 
     private final InboundConfig config;
     private final DeadLetters deadLetters;
+    private final ResourceOutage outage;
     private final boolean transacted;
     /** For records whose last delivery rolled back after prepare. The broker has taken their locks back, and may hand them to another member. */
     private final Map<Position, Verdict> verdicts = Collections.synchronizedMap(new LinkedHashMap<>() {
@@ -54,10 +56,15 @@ final class QueueDelivery {
     /** The obstacle that was logged last, until a delivery succeeds. */
     private volatile String loggedObstacle;
 
-    QueueDelivery(InboundConfig config, DeadLetters deadLetters, boolean transacted) {
+    QueueDelivery(InboundConfig config, DeadLetters deadLetters, ResourceOutage outage, boolean transacted) {
         this.config = config;
         this.deadLetters = deadLetters;
+        this.outage = outage;
         this.transacted = transacted;
+    }
+
+    ResourceOutage outage() {
+        return outage;
     }
 
     /** The delivery count at which a record is dead-lettered without another delivery. The group's own limit must not be lower. */
@@ -75,7 +82,7 @@ final class QueueDelivery {
         List<QueuedRecord> again = new ArrayList<>();
         List<QueuedRecord> readable = new ArrayList<>();
         List<DeliveredRecord> values = new ArrayList<>();
-        records.forEach(record -> record.lock().releaseAfter(config.consumer().maxPollIntervalMs()));
+        records.forEach(record -> limitLock(record.lock()));
         for (int i = 0; i < records.size(); i++) {
             QueuedRecord record = records.get(i);
             try {
@@ -98,6 +105,15 @@ final class QueueDelivery {
             }
         }
         return again;
+    }
+
+    /** A delivery that hangs loses its record. That does not count against the record if the delivery probes an unavailable resource. */
+    private void limitLock(RecordLock lock) {
+        if (outage.isPaused()) {
+            lock.releaseUncountedAfter(config.consumer().maxPollIntervalMs());
+        } else {
+            lock.releaseAfter(config.consumer().maxPollIntervalMs());
+        }
     }
 
     private boolean isUndeliverable(QueuedRecord record) {
@@ -130,9 +146,10 @@ final class QueueDelivery {
     private void deliver(List<QueuedRecord> records, List<DeliveredRecord> values, Delivering delivering, List<QueuedRecord> again) {
         List<RecordLock> locks = records.stream().map(QueuedRecord::lock).toList();
         Progress acceptance = new Progress.Acceptance(locks, backoffMs(records.get(0)));
-        Outcome outcome = AccessFailures.excuse(() -> delivering.deliver(values, acceptance));
+        Outcome outcome = outage.deliver(records.get(0).record(), () -> AccessFailures.excuse(() -> delivering.deliver(values, acceptance)));
         switch (outcome.kind()) {
-            case DONE -> succeeded();
+            case DONE -> succeeded(locks);
+            case PAUSED -> retry(records, 0, again);
             case FAILED -> failed(records, outcome.cause());
             case PREVENTED -> postpone(records, "The delivery", outcome.cause(), again);
             case UNKNOWN -> notCommitted(records, outcome.cause());
@@ -140,7 +157,8 @@ final class QueueDelivery {
         }
     }
 
-    private void succeeded() {
+    private void succeeded(List<RecordLock> locks) {
+        locks.forEach(RecordLock::committed);
         if (loggedObstacle != null) {
             loggedObstacle = null;
             LOG.log(Level.INFO, "Deliveries to share group {0} succeed again", groupId());
@@ -172,6 +190,9 @@ final class QueueDelivery {
                         + " or was not reachable";
         LOG.log(Level.WARNING, "The delivery of " + first.record() + " to share group " + groupId() + event
                 + ". The record is redelivered unless a transaction has accepted it", cause);
+        if (first.deliveryCount() >= deadLetterCount(config) - 1) {
+            verdicts.put(Position.of(first), new Verdict(first.deliveryCount(), new IllegalStateException("The delivery" + event, cause)));
+        }
         release(records);
     }
 
@@ -185,6 +206,7 @@ final class QueueDelivery {
         try {
             if (transacted) {
                 deadLetters.writeAndAccept(record.record(), verdict.attempts(), verdict.cause(), record.lock(), backoffMs(record));
+                record.lock().committed();
             } else {
                 deadLetters.write(record.record(), verdict.attempts(), verdict.cause());
                 record.lock().accept();
@@ -192,8 +214,11 @@ final class QueueDelivery {
             LOG.log(Level.ERROR, "Share group " + groupId() + " cannot process " + record.record() + ", and has written it to " + topic
                     + " (deliveries: " + verdict.attempts() + ")", verdict.cause());
         } catch (ClientException e) {
-            if (!record.lock().isHeld()) {
+            if (record.lock().isHeld()) {
+                record.lock().awaitDeadLetter();
+            } else {
                 verdicts.put(Position.of(record), verdict);
+                release(List.of(record)); // counted, so that the next acquisition finds the verdict
             }
             postpone(List.of(record), "Writing the dead letter to " + topic, e, again);
         }
@@ -209,11 +234,19 @@ final class QueueDelivery {
                     + ". The record stays locked and is retried, which does not count as a delivery: " + cause.getMessage(), cause);
         }
         long delayMs = Math.min(MAX_POSTPONEMENT_MS, (long) config.clientConfig().retryBackoffMs() << Math.min(first.postponements(), 10));
+        retry(records, delayMs, again);
+    }
+
+    private static void retry(List<QueuedRecord> records, long delayMs, List<QueuedRecord> again) {
         for (QueuedRecord record : records) {
             if (record.lock().isHeld()) {
                 record.lock().keep();
-                record.postpone(delayMs);
+                if (delayMs > 0) {
+                    record.postpone(delayMs);
+                }
                 again.add(record);
+            } else if (record.verdict() == null) { // in a transaction that has not committed, or lost
+                record.lock().releaseUncountedAfter(0);
             }
         }
     }

@@ -38,6 +38,16 @@ final class QueuedRecord {
         return acquired.deliveryCount();
     }
 
+    /** The size of the key, the value and the headers. */
+    long bytes() {
+        return length(record().key()) + length(record().value())
+                + record().headers().stream().mapToLong(header -> header.key().length() + length(header.value())).sum();
+    }
+
+    private static long length(byte[] data) {
+        return data == null ? 0 : data.length;
+    }
+
     /** Null as long as the record is to be delivered. */
     Verdict verdict() {
         return verdict;

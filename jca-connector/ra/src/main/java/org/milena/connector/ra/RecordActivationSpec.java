@@ -54,6 +54,7 @@ public class RecordActivationSpec extends DeserializerProperties implements Acti
     private String deliveryCountLimit = "5";
     private String redeliveryBackoffMs = "1000";
     private String redeliveryBackoffMaxMs = "60000";
+    private String resourceOutageTimeoutMs = "3600000";
     private String deadLetterTopic = InboundConfig.TOPIC + ".DLT";
 
     @Override
@@ -81,7 +82,7 @@ public class RecordActivationSpec extends DeserializerProperties implements Acti
         InboundConfig config = new InboundConfig(access.with(client), consumer(servers != null, name), isQueue(), batchSize(),
                 number("maxConcurrency", 1, maxConcurrency), number("deliveryCountLimit", 0, deliveryCountLimit),
                 number("redeliveryBackoffMs", 0, redeliveryBackoffMs), number("redeliveryBackoffMaxMs", 0, redeliveryBackoffMaxMs), deadLetterTopic,
-                number("transactionTimeoutMs", 1, transactionTimeoutMs), name);
+                number("transactionTimeoutMs", 1, transactionTimeoutMs), name, number("resourceOutageTimeoutMs", 0, resourceOutageTimeoutMs));
         config.consumer().topics().stream().filter(topic -> config.deadLetterTopic(topic).equals(topic)).findAny().ifPresent(topic -> {
             throw new IllegalArgumentException("deadLetterTopic must not be " + topic + ", which topics names: a record that fails there would come back for ever");
         });
@@ -395,6 +396,14 @@ public class RecordActivationSpec extends DeserializerProperties implements Acti
 
     public void setRedeliveryBackoffMaxMs(String value) {
         redeliveryBackoffMaxMs = orBefore(value, redeliveryBackoffMaxMs);
+    }
+
+    public String getResourceOutageTimeoutMs() {
+        return resourceOutageTimeoutMs;
+    }
+
+    public void setResourceOutageTimeoutMs(String value) {
+        resourceOutageTimeoutMs = orBefore(value, resourceOutageTimeoutMs);
     }
 
     public String getDeadLetterTopic() {

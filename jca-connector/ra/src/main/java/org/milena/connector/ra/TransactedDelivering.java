@@ -1,8 +1,17 @@
 package org.milena.connector.ra;
 
+import jakarta.ejb.EJBException;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.endpoint.MessageEndpoint;
+import jakarta.transaction.HeuristicMixedException;
+import jakarta.transaction.HeuristicRollbackException;
+import jakarta.transaction.RollbackException;
+import jakarta.transaction.SystemException;
+import java.sql.SQLException;
+import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import org.milena.client.Branch;
 import org.milena.client.ClientException;
@@ -12,6 +21,9 @@ import org.milena.client.ClientException;
  * when the offset is sent, before the transaction is prepared; nothing can refuse it after that.
  */
 final class TransactedDelivering implements Delivering {
+
+    private static final List<Class<?>> WRAPPERS = List.of(ResourceException.class, EJBException.class, RollbackException.class,
+            HeuristicMixedException.class, HeuristicRollbackException.class, SystemException.class);
 
     private final Endpoints endpoints;
     private final DeliveryResource resource;
@@ -39,6 +51,8 @@ final class TransactedDelivering implements Delivering {
         if (branch == null || !branch.isOpen()) { // the server could not enlist the resource, or its start failed, and it went on all the same
             return prevented(new IllegalStateException("The server has begun the transaction without the group's offset, and its own log may say why"));
         }
+        long begunNanos = System.nanoTime();
+        PayaraInvocation payara = endpoints.payaraInvocation();
         Throwable thrown = null;
         ClientException refused = null;
         try {
@@ -51,11 +65,31 @@ final class TransactedDelivering implements Delivering {
         Throwable atEnd = null;
         try {
             endpoint.afterDelivery();
+            atEnd = payara == null ? null : payara.failure();
         } catch (ResourceException | RuntimeException | Error e) {
             atEnd = e;
             close(); // who knows in which state it is
         }
-        return outcome(branch, thrown, refused, atEnd);
+        Outcome outcome = outcome(branch, thrown, refused, commitFailure(atEnd));
+        boolean failed = outcome.kind() == Outcome.Kind.FAILED || outcome.kind() == Outcome.Kind.UNKNOWN;
+        if (failed && (resource.timedOut() || payara != null && payara.timedOut())) {
+            long deliveryMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begunNanos);
+            return new Outcome(outcome.kind(), new TransactionTimeoutException(deliveryMs, thrown));
+        }
+        return outcome;
+    }
+
+    /** Why a commit has failed, without the exceptions that the server wraps around it. Narayana attaches a resource's vote as suppressed. */
+    private static Throwable commitFailure(Throwable reported) {
+        if (reported instanceof XAException && reported.getCause() instanceof SQLException sql && sql.getSQLState() != null) {
+            return sql;
+        }
+        if (WRAPPERS.stream().noneMatch(type -> type.isInstance(reported))) {
+            return reported;
+        }
+        Throwable inner = reported.getCause() != null ? reported.getCause()
+                : Arrays.stream(reported.getSuppressed()).filter(XAException.class::isInstance).findFirst().orElse(null);
+        return inner == null ? reported : commitFailure(inner);
     }
 
     /** The bean is not called. WildFly leaves a transaction that could not be begun rightly to the thread, until it is ended. */
@@ -81,7 +115,7 @@ final class TransactedDelivering implements Delivering {
                     + " Raise the quota or the transaction timeout"));
         }
         if (end == null) {
-            return new Outcome(Outcome.Kind.UNKNOWN, atEnd);
+            return new Outcome(Outcome.Kind.UNKNOWN, thrown != null ? thrown : atEnd);
         }
         if (refused != null) { // by the group, which has nothing to do with the record; or the bean took longer than the branch lasts
             return new Outcome(refused.isTransactionGone() ? Outcome.Kind.UNKNOWN : Outcome.Kind.PREVENTED, refused);

@@ -2,10 +2,13 @@ package org.milena.connector.ra;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.milena.client.AcquiredRecord;
 
 /**
@@ -17,6 +20,9 @@ import org.milena.client.AcquiredRecord;
 final class WorkQueue {
 
     private static final long SHORT_DELIVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    /** Up to these limits, records whose dead letters cannot be written do not take the place of other records. */
+    private static final int MAX_SET_ASIDE = 100;
+    private static final long MAX_SET_ASIDE_BYTES = 32L << 20;
 
     private final int maxWorkers;
     private final int deliverySize;
@@ -40,8 +46,25 @@ final class WorkQueue {
     /** How many records to fetch. Prefetching resumes when half of the prefetched records are used, so that a fetch returns more than one. */
     int demand() {
         long prefetch = deliveryNanos >= 0 && deliveryNanos < SHORT_DELIVERY_NANOS ? (long) maxWorkers * deliverySize : 0;
-        long room = (long) (maxWorkers - deliveries) * deliverySize + prefetch - ready.size() - postponed.size();
+        long room = (long) (maxWorkers - deliveries) * deliverySize + prefetch - ready.size() - postponed.size() + setAside();
         return room < prefetch / 2 ? 0 : (int) Math.max(0, Math.min(room, Integer.MAX_VALUE));
+    }
+
+    private int setAside() {
+        int count = 0;
+        long bytes = 0;
+        for (QueuedRecord record : postponed) {
+            if (record.verdict() != null && count < MAX_SET_ASIDE && bytes < MAX_SET_ASIDE_BYTES) {
+                count++;
+                bytes += record.bytes();
+            }
+        }
+        return count;
+    }
+
+    /** The records that wait for another attempt to write their dead letter. */
+    int awaitingDeadLetter() {
+        return (int) Stream.concat(ready.stream(), postponed.stream()).filter(record -> record.verdict() != null).count();
     }
 
     void add(List<AcquiredRecord> records) {
@@ -85,9 +108,22 @@ final class WorkQueue {
         postponed.addAll(again);
     }
 
-    /** Gives the ready records back to the group. */
-    void releaseReady() {
-        ready.forEach(record -> record.lock().releaseAfter(0));
-        ready.clear();
+    /** Gives the records that wait for a delivery back to the group, uncounted if the broker supports that. */
+    void releaseWaiting() {
+        release(record -> true);
+    }
+
+    /** Gives back only those that the broker will not count, and keeps the locks of the others for as long as it takes. */
+    void releaseOrKeepWaiting() {
+        release(record -> record.lock().canReleaseUncounted());
+        ready.forEach(record -> record.lock().keep());
+    }
+
+    private void release(Predicate<QueuedRecord> condition) {
+        Predicate<QueuedRecord> released = condition.and(record -> record.verdict() == null);
+        for (Collection<QueuedRecord> records : List.of(ready, postponed)) {
+            records.stream().filter(released).forEach(record -> record.lock().releaseUncountedAfter(0));
+            records.removeIf(released);
+        }
     }
 }

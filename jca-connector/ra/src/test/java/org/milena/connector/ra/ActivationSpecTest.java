@@ -51,7 +51,7 @@ class ActivationSpecTest {
                 throw new AssertionError(e);
             }
         }).toList();
-        assertThat(numbers).hasSize(15);
+        assertThat(numbers).hasSize(16);
         return numbers.stream();
     }
 

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
@@ -39,6 +40,8 @@ final class FakeEndpoints implements MessageEndpointFactory {
     volatile Runnable afterSilence = () -> { };
     /** Between prepare and commit. */
     volatile Runnable betweenPhases;
+    /** After prepare: how another resource fails to prepare, or null. */
+    volatile Supplier<XAException> otherVote = () -> null;
     /** As where there is no other resource. */
     volatile boolean onePhase;
     /** So many times the delivery's resource can't be enlisted, and the server goes on without it, as WildFly does. */
@@ -170,6 +173,11 @@ final class FakeEndpoints implements MessageEndpointFactory {
                     resource.commit(transaction, true);
                     ends.add("committed in one phase");
                 } else if (vote() == XAResource.XA_OK) {
+                    XAException veto = otherVote.get();
+                    if (veto != null) {
+                        resource.rollback(transaction);
+                        throw veto;
+                    }
                     if (betweenPhases != null) {
                         betweenPhases.run();
                     }

@@ -180,7 +180,7 @@ class InboundTest {
             assertThat(story).containsEntry(DeadLetter.TOPIC, topic).containsEntry(DeadLetter.PARTITION, "0")
                     .containsEntry(DeadLetter.GROUP, "g-" + topic).containsEntry(DeadLetter.ATTEMPTS, "3").containsKey(DeadLetter.OFFSET)
                     .containsEntry(DeadLetter.CAUSE, "java.lang.IllegalStateException").containsEntry(DeadLetter.CAUSE_MESSAGE, "no poison")
-                    .containsEntry(DeadLetter.TIMESTAMP, Long.toString(letter.timestamp()));
+                    .containsEntry(DeadLetter.TIMESTAMP, Long.toString(InboundFixture.read(broker, topic, 3).get(1).timestamp()));
         }
     }
 

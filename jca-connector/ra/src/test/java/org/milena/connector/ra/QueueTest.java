@@ -37,6 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.milena.broker.metadata.InMemoryMetadataStore;
+import org.milena.broker.operation.DeadLetterCheck;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.testing.Logged;
 import org.milena.client.Cluster;
@@ -269,8 +270,12 @@ class QueueTest {
         admin.createTopics(List.of(new NewTopic(target.name(), 1, (short) 1).configs(Map.of("max.message.bytes", "100")))).all().get();
         try (InboundFixture server = queue(topic, "bad"); Logged log = new Logged(QueueDelivery.class.getName())) {
             server.spec.setDeliveryCountLimit("1");
+            server.spec.setMaxConcurrency("1");
             server.deploy(bean, transacted);
             Wait.until("the warning", () -> log.messages().stream().anyMatch(each -> each.startsWith("Writing the dead letter to " + topic)));
+            Wait.until("the broker's metric", () -> broker.broker().sharePartitions().statistics().stream()
+                    .anyMatch(each -> each.groupId().equals("g-" + topic) && each.awaitingDeadLetter() == 1));
+            assertThat(DeadLetterCheck.of(broker.broker().sharePartitions().statistics()).data()).containsKey("warning");
             InboundFixture.send(broker, topic, 0, "a");
             Wait.until("the next record", () -> seen.contains("a#1"));
             admin.incrementalAlterConfigs(Map.of(target,

@@ -1,0 +1,194 @@
+package org.milena.tests.outage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.jboss.shrinkwrap.api.ShrinkWrap;
+import org.jboss.shrinkwrap.api.asset.StringAsset;
+import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
+import org.jboss.shrinkwrap.api.spec.JavaArchive;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.milena.connector.DeadLetter;
+import org.milena.persistence.testing.PostgreSql;
+import org.milena.testing.Seeds;
+import org.milena.testing.server.AppServer;
+import org.milena.tests.server.Servers;
+
+/** Beans wait for a PostgreSQL that is unavailable, and their dead letters name what it has refused. The pool does not validate connections. */
+class DatabaseOutageIT {
+
+    private static final List<String> BEANS = List.of("PaymentGroup", "PaymentQueue");
+    /** By bean and value. */
+    private static final Map<String, String> CAUSES = new HashMap<>();
+
+    private static PostgreSql database;
+    private static AppServer server;
+    private static KafkaProducer<String, String> producer;
+    private static KafkaConsumer<String, String> deadLetters;
+
+    @BeforeAll
+    static void deploy() throws Exception {
+        Assumptions.assumeTrue(Seeds.isLongRun() || AppServer.isWildFly(), "on Payara only with -Plong");
+        database = PostgreSql.startOrSkip();
+        sql("""
+                CREATE TABLE payment (id TEXT PRIMARY KEY CONSTRAINT valid_id CHECK (id NOT LIKE '% invalid'), deliveries INT, arrival SERIAL);
+                CREATE SEQUENCE disconnects;
+                CREATE FUNCTION at_prepare() RETURNS TRIGGER LANGUAGE plpgsql AS $$ BEGIN
+                    IF NEW.id LIKE '% overdrawn' THEN RAISE 'insufficient funds'; END IF;
+                    IF NEW.id LIKE '% duplicate' THEN RAISE unique_violation USING MESSAGE = 'paid twice'; END IF;
+                    IF NEW.id LIKE '% disconnect' AND nextval('disconnects') <= 4 THEN PERFORM pg_terminate_backend(pg_backend_pid()); END IF;
+                    RETURN NULL;
+                END $$;
+                CREATE CONSTRAINT TRIGGER at_prepare AFTER INSERT ON payment INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION at_prepare()
+                """);
+        server = Servers.SHARED.withMilena();
+        Map<String, Object> client = Map.of("bootstrap.servers", server.bootstrap(), "auto.offset.reset", "earliest");
+        try (Admin admin = Admin.create(client)) {
+            admin.createTopics(Stream.of("payments", "PaymentGroup.DLT", "PaymentQueue.DLT").map(name -> new NewTopic(name, 1, (short) 1)).toList())
+                    .all().get();
+        }
+        producer = new KafkaProducer<>(client, new StringSerializer(), new StringSerializer());
+        deadLetters = new KafkaConsumer<>(client, new StringDeserializer(), new StringDeserializer());
+        deadLetters.assign(BEANS.stream().map(bean -> new TopicPartition(bean + ".DLT", 0)).toList());
+        Servers.deploy(server, application());
+        send("first");
+        assertPersistedAtFirstDelivery("first", 1);
+    }
+
+    @AfterAll
+    static void undeploy() throws Exception {
+        try {
+            if (deadLetters != null) {
+                producer.close();
+                deadLetters.close();
+                server.undeploy("payments.ear");
+            }
+        } finally {
+            if (database != null) {
+                database.close();
+            }
+        }
+    }
+
+    private static EnterpriseArchive application() throws Exception {
+        JavaArchive beans = ShrinkWrap.create(JavaArchive.class, "payments-ejb.jar")
+                .addClasses(Payment.class, Payments.class, PaymentGroup.class, PaymentQueue.class, TimeoutSetter.class)
+                .addAsManifestResource(new StringAsset("""
+                        <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
+                            <persistence-unit name="payments">
+                                <jta-data-source>java:app/payments</jta-data-source>
+                                <properties><property name="wildfly.jpa.twophasebootstrap" value="false"/></properties>
+                            </persistence-unit>
+                        </persistence>
+                        """), "persistence.xml");
+        return ShrinkWrap.create(EnterpriseArchive.class, "payments.ear").addAsModule(Servers.RAR.toFile(), "milena-connector.rar").addAsModule(beans)
+                .addAsLibrary(Path.of(org.postgresql.Driver.class.getProtectionDomain().getCodeSource().getLocation().toURI()).toFile())
+                .setApplicationXML(new StringAsset("""
+                        <application xmlns="https://jakarta.ee/xml/ns/jakartaee" version="10">
+                            <module><connector>milena-connector.rar</connector></module>
+                            <module><ejb>payments-ejb.jar</ejb></module>
+                            <data-source>
+                                <name>java:app/payments</name>
+                                <class-name>org.postgresql.xa.PGXADataSource</class-name>
+                                <server-name>127.0.0.1</server-name>
+                                <port-number>%d</port-number>
+                                <database-name>postgres</database-name>
+                                <user>%s</user>
+                                <password>unused</password>
+                                <transactional>true</transactional>
+                            </data-source>
+                        </application>
+                        """.formatted(database.port(), database.user())));
+    }
+
+    /** Returns the first column of a query. */
+    private static List<String> sql(String text) throws SQLException {
+        List<String> values = new ArrayList<>();
+        try (Connection connection = DriverManager.getConnection(database.url(), database.user(), null);
+             Statement statement = connection.createStatement(); ResultSet rows = statement.execute(text) ? statement.getResultSet() : null) {
+            while (rows != null && rows.next()) {
+                values.add(rows.getString(1));
+            }
+        }
+        return values;
+    }
+
+    private static void send(String value) {
+        producer.send(new ProducerRecord<>("payments", value));
+    }
+
+    /** The causes of the dead letters whose values have this prefix. */
+    private static List<String> causes(String prefix) {
+        deadLetters.poll(Duration.ofMillis(50)).forEach(letter -> CAUSES.put(letter.topic() + " " + letter.value(),
+                header(letter, DeadLetter.CAUSE) + ": " + header(letter, DeadLetter.CAUSE_MESSAGE)));
+        return CAUSES.entrySet().stream().filter(each -> each.getKey().contains(" " + prefix)).map(Map.Entry::getValue).toList();
+    }
+
+    private static String header(ConsumerRecord<?, ?> letter, String name) {
+        return letter.headers().lastHeader(name) == null ? null : new String(letter.headers().lastHeader(name).value(), StandardCharsets.UTF_8);
+    }
+
+    private static void assertPersistedAtFirstDelivery(String prefix, int records) throws SQLException {
+        String query = "SELECT deliveries FROM payment WHERE id LIKE '% " + prefix + "%'";
+        server.await("the rows of " + prefix, () -> sql(query).size() + causes(prefix).size() >= records * BEANS.size());
+        assertThat(causes(prefix)).isEmpty();
+        assertThat(sql(query)).containsOnly("1");
+    }
+
+    @Test
+    void recordsWaitInOrderWhileTheDatabaseIsStopped() throws Exception {
+        List<String> values = IntStream.range(0, 20).mapToObj(i -> "waiting-" + i).toList();
+        int logged = server.log().size();
+        database.stop();
+        try {
+            values.forEach(DatabaseOutageIT::send);
+            server.await("refused connections", () -> !causes("waiting").isEmpty()
+                    || server.log().stream().skip(logged).filter(line -> line.contains(database.port() + " refused")).count() >= 40);
+        } finally {
+            database.restart();
+        }
+        assertPersistedAtFirstDelivery("waiting", values.size());
+        assertThat(sql("SELECT split_part(id, ' ', 2) FROM payment WHERE id LIKE 'PaymentGroup waiting%' ORDER BY arrival")).isEqualTo(values);
+    }
+
+    @Test
+    void aConnectionThatIsLostAtPrepareDoesNotCount() throws Exception {
+        send("disconnect");
+        assertPersistedAtFirstDelivery("disconnect", 1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"invalid,valid_id", "overdrawn,insufficient funds", "duplicate,paid twice", "slow,The transaction timed out"})
+    void aDeadLetterNamesTheCauseOfTheRollback(String value, String cause) {
+        send(value);
+        server.await("the dead letters of " + value, () -> causes(value).size() == BEANS.size());
+        assertThat(causes(value)).allSatisfy(each -> assertThat(each).contains(cause));
+    }
+}

@@ -1,0 +1,61 @@
+package org.milena.connector.ra;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+
+/**
+ * Payara's record of one delivery. Its {@code afterDelivery} returns normally when the commit fails or the transaction has timed out, so the cause is
+ * read from there, by reflection.
+ */
+final class PayaraInvocation {
+
+    private static final Logger LOG = System.getLogger(PayaraInvocation.class.getName());
+    private static final AtomicBoolean WARNED = new AtomicBoolean();
+
+    private final Object invocation;
+    private final Object transaction;
+
+    private PayaraInvocation(Object invocation) throws ReflectiveOperationException {
+        this.invocation = invocation;
+        this.transaction = get(invocation, "getTransaction");
+    }
+
+    /**
+     * Returns a supplier of the calling thread's invocation, which exists from {@code beforeDelivery} on. It supplies null on other servers.
+     *
+     * @param server any object of the server's connector container
+     */
+    static Supplier<PayaraInvocation> finder(Object server) {
+        Object manager = !server.getClass().getName().startsWith("com.sun.enterprise.") ? null : read(() -> {
+            Class<?> runtime = server.getClass().getClassLoader().loadClass("com.sun.enterprise.connectors.ConnectorRuntime");
+            return get(runtime.getMethod("getRuntime").invoke(null), "getInvocationManager");
+        });
+        return () -> manager == null ? null : read(() -> new PayaraInvocation(get(manager, "getCurrentInvocation")));
+    }
+
+    /** After {@code afterDelivery}: the exception of the bean or the commit, or null. */
+    Throwable failure() {
+        return read(() -> (Throwable) invocation.getClass().getField("exception").get(invocation));
+    }
+
+    boolean timedOut() {
+        return transaction != null && Boolean.TRUE.equals(read(() -> get(transaction, "isTimedOut")));
+    }
+
+    private static Object get(Object from, String getter) throws ReflectiveOperationException {
+        return from.getClass().getMethod(getter).invoke(from);
+    }
+
+    private static <T> T read(Callable<T> access) {
+        try {
+            return access.call();
+        } catch (Exception e) {
+            LOG.log(WARNED.getAndSet(true) ? Level.DEBUG : Level.WARNING, "This Payara version is not recognized. A failed commit counts as a"
+                    + " delivery even if the database is unavailable, and its cause is only in the server's log", e);
+            return null;
+        }
+    }
+}

@@ -180,15 +180,17 @@ class DatabaseOutageIT {
 
     @Test
     void aConnectionThatIsLostAtPrepareDoesNotCount() throws Exception {
+        Assumptions.assumeTrue(AppServer.isWildFly(), "Payara discards the exception of a prepare");
         send("disconnect");
         assertPersistedAtFirstDelivery("disconnect", 1);
     }
 
     @ParameterizedTest
-    @CsvSource({"invalid,valid_id", "overdrawn,insufficient funds", "duplicate,paid twice", "slow,The transaction timed out"})
-    void aDeadLetterNamesTheCauseOfTheRollback(String value, String cause) {
+    @CsvSource({"invalid,valid_id,false", "overdrawn,insufficient funds,true", "duplicate,paid twice,true", "slow,The transaction timed out,false"})
+    void aDeadLetterNamesTheCauseOfTheRollback(String value, String cause, boolean atPrepare) {
+        String expected = atPrepare && !AppServer.isWildFly() ? "A resource did not prepare" : cause;
         send(value);
         server.await("the dead letters of " + value, () -> causes(value).size() == BEANS.size());
-        assertThat(causes(value)).allSatisfy(each -> assertThat(each).contains(cause));
+        assertThat(causes(value)).allSatisfy(each -> assertThat(each).contains(expected));
     }
 }

@@ -17,10 +17,12 @@ final class PayaraInvocation {
 
     private final Object invocation;
     private final Object transaction;
+    private final boolean hasTimeout;
 
     private PayaraInvocation(Object invocation) throws ReflectiveOperationException {
         this.invocation = invocation;
         this.transaction = get(invocation, "getTransaction");
+        this.hasTimeout = transaction != null && remainingSeconds() != 0;
     }
 
     /**
@@ -41,8 +43,13 @@ final class PayaraInvocation {
         return read(() -> (Throwable) invocation.getClass().getField("exception").get(invocation));
     }
 
+    /** Payara's own {@code isTimedOut} stays false for a transaction with an XA resource. */
     boolean timedOut() {
-        return transaction != null && Boolean.TRUE.equals(read(() -> get(transaction, "isTimedOut")));
+        return hasTimeout && Boolean.TRUE.equals(read(() -> remainingSeconds() <= 0));
+    }
+
+    private int remainingSeconds() throws ReflectiveOperationException {
+        return (Integer) get(transaction, "getRemainingTimeout");
     }
 
     private static Object get(Object from, String getter) throws ReflectiveOperationException {

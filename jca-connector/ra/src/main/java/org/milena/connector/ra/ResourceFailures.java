@@ -24,8 +24,8 @@ final class ResourceFailures {
     /** The pools of IronJacamar, Agroal and Payara report that they have no connection without an SQLState or an exception type of its own. */
     private static final List<String> POOL_MESSAGES = List.of("IJ000453", "IJ000655", "Sorry, acquisition timeout", "Acquisition timeout while",
             "In-use connections equal max-pool-size", "Connection could not be allocated because");
-    /** IronJacamar cannot enlist a pooled connection that has broken, and drops the driver's exception. */
-    private static final String NOT_ENLISTED = "IJ000461";
+    /** IronJacamar and Payara cannot enlist a pooled connection that has broken, and drop the driver's exception. */
+    private static final List<String> NOT_ENLISTED = List.of("IJ000461", "Cause: jakarta.transaction.SystemException");
     private static final Set<Errors> BROKER_ERRORS = EnumSet.of(Errors.NETWORK_EXCEPTION, Errors.LEADER_NOT_AVAILABLE, Errors.NOT_ENOUGH_REPLICAS,
             Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND, Errors.COORDINATOR_NOT_AVAILABLE);
 
@@ -56,7 +56,7 @@ final class ResourceFailures {
         }
         return sqlState(failure).startsWith(CONNECTION_STATE_CLASS) || failure instanceof SQLRecoverableException
                 || failure instanceof SQLNonTransientConnectionException && sqlState(failure).matches("|90.*") // H2 has its own states
-                || failure instanceof ResourceException && String.valueOf(failure.getMessage()).startsWith(NOT_ENLISTED)
+                || failure instanceof ResourceException && NOT_ENLISTED.stream().anyMatch(String.valueOf(failure.getMessage())::contains)
                 || failure instanceof ClientException client && BROKER_ERRORS.contains(client.error());
     }
 

@@ -89,6 +89,10 @@ final class TransactedDelivering implements Delivering {
         }
         Throwable inner = reported.getCause() != null ? reported.getCause()
                 : Arrays.stream(reported.getSuppressed()).filter(XAException.class::isInstance).findFirst().orElse(null);
+        if (inner == null && reported instanceof RollbackException && reported.getMessage() == null) { // Payara discards the XAException
+            return new RollbackException("A resource did not prepare the transaction, and the application server does not report why."
+                    + " Check the database's log for a violated deferred constraint or a lost connection");
+        }
         return inner == null ? reported : commitFailure(inner);
     }
 

@@ -59,6 +59,7 @@ class ResourceOutageTest {
         batch.setNextException(state("57P01"));
         assertThat(List.of(new RuntimeException(state("08006")), state("57P03"), suppressing, batch, rmFail(state("08003")),
                 new SQLTransientConnectionException(), new ResourceException("IJ000655: No managed connections available"),
+                new ResourceException("Error in allocating a connection. Cause: jakarta.transaction.SystemException"),
                 new SQLException("Cause: In-use connections equal max-pool-size"), new TransactionTimeoutException(1, state("08001"))))
                 .allMatch(failure -> ResourceFailures.among(failure) != null);
     }

@@ -7,6 +7,9 @@ import java.util.List;
  *
  * <p>Sending blocks until the broker has acknowledged (acks=all) and is idempotent: what is repeated after a lost answer stands in
  * the log once. Records of one connection that go to the same partition keep the order of their sending.
+ *
+ * <p>With a transactional factory, a send belongs to the caller's current transaction, whenever the connection was opened. After a failed send,
+ * that transaction can only roll back.
  */
 public interface MilenaConnection extends AutoCloseable {
 

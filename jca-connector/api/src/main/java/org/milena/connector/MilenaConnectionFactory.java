@@ -14,7 +14,8 @@ public interface MilenaConnectionFactory extends Serializable, Referenceable {
     /**
      * A connection from the pool. Give it back with {@link MilenaConnection#close()}, best by try-with-resources.
      *
-     * @throws MilenaException the pool is empty, or the broker can't be reached
+     * @throws MilenaException the pool is empty, or the broker can't be reached. If the factory is transactional, the caller's transaction
+     *                         can then only roll back
      */
     MilenaConnection getConnection() throws MilenaException;
 }

@@ -33,6 +33,10 @@ final class Clients implements AutoCloseable {
         this.recovery = recovery;
     }
 
+    TransactionSynchronizationRegistry transactions() {
+        return transactions;
+    }
+
     /** The caller's JTA transaction can't commit any more: said now, so that the container hands on why, and not only that its commit failed. */
     void doomTransaction() {
         if (transactions.getTransactionStatus() == Status.STATUS_ACTIVE) {
@@ -146,6 +150,10 @@ final class Clients implements AutoCloseable {
         /** Another one, with connections of its own; closed by whoever asks for it, before this. */
         Cluster openCluster() {
             return Clients.cluster(shared.dialer, settings);
+        }
+
+        TransactionSynchronizationRegistry transactions() {
+            return clients.transactions;
         }
 
         void doomTransaction() {

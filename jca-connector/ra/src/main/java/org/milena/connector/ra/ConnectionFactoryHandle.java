@@ -23,8 +23,19 @@ final class ConnectionFactoryHandle implements MilenaConnectionFactory {
 
     @Override
     public MilenaConnection getConnection() throws MilenaException {
+        TransactionGuard guard = new TransactionGuard(this, factory, manager);
         try {
-            return (MilenaConnection) manager.allocateConnection(factory, null);
+            return allocate().guardedBy(guard);
+        } catch (MilenaException | RuntimeException | Error e) {
+            guard.failed(e);
+            throw e;
+        }
+    }
+
+    /** Takes a connection from the pool, which enlists it in the caller's transaction. */
+    ConnectionHandle allocate() throws MilenaException {
+        try {
+            return (ConnectionHandle) manager.allocateConnection(factory, null);
         } catch (MilenaException e) {
             throw e;
         } catch (ResourceException e) {

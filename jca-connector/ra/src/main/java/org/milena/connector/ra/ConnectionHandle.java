@@ -12,28 +12,55 @@ import org.milena.connector.RecordMetadata;
 final class ConnectionHandle implements MilenaConnection {
 
     private final AtomicReference<MilenaManagedConnection> connection;
+    /** Null until a connection factory hands this to an application. */
+    private volatile TransactionGuard guard;
 
     ConnectionHandle(MilenaManagedConnection connection) {
         this.connection = new AtomicReference<>(connection);
     }
 
+    ConnectionHandle guardedBy(TransactionGuard transactions) {
+        guard = transactions;
+        return this;
+    }
+
     @Override
     public RecordMetadata send(OutboundRecord record) throws MilenaException {
-        return open().send(this, List.of(record)).get(0);
+        return send(List.of(record)).get(0);
     }
 
     @Override
     public List<RecordMetadata> send(List<OutboundRecord> records) throws MilenaException {
-        MilenaManagedConnection open = open();
-        return records.isEmpty() ? List.of() : open.send(this, new ArrayList<>(records));
+        try {
+            MilenaManagedConnection open = open();
+            if (records.isEmpty()) {
+                return List.of();
+            }
+            List<OutboundRecord> copy = new ArrayList<>(records);
+            return guard == null ? open.send(this, copy, false) : guard.send(this, copy);
+        } catch (MilenaException | RuntimeException | Error e) {
+            failed(e);
+            throw e;
+        }
     }
 
     @Override
     public int partitions(String topic) throws MilenaException {
-        return open().partitions(this, topic);
+        try {
+            return open().partitions(this, topic);
+        } catch (MilenaException | RuntimeException | Error e) {
+            failed(e);
+            throw e;
+        }
     }
 
-    private MilenaManagedConnection open() {
+    private void failed(Throwable failure) {
+        if (guard != null) {
+            guard.failed(failure);
+        }
+    }
+
+    MilenaManagedConnection open() {
         MilenaManagedConnection open = connection.get();
         if (open == null) {
             throw new IllegalStateException("This connection is closed");

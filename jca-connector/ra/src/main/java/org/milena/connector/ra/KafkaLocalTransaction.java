@@ -49,12 +49,18 @@ final class KafkaLocalTransaction implements LocalTransaction {
             throw new LocalTransactionException("The connection is in a transaction already");
         }
         current = transactions.get();
+        connection.enlisted();
     }
 
     /** @throws LocalTransactionException it was rolled back @throws ResourceException nobody knows, which the message says */
     @Override
     public void commit() throws ResourceException {
         Transaction ending = open();
+        if (connection.doomSuspendedTransaction()) {
+            ending.rollback();
+            throw new LocalTransactionException("A nested transaction would commit the records of the enclosing one, so both are rolled back."
+                    + " Close the connection before the nested transaction begins, or use XATransaction");
+        }
         current = null;
         try {
             ending.commit();
@@ -85,6 +91,7 @@ final class KafkaLocalTransaction implements LocalTransaction {
     @Override
     public void rollback() throws LocalTransactionException {
         open().rollback();
+        connection.doomSuspendedTransaction();
     }
 
     /** The connection goes: rolls back what is open. */

@@ -7,8 +7,12 @@ import jakarta.resource.spi.ConnectionEventListener;
 import jakarta.resource.spi.ConnectionRequestInfo;
 import jakarta.resource.spi.InvalidPropertyException;
 import jakarta.resource.spi.LocalTransaction;
+import jakarta.resource.spi.LocalTransactionException;
 import jakarta.resource.spi.ManagedConnection;
 import jakarta.resource.spi.ManagedConnectionMetaData;
+import jakarta.transaction.Status;
+import jakarta.transaction.SystemException;
+import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Objects;
@@ -16,7 +20,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.security.auth.Subject;
+import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
+import javax.transaction.xa.Xid;
 import org.milena.client.Branch;
 import org.milena.client.ClientException;
 import org.milena.client.Producer;
@@ -47,6 +53,8 @@ final class MilenaManagedConnection implements ManagedConnection {
     private final KafkaLocalTransaction local;
     private final BranchResource xa;
     private volatile boolean usable = true;
+    /** The key of the JTA transaction in which the server last enlisted this connection, or null. */
+    private volatile Object enlistedIn;
     private PrintWriter log;
 
     /**
@@ -62,12 +70,58 @@ final class MilenaManagedConnection implements ManagedConnection {
         this.producer = new Producer(client.cluster());
         TransactionalId id = new TransactionalId(client.transactionalId());
         this.local = new KafkaLocalTransaction(this, () -> new Transaction(client.cluster(), id, transactionTimeoutMs));
-        this.xa = manager == null ? null : new BranchResource(manager, client.cluster(), transactionTimeoutMs, client.recovery());
+        this.xa = manager == null ? null : new BranchResource(manager, client.cluster(), transactionTimeoutMs, client.recovery()) {
+
+            @Override
+            public void start(Xid xid, int flags) throws XAException {
+                super.start(xid, flags);
+                enlisted();
+            }
+        };
+    }
+
+    /** The server enlists a connection on the thread of the transaction. */
+    void enlisted() {
+        enlistedIn = transactions().getTransactionKey();
+    }
+
+    /**
+     * Payara can end a connection's local transaction with a nested JTA transaction instead of its own. Its own has then lost its records, and is
+     * marked for rollback here. Payara's key of a transaction is the transaction itself.
+     *
+     * @return whether that is the case
+     */
+    boolean doomSuspendedTransaction() throws LocalTransactionException {
+        if (!(enlistedIn instanceof jakarta.transaction.Transaction own)) {
+            return false;
+        }
+        Object ending = transactions().getTransactionKey();
+        try {
+            boolean suspended = ending != null && !ending.equals(own)
+                    && (own.getStatus() == Status.STATUS_ACTIVE || own.getStatus() == Status.STATUS_MARKED_ROLLBACK);
+            if (suspended) {
+                own.setRollbackOnly();
+            }
+            return suspended;
+        } catch (SystemException e) {
+            throw new LocalTransactionException("The connection's suspended transaction cannot be marked for rollback", e);
+        }
     }
 
     // ---- for handles
 
-    List<RecordMetadata> send(ConnectionHandle handle, List<OutboundRecord> given) throws MilenaException {
+    TransactionSynchronizationRegistry transactions() {
+        return client.transactions();
+    }
+
+    /** False also if the connection works in a transaction that the caller has suspended, or in that of another thread. */
+    boolean isInCallersTransaction() {
+        Object key = enlistedIn;
+        return key != null && (branch() != null || transaction() != null) && key.equals(transactions().getTransactionKey());
+    }
+
+    /** @param enlisted whether to fail if the connection is in no transaction; the server may end one at any time, from another thread */
+    List<RecordMetadata> send(ConnectionHandle handle, List<OutboundRecord> given, boolean enlisted) throws MilenaException {
         Branch branch = branch();
         try {
             List<OutboundRecord> records = serialization.serialize(given);
@@ -76,6 +130,9 @@ final class MilenaManagedConnection implements ManagedConnection {
             }
             synchronized (producer) {
                 Transaction transaction = transaction();
+                if (transaction == null && enlisted) {
+                    throw new MilenaException("Nothing was sent: the transaction has ended");
+                }
                 return transaction == null ? producer.send(records) : transaction.send(records);
             }
         } catch (ClientException e) {
@@ -189,6 +246,9 @@ final class MilenaManagedConnection implements ManagedConnection {
         local.cleanup();
         if (xa != null) {
             xa.cleanup();
+        }
+        if (local.current() == null && (xa == null || xa.branch() == null)) {
+            enlistedIn = null; // Payara's key is the transaction itself, which refers to the application
         }
     }
 

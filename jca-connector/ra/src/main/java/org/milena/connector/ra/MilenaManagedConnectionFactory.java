@@ -28,6 +28,7 @@ public class MilenaManagedConnectionFactory extends SchemaProperties
 
     private transient MilenaResourceAdapter adapter;
     private transient volatile boolean warnedOfUnusedSignOn;
+    private transient boolean sentUnenlisted;
     /** Payara creates a connection factory for each injection, and keystores are slow to load. */
     private transient volatile boolean verified;
     private transient PrintWriter log;
@@ -94,6 +95,13 @@ public class MilenaManagedConnectionFactory extends SchemaProperties
             serialization = new Serialization(this, adapter, !Boolean.FALSE.equals(autoRegisterSchemas));
         }
         return serialization;
+    }
+
+    /** True once for each pool, so that a send outside its caller's transaction is reported once. */
+    synchronized boolean isFirstUnenlistedSend() {
+        boolean first = !sentUnenlisted;
+        sentUnenlisted = true;
+        return first;
     }
 
     private ClientSettings settings(SignOn signOn) {

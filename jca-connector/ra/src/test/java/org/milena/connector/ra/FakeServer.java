@@ -46,6 +46,7 @@ final class FakeServer implements BootstrapContext {
         return (TransactionSynchronizationRegistry) Proxy.newProxyInstance(getClass().getClassLoader(),
                 new Class<?>[] {TransactionSynchronizationRegistry.class}, (proxy, method, arguments) -> switch (method.getName()) {
                     case "getTransactionStatus" -> inTransaction ? Status.STATUS_ACTIVE : Status.STATUS_NO_TRANSACTION;
+                    case "getTransactionKey" -> inTransaction ? this : null;
                     case "setRollbackOnly" -> {
                         doomed = true;
                         yield null;

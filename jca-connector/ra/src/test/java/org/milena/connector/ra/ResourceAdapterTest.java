@@ -139,6 +139,7 @@ class ResourceAdapterTest {
 
     @Test
     void errorsCarryKafkasNameAndBatchesTellWhatWasSent() throws Exception {
+        server.inTransaction = false;
         try (MilenaConnection connection = injected().getConnection()) {
             assertThatThrownBy(() -> connection.send(OutboundRecord.to("refused").partition(1).value("x".repeat(2_000_000))))
                     .isInstanceOfSatisfying(MilenaException.class, e -> assertThat(e.getErrorCode()).isEqualTo("MESSAGE_TOO_LARGE"));

@@ -2,13 +2,13 @@ package org.milena.connector;
 
 /**
  * What a message-driven bean implements to receive records one by one. Records of a partition are delivered in their order, one after
- * the other; different partitions at the same time, up to {@code maxConcurrency}.
+ * the other; different partitions at the same time, up to {@code maxConcurrency}. Keys and values are read as the types that the bean
+ * declares, unless {@code keyType}, {@code valueType} or a deserializer is set.
  *
  * <pre>{@code
  * @MessageDriven(activationConfig = {
  *         @ActivationConfigProperty(propertyName = "groupId", propertyValue = "shipping"),
- *         @ActivationConfigProperty(propertyName = "topics", propertyValue = "orders"),
- *         @ActivationConfigProperty(propertyName = "valueType", propertyValue = "com.acme.Order")})
+ *         @ActivationConfigProperty(propertyName = "topics", propertyValue = "orders")})
  * public class Shipping implements RecordListener<String, Order> {
  *     public void onRecord(InboundRecord<String, Order> record) { ... }
  * }

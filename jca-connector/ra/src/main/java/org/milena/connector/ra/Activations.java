@@ -216,7 +216,17 @@ final class Activations implements AutoCloseable {
     }
 
     private Running start(MessageEndpointFactory factory, RecordActivationSpec spec, InboundConfig config, ClassLoader application) throws ResourceException {
-        Deserialization deserialization = new Deserialization(application, spec);
+        Deserialization deserialization = new Deserialization(factory.getEndpointClass(), spec);
+        try {
+            return start(factory, config, application, deserialization);
+        } catch (ResourceException | RuntimeException | Error e) {
+            deserialization.close();
+            throw e;
+        }
+    }
+
+    private Running start(MessageEndpointFactory factory, InboundConfig config, ClassLoader application, Deserialization deserialization)
+            throws ResourceException {
         Endpoints endpoints = new Endpoints(factory, config.isBatch());
         Clients.Lease client = clients.acquire(config.client());
         try {

@@ -5,6 +5,7 @@ import jakarta.json.bind.JsonbBuilder;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -13,28 +14,41 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import org.milena.connector.BatchListener;
 import org.milena.connector.RecordDeserializer;
+import org.milena.connector.RecordListener;
+import org.milena.connector.schema.LinkageFailures;
 import org.milena.connector.schema.SchemaFormat;
 import org.milena.connector.schema.SchemaReader;
 
 /**
  * Finds what turns bytes into a bean's objects: a class of the application's, named as a deserializer, of which each thread that delivers has an
- * instance of its own; else by the type, texts and bytes as they are, anything else by JSON-B. Thread-safe.
+ * instance of its own; else by the type, texts and bytes as they are, anything else by JSON-B. A type that is not configured is the one
+ * that the bean declares. Thread-safe.
  */
 final class Deserialization implements AutoCloseable {
 
     private static final Logger LOG = System.getLogger(Deserialization.class.getName());
+    /** A word that is not JSON. */
+    private static final Pattern UNQUOTED = Pattern.compile("(?!(null|true|false|-?\\d+)$)[\\p{L}\\d_-]+");
 
     private final ClassLoader application;
     private final RecordActivationSpec spec;
+    private final DeclaredType keys;
+    private final DeclaredType values;
     private final Deque<RecordReader> free = new ArrayDeque<>();
     private Jsonb jsonb;
     private boolean closed;
 
     /** @throws IllegalArgumentException naming the property that is wrong, and what is wrong with it */
-    Deserialization(ClassLoader application, RecordActivationSpec spec) {
-        this.application = application;
+    Deserialization(Class<?> bean, RecordActivationSpec spec) {
+        this.application = bean.getClassLoader();
         this.spec = spec;
+        ListenerTypes declared = ListenerTypes.of(bean, spec instanceof BatchActivationSpec ? BatchListener.class : RecordListener.class);
+        this.keys = new DeclaredType(bean, "key", declared.key());
+        this.values = new DeclaredType(bean, "value", declared.value());
         free.add(create());
     }
 
@@ -61,8 +75,8 @@ final class Deserialization implements AutoCloseable {
         List<AutoCloseable> closedAtEnd = new ArrayList<>();
         try {
             return new RecordReader(this,
-                    field("key", spec.getKeyFormat(), spec.getKeyDeserializer(), spec.getKeyDeserializerConfig(), spec.getKeyType(), closedAtEnd),
-                    field("value", spec.getValueFormat(), spec.getValueDeserializer(), spec.getValueDeserializerConfig(), spec.getValueType(), closedAtEnd),
+                    field(keys, spec.getKeyFormat(), spec.getKeyDeserializer(), spec.getKeyDeserializerConfig(), spec.getKeyType(), closedAtEnd),
+                    field(values, spec.getValueFormat(), spec.getValueDeserializer(), spec.getValueDeserializerConfig(), spec.getValueType(), closedAtEnd),
                     closedAtEnd);
         } catch (RuntimeException | Error e) {
             close(closedAtEnd);
@@ -71,42 +85,78 @@ final class Deserialization implements AutoCloseable {
     }
 
     /**
-     * @param property     for messages: key or value
      * @param format       avro, protobuf or null
      * @param deserializer a class's name, or null
      * @param config       the deserializer's properties, or null
-     * @param type         a class's name, or null for a text
+     * @param type         a class's name, or null for the declared type
      */
-    private RecordReader.Field field(String property, String format, String deserializer, String config, String type, List<AutoCloseable> closedAtEnd) {
+    private RecordReader.Field field(DeclaredType declared, String format, String deserializer, String config, String type,
+                                     List<AutoCloseable> closedAtEnd) {
+        String property = declared.part();
         if (deserializer != null && format != null) {
             throw new IllegalArgumentException("Set " + property + "Format or " + property + "Deserializer, not both");
         }
         if (deserializer != null) {
-            return named(property, deserializer, DeserializerProperties.parse(property + "DeserializerConfig", config), closedAtEnd);
+            return named(declared, deserializer, DeserializerProperties.parse(property + "DeserializerConfig", config), closedAtEnd);
         }
         if (config != null) {
             throw new IllegalArgumentException(property + "DeserializerConfig needs " + property + "Deserializer");
         }
-        if (format != null) {
-            SchemaReader reader = new SchemaReader(SchemaFormat.parse(property + "Format", format), spec.registry(spec.getResourceAdapter()), property,
-                    application, schemaType(property, type));
-            return (topic, headers, data) -> reader.read(topic, data);
+        SchemaFormat schemaFormat = SchemaFormat.parse(property + "Format", format);
+        if (type == null) {
+            return declared.acceptsUntyped(schemaFormat) ? typed(declared, schemaFormat, null, closedAtEnd)
+                    : inferred(declared, schemaFormat, closedAtEnd);
         }
-        if (type == null || type.equals("String") || type.equals(String.class.getName())) {
-            return (topic, headers, data) -> data == null ? null : text(data);
-        }
-        if (type.equals("byte[]")) {
-            return (topic, headers, data) -> data;
-        }
-        Class<?> target = load(property + "Type", type);
-        Jsonb json = jsonb();
-        return (topic, headers, data) -> data == null ? null : json.fromJson(text(data), target);
+        Class<?> configured = configuredType(property, type);
+        declared.checkAccepts(property + "Type", configured);
+        return typed(declared, schemaFormat, configured, closedAtEnd);
     }
 
-    private Class<?> schemaType(String property, String type) {
-        if (type == null) {
-            return null;
+    /** Reads the declared type. A class of Avro or Protobuf also implies its format. */
+    private RecordReader.Field inferred(DeclaredType declared, SchemaFormat configured, List<AutoCloseable> closedAtEnd) {
+        SchemaFormat format = configured != null ? configured : SchemaFormat.of(ListenerTypes.erase(declared.type()));
+        Type type = declared.acceptsUntyped(format) ? null : declared.type();
+        if (declared.isRequired() || configured == SchemaFormat.PROTOBUF) {
+            return typed(declared, format, type, closedAtEnd);
         }
+        RecordReader.Field untyped = typed(declared, configured, null, closedAtEnd);
+        try {
+            return declared.withFallback(typed(declared, format, type, closedAtEnd), untyped);
+        } catch (IllegalArgumentException e) {
+            declared.conflict(e);
+            return untyped;
+        }
+    }
+
+    /** @param type null for text or, with a format, for generic data */
+    private RecordReader.Field typed(DeclaredType declared, SchemaFormat format, Type type, List<AutoCloseable> closedAtEnd) {
+        Class<?> target = ListenerTypes.erase(type);
+        if (format != null) {
+            SchemaReader reader = new SchemaReader(format, spec.registry(spec.getResourceAdapter()), declared.part(), application, target);
+            closedAtEnd.add(reader);
+            return (topic, headers, data) -> reader.read(topic, data);
+        }
+        if (target == null || target == String.class) {
+            return (topic, headers, data) -> data == null ? null : text(data);
+        }
+        if (target == byte[].class) {
+            return (topic, headers, data) -> data;
+        }
+        if (target == ByteBuffer.class) {
+            return (topic, headers, data) -> data == null ? null : ByteBuffer.wrap(data);
+        }
+        declared.checkCreatable(target);
+        Jsonb json = jsonb();
+        boolean word = target == UUID.class || target.isEnum();
+        return (topic, headers, data) -> data == null ? null : json.fromJson(word ? quoted(text(data)) : text(data), type);
+    }
+
+    /** Kafka's serializers write a UUID or the name of a constant without JSON's quotes. */
+    private static String quoted(String text) {
+        return UNQUOTED.matcher(text).matches() ? '"' + text + '"' : text;
+    }
+
+    private Class<?> configuredType(String property, String type) {
         return switch (type) {
             case "String" -> String.class;
             case "byte[]" -> byte[].class;
@@ -134,14 +184,17 @@ final class Deserialization implements AutoCloseable {
         for (ClassLoader loader : new ClassLoader[] {application, Deserialization.class.getClassLoader()}) {
             try {
                 return Class.forName(name, true, loader);
-            } catch (ClassNotFoundException | LinkageError e) {
+            } catch (ClassNotFoundException e) {
                 // the next, or said below
+            } catch (LinkageError e) {
+                throw new IllegalArgumentException(property + ": " + LinkageFailures.describe(name, e), e);
             }
         }
         throw new IllegalArgumentException(property + ": there is no class " + name + " in the application");
     }
 
-    private RecordReader.Field named(String property, String name, Map<String, String> config, List<AutoCloseable> closedAtEnd) {
+    private RecordReader.Field named(DeclaredType declared, String name, Map<String, String> config, List<AutoCloseable> closedAtEnd) {
+        String property = declared.part();
         Class<?> type = load(property + "Deserializer", name);
         try {
             Object instance = type.getConstructor().newInstance();
@@ -151,6 +204,7 @@ final class Deserialization implements AutoCloseable {
             if (instance instanceof RecordDeserializer<?> && !config.isEmpty()) {
                 throw new IllegalArgumentException(property + "DeserializerConfig: " + name + " is a RecordDeserializer, which takes no properties");
             }
+            declared.checkAccepts(property + "Deserializer", type.getMethod("deserialize", String.class, byte[].class).getReturnType());
             return instance instanceof RecordDeserializer<?> own ? (topic, headers, data) -> own.deserialize(topic, data)
                     : new KafkaDeserializer(instance, property.equals("key"), config);
         } catch (InvocationTargetException e) {
@@ -180,16 +234,16 @@ final class Deserialization implements AutoCloseable {
 
     /** Readers that are in use end when they are given back. */
     @Override
-    public void close() throws Exception {
+    public void close() {
         List<AutoCloseable> left = new ArrayList<>();
         synchronized (this) {
             closed = true;
             free.forEach(reader -> left.addAll(reader.closedAtEnd()));
             free.clear();
         }
-        close(left);
         if (jsonb != null) {
-            jsonb.close();
+            left.add(jsonb);
         }
+        close(left);
     }
 }

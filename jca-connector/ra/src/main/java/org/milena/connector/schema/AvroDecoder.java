@@ -1,5 +1,6 @@
 package org.milena.connector.schema;
 
+import java.lang.reflect.Modifier;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -16,17 +17,33 @@ final class AvroDecoder implements SchemaReader.Decoder {
     private final Class<?> type;
     private final boolean generated;
     private final Object decoders;
+    /** Null if Avro needs none. */
+    private final AvroTrust trust;
 
     AvroDecoder(Library avro, RegistryClient registry, String part, Class<?> type) {
         this.avro = avro;
         this.registry = registry;
         this.type = type == null ? Object.class : type;
         this.decoders = avro.call(avro.type("org.apache.avro.io.DecoderFactory"), "get");
-        this.generated = avro.type("org.apache.avro.specific.SpecificRecord").isAssignableFrom(this.type);
+        this.generated = avro.type("org.apache.avro.specific.SpecificRecord").isAssignableFrom(this.type)
+                && !Modifier.isAbstract(this.type.getModifiers());
         if (!generated && !this.type.isAssignableFrom(avro.type("org.apache.avro.generic.GenericData$Record"))
                 && !AvroEncoder.PRIMITIVES.containsKey(this.type)) {
-            throw new IllegalArgumentException(part + "Type: " + this.type.getName() + " is not a class that Avro has generated. Omit " + part
-                    + "Type to receive a GenericRecord");
+            throw new IllegalArgumentException(part + "Type: " + this.type.getName() + " is not a class that Avro has generated. Use a generated"
+                    + " class, or declare a GenericRecord and omit " + part + "Type");
+        }
+        avro.type("org.apache.avro.Schema"); // fails the deployment if a library that Avro needs is missing
+        this.trust = generated ? AvroTrust.grant(avro, type, ownSchema()) : null;
+    }
+
+    private Object ownSchema() {
+        return avro.call(avro.create("org.apache.avro.specific.SpecificData", type.getClassLoader()), "getSchema", type);
+    }
+
+    @Override
+    public void close() {
+        if (trust != null) {
+            trust.close();
         }
     }
 

@@ -41,17 +41,21 @@ final class AvroLengths {
         Type type = Type.valueOf(avro.call(schema, "getType").toString());
         Shape shape = new Shape(type, type == Type.FIXED ? (Integer) avro.call(schema, "getFixedSize") : 0, new ArrayList<>());
         known.put(schema, shape);
-        List<?> children = switch (type) {
+        for (Object child : children(avro, schema)) {
+            shape.children().add(shape(avro, child, known));
+        }
+        return shape;
+    }
+
+    /** The schemas that a schema contains directly. */
+    static List<?> children(Library avro, Object schema) {
+        return switch (Type.valueOf(avro.call(schema, "getType").toString())) {
             case RECORD -> ((List<?>) avro.call(schema, "getFields")).stream().map(field -> avro.call(field, "schema")).toList();
             case UNION -> (List<?>) avro.call(schema, "getTypes");
             case ARRAY -> List.of(avro.call(schema, "getElementType"));
             case MAP -> List.of(avro.call(schema, "getValueType"));
             default -> List.of();
         };
-        for (Object child : children) {
-            shape.children().add(shape(avro, child, known));
-        }
-        return shape;
     }
 
     /** @throws IllegalArgumentException unless the buffer's remaining bytes are exactly one value. Its position is not changed */

@@ -30,8 +30,10 @@ final class Library {
     Class<?> type(String name) {
         try {
             return Class.forName(name, true, loader);
-        } catch (ClassNotFoundException | LinkageError e) {
+        } catch (ClassNotFoundException e) {
             throw new IllegalArgumentException("The application lacks the class " + name + ": add the format's library to it", e);
+        } catch (LinkageError e) {
+            throw new IllegalArgumentException("The " + LinkageFailures.describe(name, e), e);
         }
     }
 

@@ -6,16 +6,22 @@ import java.util.Map;
 import java.util.function.Function;
 
 /** Reads keys or values that start with a zero byte and a schema id. The registry is asked once per id. Used by one thread at a time. */
-public final class SchemaReader {
+public final class SchemaReader implements AutoCloseable {
 
     static final int PREFIX_BYTES = 5;
 
     private static final int MAX_SCHEMAS = 1000;
+    /** The cache is emptied when the schemas that were put into it have more characters than this. */
+    private static final int MAX_CACHED_LENGTH = 4_000_000;
 
     /** Prepares the reading of payloads that were written with one schema. */
     interface Decoder {
 
         Function<ByteBuffer, Object> forWriter(RegistryClient.Schema writer);
+
+        /** Undoes what the decoder has changed in the format's library. */
+        default void close() {
+        }
     }
 
     private final SchemaFormat format;
@@ -23,6 +29,7 @@ public final class SchemaReader {
     private final String part;
     private final Decoder decoder;
     private final Map<Integer, Function<ByteBuffer, Object>> known = new LinkedHashMap<>(16, 0.75f, true);
+    private long cachedLength;
 
     /**
      * @param part key or value
@@ -34,6 +41,9 @@ public final class SchemaReader {
         this.registry = new RegistryClient(transport);
         this.part = part;
         Library library = new Library(type == null || type.getClassLoader() == null ? application : type.getClassLoader());
+        if (type != null && type.getClassLoader() != null) {
+            library.type(type.getName()); // initializes the class, or reports why that fails
+        }
         this.decoder = format == SchemaFormat.AVRO ? new AvroDecoder(library, registry, part, type) : new ProtobufDecoder(library, part, type);
     }
 
@@ -52,12 +62,23 @@ public final class SchemaReader {
         int id = buffer.getInt();
         Function<ByteBuffer, Object> reader = known.get(id);
         if (reader == null) {
-            reader = decoder.forWriter(registry.byId(id, format, topic + "-" + part));
+            RegistryClient.Schema writer = registry.byId(id, format, topic + "-" + part);
+            reader = decoder.forWriter(writer);
+            cachedLength += writer.text().length();
+            if (cachedLength > MAX_CACHED_LENGTH) {
+                known.clear();
+                cachedLength = writer.text().length();
+            }
             if (known.size() == MAX_SCHEMAS) {
                 known.remove(known.keySet().iterator().next());
             }
             known.put(id, reader);
         }
         return reader.apply(buffer);
+    }
+
+    @Override
+    public void close() {
+        decoder.close();
     }
 }

@@ -14,6 +14,7 @@ import com.google.protobuf.TextFormat;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -107,7 +108,7 @@ class SchemaFormatsTest {
     }
 
     private static Object read(RecordActivationSpec spec, byte[] value) {
-        return new Deserialization(SchemaFormatsTest.class.getClassLoader(), spec).begin()
+        return new Deserialization(SchemaFormatsTest.class, spec).begin()
                 .read(new ConsumedRecord("t", 0, 0, 0, 0, null, value, List.of(), null), 1).value();
     }
 
@@ -129,6 +130,23 @@ class SchemaFormatsTest {
         assertThat(order.get("count")).isEqualTo(1);
         assertThat(((GenericRecord) read("avro", null, write("avro", "evolving", order))).get("count")).isEqualTo(1);
         assertThat(registry.apply("/subjects/evolving-value/versions", null).getValue()).isEqualTo("[1,2]");
+    }
+
+    @Test
+    void formatsAndTypesAreInferredAndAvrosTrustEndsWithTheBean() throws Exception {
+        Method trust = Class.forName("org.apache.avro.util.ClassSecurityValidator").getMethod("getGlobal");
+        Object before = trust.invoke(null);
+        Class<?> bean = new DeclaredTypeTest.Ignoring<StringValue, AvroOrder>() { }.getClass();
+        ConsumedRecord record = new ConsumedRecord("t", 0, 0, 0, 0, write("protobuf", "inferred-keys", StringValue.of("k")),
+                write("avro", "inferred", order("tea")), List.of(), null);
+
+        for (String format : Arrays.asList("avro", null)) {
+            try (Deserialization all = new Deserialization(bean, with(new RecordActivationSpec(), format)); RecordReader reader = all.begin()) {
+                assertThat(reader.read(record, 1).key()).isEqualTo(StringValue.of("k"));
+                assertThat(reader.read(record, 1).value()).isInstanceOf(AvroOrder.class);
+            }
+        }
+        assertThat(trust.invoke(null)).isSameAs(before);
     }
 
     @Test

@@ -22,11 +22,34 @@
     </dependency>
     <!-- A server that brings slf4j (WildFly) wins over it; elsewhere kafka-clients' log goes to java.util.logging, which is the server's. -->
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId></dependency>
+    <!-- Optional, so that the RAR plugin leaves it out: ProtectSlf4j adds its copy. -->
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><optional>true</optional></dependency>
   </dependencies>
   <build>
     <finalName>milena-connector</finalName>
     <plugins>
       <plugin><groupId>org.codehaus.mojo</groupId><artifactId>flatten-maven-plugin</artifactId></plugin>
+      <plugin>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <dependencies>
+          <dependency><groupId>org.ow2.asm</groupId><artifactId>asm-commons</artifactId><version>9.8</version></dependency>
+        </dependencies>
+        <executions>
+          <execution>
+            <id>protect-slf4j</id>
+            <phase>prepare-package</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <target>
+                <java sourcefile="${project.basedir}/src/build/ProtectSlf4j.java" classpathref="maven.plugin.classpath" fork="true" failonerror="true">
+                  <arg file="${org.slf4j:slf4j-api:jar}"/>
+                  <arg file="${project.build.directory}/${project.build.finalName}"/>
+                </java>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-rar-plugin</artifactId>
         <extensions>true</extensions>

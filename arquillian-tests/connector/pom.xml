@@ -9,6 +9,7 @@
   <properties>
     <!-- Payara is in the second tier. -->
     <payara.skip>true</payara.skip>
+    <payara.micro.skip>true</payara.micro.skip>
     <skipITs>${skipTests}</skipITs>
     <skipTests>false</skipTests>
   </properties>
@@ -84,6 +85,31 @@
               <outputDirectory>${project.build.directory}</outputDirectory>
             </configuration>
           </execution>
+          <execution>
+            <!-- for an application: the first version that loads only trusted classes -->
+            <id>avro</id>
+            <phase>pre-integration-test</phase>
+            <goals><goal>copy</goal></goals>
+            <configuration>
+              <skip>${skipITs}</skip>
+              <artifactItems>
+                <artifactItem><groupId>org.apache.avro</groupId><artifactId>avro</artifactId><version>1.12.2</version></artifactItem>
+              </artifactItems>
+              <stripVersion>true</stripVersion>
+            </configuration>
+          </execution>
+          <execution>
+            <id>payara-micro</id>
+            <phase>pre-integration-test</phase>
+            <goals><goal>copy</goal></goals>
+            <configuration>
+              <skip>${payara.micro.skip}</skip>
+              <artifactItems>
+                <artifactItem><groupId>fish.payara.extras</groupId><artifactId>payara-micro</artifactId><version>7.2026.11</version></artifactItem>
+              </artifactItems>
+              <stripVersion>true</stripVersion>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -95,6 +121,8 @@
             <milena.test.ear>${project.basedir}/../../ear/target/milena.ear</milena.test.ear>
             <milena.test.rar>${project.basedir}/../../jca-connector/rar/target/milena-connector.rar</milena.test.rar>
             <milena.test.kafka.libs>${project.basedir}/../kafka-libs/target</milena.test.kafka.libs>
+            <milena.test.avro>${project.build.directory}/dependency/avro.jar</milena.test.avro>
+            <milena.test.payara.micro>${project.build.directory}/dependency/payara-micro.jar</milena.test.payara.micro>
             <milena.test.sample>${project.basedir}/../order-service</milena.test.sample>
             <java.util.logging.config.file>${project.build.testOutputDirectory}/logging.properties</java.util.logging.config.file>
           </systemPropertyVariables>
@@ -143,7 +171,7 @@
     </profile>
     <profile>
       <id>long</id>
-      <properties><payara.skip>${skipITs}</payara.skip></properties>
+      <properties><payara.skip>${skipITs}</payara.skip><payara.micro.skip>${skipITs}</payara.micro.skip></properties>
     </profile>
   </profiles>
 </project>

@@ -3,20 +3,19 @@ package org.milena.tests.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.milena.testing.process.Jdks;
 import org.milena.testing.server.AppServer;
 import org.milena.testing.server.WildFly;
 
@@ -73,7 +72,7 @@ class BootIT {
     @Test
     @EnabledIfSystemProperty(named = "milena.test.server", matches = "wildfly", disabledReason = "it is WildFly that has a full configuration")
     void theSameEarServesOnJdk25InTheFullConfiguration() throws Exception {
-        Optional<Path> jdk = jdk25();
+        Optional<Path> jdk = Jdks.jdk25();
         Assumptions.assumeTrue(jdk.isPresent(), "SKIPPED: no JDK 25 found; set JDK25_HOME");
         try (WildFly server = (WildFly) AppServer.underTest("jdk-25")) {
             server.useFullProfile();
@@ -84,21 +83,6 @@ class BootIT {
             topics.create("full");
             topics.produce("full", 100);
             assertThat(topics.read("full")).containsExactlyInAnyOrderElementsOf(Topics.values(100));
-        }
-    }
-
-    /** Named by {@code JDK25_HOME}, or where packages put it. */
-    private static Optional<Path> jdk25() throws IOException {
-        String named = System.getenv("JDK25_HOME");
-        if (named != null) {
-            return Optional.of(Path.of(named));
-        }
-        Path packaged = Path.of("/usr/lib/jvm");
-        if (!Files.isDirectory(packaged)) {
-            return Optional.empty();
-        }
-        try (Stream<Path> jdks = Files.list(packaged)) {
-            return jdks.filter(jdk -> jdk.getFileName().toString().matches("(.*\\D)?25(\\D.*)?") && Files.isExecutable(jdk.resolve("bin/java"))).findFirst();
         }
     }
 }

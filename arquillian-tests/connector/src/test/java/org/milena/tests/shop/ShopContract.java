@@ -1,0 +1,150 @@
+package org.milena.tests.shop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.annotation.JsonValue;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.File;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.milena.testing.Wait;
+import org.slf4j.Logger;
+
+/** What the deployed shop observes on every application server: its database and its topic agree, and its bean gets the types that it declares. */
+abstract class ShopContract {
+
+    abstract String bootstrap();
+
+    /** The body of the response to a GET. */
+    abstract String get(String path) throws Exception;
+
+    abstract List<String> log() throws Exception;
+
+    /** Avro 1.12.2 and its dependencies. */
+    static File[] libraries() throws Exception {
+        List<File> jars = new ArrayList<>(List.of(new File(System.getProperty("milena.test.avro"))));
+        for (Class<?> library : List.of(ObjectMapper.class, JsonFactory.class, JsonValue.class, Logger.class)) {
+            jars.add(new File(library.getProtectionDomain().getCodeSource().getLocation().toURI()));
+        }
+        return jars.toArray(File[]::new);
+    }
+
+    static void createTopics(String bootstrap) throws Exception {
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap))) {
+            admin.createTopics(Stream.of(ShopServlet.TOPIC, ReceiptBean.TOPIC).map(name -> new NewTopic(name, 1, (short) 1)).toList()).all().get();
+        }
+    }
+
+    final String buy(String way, String factory, String end, String id) throws Exception {
+        return get("/shop/buy?way=" + way + "&factory=" + factory + "&end=" + end + "&id=" + id);
+    }
+
+    /** Reads up to a record that is sent now, so every earlier transaction has ended. */
+    final List<String> committed() throws Exception {
+        String last = "last-" + System.nanoTime();
+        assertThat(buy("plain", "xa", "commit", last)).isEqualTo("row=true");
+        List<String> values = new ArrayList<>();
+        Map<String, Object> config = Map.of("bootstrap.servers", bootstrap(), "isolation.level", "read_committed", "fetch.max.wait.ms", 10);
+        try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
+            consumer.assign(List.of(new TopicPartition(ShopServlet.TOPIC, 0)));
+            consumer.seekToBeginning(consumer.assignment());
+            Wait.until("the last record", () -> {
+                consumer.poll(Duration.ofMillis(200)).forEach(record -> values.add(record.value()));
+                return values.contains(last);
+            });
+        }
+        return values;
+    }
+
+    final void assertReceiptArrives(String id) throws Exception {
+        assertThat(buy("avro", "xa", "commit", id)).isEqualTo("row=true");
+        Wait.forValue("the receipt", () -> get("/shop/buy"), received -> received.contains(id + " PAID at till 7"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"early, xa", "early, local", "nested, xa"})
+    void aConnectionThatWasOpenedBeforeTheTransactionSendsInIt(String way, String factory) throws Exception {
+        String kept = way + "-" + factory + "-kept";
+        String undone = way + "-" + factory + "-undone";
+
+        assertThat(buy(way, factory, "commit", kept)).isEqualTo("row=true");
+        assertThat(buy(way, factory, "rollback", undone)).isEqualTo("row=false");
+
+        assertThat(committed()).containsOnlyOnce(kept, kept + "-afterwards", undone + "-afterwards").doesNotContain(undone);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"xa", "local"})
+    void aTransactionThatIsMarkedForRollbackLeavesNoRecord(String factory) throws Exception {
+        assertThat(buy("marked", factory, "commit", "marked-" + factory)).endsWith("row=false");
+        assertThat(committed()).doesNotContain("marked-" + factory);
+    }
+
+    /** The nested transaction has the opposite outcome. */
+    @ParameterizedTest
+    @CsvSource({"xa, commit", "xa, rollback", "local, commit", "local, rollback"})
+    void aNestedTransactionDoesNotDecideTheRecordsOfTheEnclosingOne(String factory, String end) throws Exception {
+        String id = "around-" + factory + "-" + end;
+        String response = buy("around", factory, end, id);
+
+        assertThat(response).endsWith("row=" + committed().contains(id));
+    }
+
+    /** Payara does not always enlist these. */
+    @ParameterizedTest
+    @CsvSource({"proxy, xa", "nested, local"})
+    void aSendIsEnlistedOrRefused(String way, String factory) throws Exception {
+        String response = buy(way, factory, "commit", way + "-kept");
+        assertThat(buy(way, factory, "rollback", way + "-undone")).endsWith("row=false");
+
+        List<String> committed = committed();
+        assertThat(committed).doesNotContain(way + "-undone");
+        if (committed.contains(way + "-kept")) {
+            assertThat(response).isEqualTo("row=true");
+        } else {
+            assertThat(response).contains("did not enlist the connection").endsWith("row=false");
+        }
+    }
+
+    @Test
+    void aFailureToConnectRollsBackOnlyWithATransactionalFactory() throws Exception {
+        assertThat(buy("plain", "broken", "commit", "unconnected")).contains("No connection to Milena").endsWith("row=false");
+        assertThat(buy("plain", "broken-none", "commit", "independent")).contains("No connection to Milena").endsWith("row=true");
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "milena.long", matches = "true", disabledReason = "a pool waits up to a minute for a free connection")
+    void anExhaustedPoolRollsTheRowBack() throws Exception {
+        assertThat(buy("exhausted", "xa", "commit", "exhausted")).contains("No connection to Milena").endsWith("row=false");
+    }
+
+    @Test
+    void aFactoryWithoutTransactionsWarnsOnce() throws Exception {
+        assertThat(buy("plain", "none", "rollback", "none-1")).isEqualTo("row=false");
+        assertThat(buy("plain", "none", "rollback", "none-2")).isEqualTo("row=false");
+
+        assertThat(committed()).contains("none-1", "none-2");
+        List<String> warnings = Wait.forValue("the warning",
+                () -> log().stream().filter(line -> line.matches(".*shop/\\S+ sends inside a transaction.*")).toList(), found -> !found.isEmpty());
+        assertThat(warnings).singleElement().asString().contains("shop/none", "NoTransaction");
+    }
+
+    @Test
+    void aBeanReceivesTheTypesThatItDeclares() throws Exception {
+        assertReceiptArrives("typed");
+    }
+}

@@ -102,6 +102,9 @@ abstract class ShopContract {
         String response = buy("around", factory, end, id);
 
         assertThat(response).endsWith("row=" + committed().contains(id));
+        if (end.equals("commit")) {
+            assertThat(response).as("a commit succeeds or throws").isNotEqualTo("row=false");
+        }
     }
 
     /** Payara does not always enlist these. */
@@ -116,7 +119,7 @@ abstract class ShopContract {
         if (committed.contains(way + "-kept")) {
             assertThat(response).isEqualTo("row=true");
         } else {
-            assertThat(response).contains("did not enlist the connection").endsWith("row=false");
+            assertThat(response).containsAnyOf("did not enlist the connection", "a nested transaction has ended").endsWith("row=false");
         }
     }
 

@@ -14,6 +14,8 @@ final class KafkaLocalTransaction implements LocalTransaction {
     private final Supplier<Transaction> transactions;
     /** One that was rolled back remains: the server may do so on a thread of its own, and what is still sent was meant for that one (rules 19). */
     private volatile Transaction current;
+    /** After {@link PayaraNesting}, Payara calls {@link #begin} at each step of the enclosing transaction's completion. */
+    private volatile boolean endedEarly;
 
     /** @param transactions begins the next */
     KafkaLocalTransaction(MilenaManagedConnection connection, Supplier<Transaction> transactions) {
@@ -45,6 +47,9 @@ final class KafkaLocalTransaction implements LocalTransaction {
 
     @Override
     public void begin() throws LocalTransactionException {
+        if (isOpen() && endedEarly) {
+            return;
+        }
         if (isOpen()) {
             throw new LocalTransactionException("The connection is in a transaction already");
         }
@@ -56,10 +61,10 @@ final class KafkaLocalTransaction implements LocalTransaction {
     @Override
     public void commit() throws ResourceException {
         Transaction ending = open();
-        if (connection.doomSuspendedTransaction()) {
-            ending.rollback();
-            throw new LocalTransactionException("A nested transaction would commit the records of the enclosing one, so both are rolled back."
-                    + " Close the connection before the nested transaction begins, or use XATransaction");
+        endedEarly = connection.failsEnclosingTransaction();
+        if (endedEarly) {
+            ending.rollback(); // the nested transaction has no records in it, and may commit
+            return;
         }
         current = null;
         try {
@@ -91,7 +96,7 @@ final class KafkaLocalTransaction implements LocalTransaction {
     @Override
     public void rollback() throws LocalTransactionException {
         open().rollback();
-        connection.doomSuspendedTransaction();
+        endedEarly = connection.failsEnclosingTransaction();
     }
 
     /** The connection goes: rolls back what is open. */

@@ -10,8 +10,6 @@ import jakarta.resource.spi.LocalTransaction;
 import jakarta.resource.spi.LocalTransactionException;
 import jakarta.resource.spi.ManagedConnection;
 import jakarta.resource.spi.ManagedConnectionMetaData;
-import jakarta.transaction.Status;
-import jakarta.transaction.SystemException;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.io.PrintWriter;
 import java.util.List;
@@ -85,27 +83,10 @@ final class MilenaManagedConnection implements ManagedConnection {
         enlistedIn = transactions().getTransactionKey();
     }
 
-    /**
-     * Payara can end a connection's local transaction with a nested JTA transaction instead of its own. Its own has then lost its records, and is
-     * marked for rollback here. Payara's key of a transaction is the transaction itself.
-     *
-     * @return whether that is the case
-     */
-    boolean doomSuspendedTransaction() throws LocalTransactionException {
-        if (!(enlistedIn instanceof jakarta.transaction.Transaction own)) {
-            return false;
-        }
-        Object ending = transactions().getTransactionKey();
-        try {
-            boolean suspended = ending != null && !ending.equals(own)
-                    && (own.getStatus() == Status.STATUS_ACTIVE || own.getStatus() == Status.STATUS_MARKED_ROLLBACK);
-            if (suspended) {
-                own.setRollbackOnly();
-            }
-            return suspended;
-        } catch (SystemException e) {
-            throw new LocalTransactionException("The connection's suspended transaction cannot be marked for rollback", e);
-        }
+    /** Whether a nested transaction is ending this connection's local transaction. The enclosing one can then no longer commit. */
+    boolean failsEnclosingTransaction() throws LocalTransactionException {
+        Object key = enlistedIn;
+        return key instanceof jakarta.transaction.Transaction && PayaraNesting.failsEnclosing(key, transactions().getTransactionKey());
     }
 
     // ---- for handles

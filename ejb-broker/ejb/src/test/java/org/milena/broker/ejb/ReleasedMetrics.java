@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.milena.broker.Broker;
 
-/** The metric names and label names that real servers of a release exposed, as {@code src/test/scripts/write-release-data} recorded them. */
+/** The metric names and label names that real servers of a release exposed. */
 final class ReleasedMetrics {
 
     private static final Pattern SAMPLE = Pattern.compile("^([\\w:]+)(\\{.*})? ", Pattern.MULTILINE);

@@ -1,10 +1,15 @@
 package org.milena.broker.ejb;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,14 +20,19 @@ import java.util.Properties;
 import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import org.apache.kafka.common.TopicPartition;
 import org.milena.broker.Broker;
 import org.milena.broker.BrokerEnvironment;
 import org.milena.broker.api.Configuration.Setting;
 import org.milena.broker.cluster.MemberStore;
 import org.milena.broker.log.NioDisk;
+import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.platform.JvmPlatform;
 import org.milena.broker.time.BrokerClock;
 import org.milena.persistence.Database;
+import org.milena.persistence.testing.PostgreSql;
+import org.milena.testing.Wait;
+import org.postgresql.Driver;
 
 /**
  * Brokers in this JVM that start on the data of an earlier release, with the settings, databases and stores that the enterprise beans use.
@@ -87,6 +97,37 @@ final class UpgradedBrokers implements AutoCloseable {
         broker.listen();
     }
 
+    /** Restores the database of a cluster's fixture, starts its three brokers and waits until they are in sync. */
+    void startCluster(PostgreSql server) throws IOException, SQLException {
+        restore(server, dir.resolve("postgresql.sql"));
+        for (int node : List.of(3, 2, 1)) { // the killed broker first, so that it replaces its old address before the others connect to it
+            start(node, Map.of("milena.datasource.url", server.url(), "milena.datasource.user", server.user()));
+        }
+        Wait.until("all replicas are in sync", () -> partitions().stream().allMatch(each -> each.leader() >= 0 && each.isr().size() == 3));
+    }
+
+    private static void restore(PostgreSql server, Path dump) throws IOException, SQLException {
+        Properties login = new Properties();
+        login.put("user", server.user());
+        try (Connection connection = new Driver().connect(server.url(), login); Statement statement = connection.createStatement()) {
+            statement.execute(Files.readString(dump));
+        }
+    }
+
+    /** As each broker sees them. */
+    private List<PartitionImage> partitions() {
+        return brokers.stream().flatMap(broker -> broker.metadata().image().topicsByName().values().stream())
+                .flatMap(topic -> topic.partitions().stream()).toList();
+    }
+
+    /** Checks that the brokers of a cluster have their IDs and replicas. */
+    void assertClusterIsComplete() {
+        assertThat(brokers).extracting(broker -> broker.config().get().nodeId()).containsExactly(3, 2, 1);
+        assertThat(partitions()).isNotEmpty().allSatisfy(partition -> assertThat(partition.replicas()).containsExactlyInAnyOrder(1, 2, 3));
+        assertThat(brokers).extracting(broker -> broker.logs().log(new TopicPartition("segmented", 0)).orElseThrow().logEndOffset())
+                .containsOnly(2500L);
+    }
+
     List<Broker> all() {
         return List.copyOf(brokers);
     }
@@ -99,7 +140,7 @@ final class UpgradedBrokers implements AutoCloseable {
         return brokers.stream().map(broker -> "127.0.0.1:" + broker.server().addresses().get(0).getPort()).collect(Collectors.joining(","));
     }
 
-    /** Returns the secret of a token that the release created: permanent, expiring, expired or revoked. */
+    /** Returns the secret of a token that the release created: permanent, expiring, expired, revoked or single-sign-on. */
     String token(String purpose) throws IOException {
         try (Reader reader = Files.newBufferedReader(dir.resolve("tokens.properties"))) {
             Properties tokens = new Properties();

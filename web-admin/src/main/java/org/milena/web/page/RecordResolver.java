@@ -4,34 +4,54 @@ import jakarta.el.ELContext;
 import jakarta.el.ELException;
 import jakarta.el.ELResolver;
 import jakarta.el.PropertyNotWritableException;
+import java.beans.Introspector;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
-import java.util.Arrays;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** Lets pages read a record's components like properties: {@code #{topic.name}}. Expressions of Jakarta EE 10 know getters only. */
+/**
+ * Reads a record's components and getters as properties, the same way on every server: {@code #{topic.name}} calls {@code name()}, {@code isName()}
+ * or {@code getName()}, in that order. By themselves, expressions know only the getters in Jakarta EE 10, and none of them in Jakarta EE 11.
+ */
 public class RecordResolver extends ELResolver {
 
-    private static final ClassValue<Map<String, Method>> COMPONENTS = new ClassValue<>() {
+    private static final Pattern GETTER = Pattern.compile("(is|get)(\\p{Lu}.*)");
+
+    private static final ClassValue<Map<String, Method>> PROPERTIES = new ClassValue<>() {
         @Override
         protected Map<String, Method> computeValue(Class<?> type) {
-            return Arrays.stream(type.getRecordComponents()).collect(Collectors.toMap(RecordComponent::getName, RecordComponent::getAccessor));
+            Map<String, Method> properties = new HashMap<>();
+            for (Method method : type.getMethods()) {
+                Matcher getter = GETTER.matcher(method.getName());
+                if (getter.matches() && method.getParameterCount() == 0 && !Modifier.isStatic(method.getModifiers())) {
+                    properties.merge(Introspector.decapitalize(getter.group(2)), method, (other, own) -> getter.group(1).equals("is") ? own : other);
+                }
+            }
+            for (RecordComponent component : type.getRecordComponents()) {
+                properties.put(component.getName(), component.getAccessor());
+            }
+            return properties;
         }
     };
 
     @Override
     public Object getValue(ELContext context, Object base, Object property) {
-        Method component = base instanceof Record && property != null ? COMPONENTS.get(base.getClass()).get(property.toString()) : null;
-        if (component == null) {
+        Method accessor = base instanceof Record && property != null ? PROPERTIES.get(base.getClass()).get(property.toString()) : null;
+        if (accessor == null) {
             return null;
         }
         context.setPropertyResolved(base, property);
         try {
-            return component.invoke(base);
-        } catch (InvocationTargetException | IllegalAccessException e) {
-            throw new ELException("Cannot read component " + property + " of " + base.getClass(), e);
+            return accessor.invoke(base);
+        } catch (InvocationTargetException e) {
+            throw new ELException("Cannot read property " + property + " of " + base.getClass(), e.getCause());
+        } catch (IllegalAccessException e) {
+            throw new ELException("Cannot read property " + property + " of " + base.getClass() + ": the record is not public", e);
         }
     }
 

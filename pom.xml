@@ -67,6 +67,8 @@
     <version.arquillian>1.10.2.Final</version.arquillian>
     <version.byteman>4.0.26</version.byteman>
     <version.wildfly>39.0.1.Final</version.wildfly>
+    <!-- The newest full Jakarta EE 11 server that resolves. -->
+    <version.wildfly.preview>38.0.1.Final</version.wildfly.preview>
     <version.payara>6.2025.9</version.payara>
   </properties>
 

@@ -153,6 +153,20 @@
             <artifactId>maven-dependency-plugin</artifactId>
             <executions>
               <execution>
+                <id>ee11</id>
+                <phase>pre-integration-test</phase>
+                <goals><goal>unpack</goal></goals>
+                <configuration>
+                  <skip>${skipITs}</skip>
+                  <artifactItems>
+                    <artifactItem><groupId>org.wildfly</groupId><artifactId>wildfly-preview-dist</artifactId><version>${version.wildfly.preview}</version><type>zip</type></artifactItem>
+                  </artifactItems>
+                  <!-- This optional module rewrites javax to jakarta in each deployed archive, which takes minutes. -->
+                  <excludes>**/org/wildfly/deployment/transformation/**</excludes>
+                  <outputDirectory>${project.build.directory}</outputDirectory>
+                </configuration>
+              </execution>
+              <execution>
                 <id>keycloak</id>
                 <phase>pre-integration-test</phase>
                 <goals><goal>unpack</goal></goals>
@@ -173,6 +187,21 @@
                 <milena.test.keycloak>${project.build.directory}/keycloak-${version.keycloak}</milena.test.keycloak>
               </systemPropertyVariables>
             </configuration>
+            <executions>
+              <execution>
+                <id>ee11</id>
+                <goals><goal>integration-test</goal></goals>
+                <configuration>
+                  <includes><include>ConnectConsoleIT, ConnectIT, ConsoleIT, SqlIT</include></includes>
+                  <classpathDependencyExcludes><classpathDependencyExclude>fish.payara.arquillian:*</classpathDependencyExclude></classpathDependencyExcludes>
+                  <reportNameSuffix>EE11</reportNameSuffix>
+                  <systemPropertyVariables>
+                    <milena.test.server>wildfly</milena.test.server>
+                    <milena.test.server.home>${project.build.directory}/wildfly-preview-${version.wildfly.preview}</milena.test.server.home>
+                  </systemPropertyVariables>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
           <plugin>
             <groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.5.1</version>

@@ -172,6 +172,46 @@
     <profile>
       <id>long</id>
       <properties><payara.skip>${skipITs}</payara.skip><payara.micro.skip>${skipITs}</payara.micro.skip></properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>ee11</id>
+                <phase>pre-integration-test</phase>
+                <goals><goal>unpack</goal></goals>
+                <configuration>
+                  <skip>${skipITs}</skip>
+                  <artifactItems>
+                    <artifactItem><groupId>org.wildfly</groupId><artifactId>wildfly-preview-dist</artifactId><version>${version.wildfly.preview}</version><type>zip</type></artifactItem>
+                  </artifactItems>
+                  <!-- This optional module rewrites javax to jakarta in each deployed archive, which takes minutes. -->
+                  <excludes>**/org/wildfly/deployment/transformation/**</excludes>
+                  <outputDirectory>${project.build.directory}</outputDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>ee11</id>
+                <goals><goal>integration-test</goal></goals>
+                <configuration>
+                  <includes><include>DatabaseOutageIT, ShopIT</include></includes>
+                  <reportNameSuffix>EE11</reportNameSuffix>
+                  <systemPropertyVariables>
+                    <milena.test.server>wildfly</milena.test.server>
+                    <milena.test.server.home>${project.build.directory}/wildfly-preview-${version.wildfly.preview}</milena.test.server.home>
+                  </systemPropertyVariables>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 </project>

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import org.milena.broker.cluster.Membership;
 import org.milena.broker.faults.DefaultClients;
 import org.milena.testing.NeedsMachine;
 import org.milena.testing.Wait;
@@ -137,6 +138,8 @@ class ClusterRestartsTest {
                 assertThat(clients.rebalances()).as("rebalances").isZero();
                 report(ear == current ? "upgrade" : "going back", clients);
             }
+            await("this build's level is in use", () -> nodes.logged("The cluster now uses feature level " + Membership.LEVEL) > 0);
+            clients.awaitProgress();
         }
         assertThat(nodes.logged("not served|The segment cache (can't|cannot|(has )?failed)")).isZero();
     }

@@ -3,10 +3,8 @@ package org.milena.records.schema;
 import com.google.common.primitives.ImmutableIntArray;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * The results of the pairs of subschemas that one {@link JsonCompatibility} has compared, within a limit of memory. Incompatible pairs only save
@@ -19,7 +17,8 @@ final class JsonComparisons {
     private static final long MAX_FAILURE_BYTES = SchemaMemory.COMPARISON_BYTES / 2;
 
     private final Allowance memory;
-    private final Set<Pair> compatible = new HashSet<>();
+    /** For each compatible pair, whether another comparison has relied on it. */
+    private final Map<Pair, Boolean> compatible = new HashMap<>();
     /** The compatible pairs in order. Those found during a comparison that fails may have relied on it. */
     private final List<Pair> assumed = new ArrayList<>();
     private final Map<Pair, List<String>> failures = new HashMap<>();
@@ -40,25 +39,26 @@ final class JsonComparisons {
 
     /** Returns the pair's problems, or null if they are unknown. */
     List<String> find(Pair pair) {
-        return compatible.contains(pair) ? List.of() : failures.get(pair);
+        return compatible.replace(pair, true) != null ? List.of() : failures.get(pair);
     }
 
     /** Counts a pair as compatible, and returns the mark for {@link #refute}. */
     int assume(Pair pair) {
         memory.spend(pair.bytes());
-        compatible.add(pair);
+        compatible.put(pair, false);
         assumed.add(pair);
         return assumed.size() - 1;
     }
 
-    /** Withdraws an assumption and all later ones. */
+    /** Withdraws an assumption, and all later ones if it was relied on. */
     void refute(int mark, List<String> problems) {
         Pair refuted = assumed.get(mark);
-        while (assumed.size() > mark) {
-            Pair unproved = assumed.remove(assumed.size() - 1);
+        List<Pair> withdrawn = assumed.subList(mark, compatible.get(refuted) ? assumed.size() : mark + 1);
+        for (Pair unproved : withdrawn) {
             compatible.remove(unproved);
             memory.refund(unproved.bytes());
         }
+        withdrawn.clear();
         if (failureBytes > MAX_FAILURE_BYTES) {
             failures.clear();
             failureBytes = 0;

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.milena.records.schema.JsonComparisons.Pair;
 import org.milena.records.schema.JsonConjunction.Kind;
@@ -112,6 +113,9 @@ final class JsonCompatibility {
         if (COMPARED_AS_A_WHOLE.stream().anyMatch(read::has) && written.parts().stream().anyMatch(part -> same(part, read))) {
             return;
         }
+        if (read.has("anyOf") && written.all("anyOf").anyMatch(branches -> coversEach(branches, read.get("anyOf"), path))) {
+            return;
+        }
         Optional<List<JsonNode>> values = values(written);
         if (values.isPresent()) {
             values.get().stream().filter(value -> !accepts(reader, read, value, false)).limit(SchemaLimits.MAX_REASONS).forEach(value ->
@@ -128,6 +132,12 @@ final class JsonCompatibility {
         if (!unsplit.isEmpty()) {
             cases.forEach(alternative -> compareCase(alternative, read, path, problems));
         }
+    }
+
+    /** Most changes keep the order of the alternatives. Comparing them by position then avoids comparing each with all others. */
+    private boolean coversEach(JsonNode written, JsonNode read, String path) {
+        return written.size() <= read.size()
+                && IntStream.range(0, written.size()).allMatch(i -> compare(List.of(written.get(i)), read.get(i), path).isEmpty());
     }
 
     private void compareCase(JsonConjunction written, JsonNode read, String path, Reasons problems) {

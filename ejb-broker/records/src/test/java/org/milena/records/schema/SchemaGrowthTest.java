@@ -64,6 +64,24 @@ class SchemaGrowthTest {
         assertThat(bytesPerType.get(2)).isLessThan(2 * bytesPerType.get(1));
     }
 
+    /** Alternatives that differ in one property and share a type with the given values, as in the grammar of a chart library. */
+    private static ParsedSchema alternatives(int count, String values) throws InvalidSchemaException {
+        return json("{'anyOf':[" + joined(count, ",", i -> "{'type':'object','required':['mark'],'properties':{'mark':{'const':" + i
+                + "},'style':{'$ref':'#/$defs/Style'}}}") + "],'$defs':{'Style':{'properties':{"
+                + joined(count, ",", i -> "'p" + i + "':{'type':'string'}") + ",'cursor':{'enum':[" + values + "]}}}}}");
+    }
+
+    @Test
+    void alternativesInTheSameOrderAreComparedInPairs() throws Exception {
+        assertThat(alternatives(1000, "'wait','grab'").problemsReading(alternatives(1000, "'wait'"))).isEmpty();
+    }
+
+    @Test
+    void aChangeThatAllAlternativesShareIsNamed() throws Exception {
+        assertThat(alternatives(50, "'wait'").problemsReading(alternatives(50, "'wait','grab'"))).singleElement().asString()
+                .contains("style.cursor", "VALUE_REMOVED");
+    }
+
     @Test
     void aProblemOfAStoredAvroTypeIsReportedOnceHoweverManyPathsLeadToIt() throws Exception {
         String text = "{'type':'record','name':'R0','fields':[{'name':'n','type':'int'}]}";

@@ -2,8 +2,8 @@ package org.milena.connector.ra;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
@@ -45,7 +45,10 @@ final class PromptRecovery implements AutoCloseable {
 
     private final Passes passes;
     private final Executor threads;
-    private final Set<ResourceManager> known = new HashSet<>();
+    /** The client of each resource manager's most recently deployed bean. */
+    private final Map<ResourceManager, Cluster> newestClients = new ConcurrentHashMap<>();
+    /** The client that a recovery uses after its first one has failed. */
+    private final Map<ResourceManager, Cluster> replacements = new ConcurrentHashMap<>();
     private boolean closed;
 
     PromptRecovery(Passes passes, Executor threads) {
@@ -54,13 +57,13 @@ final class PromptRecovery implements AutoCloseable {
     }
 
     /**
-     * Once for each resource manager; does nothing the second time.
+     * Recovers once for each resource manager. The client of a later call replaces one that fails, because a redeployment may correct a login.
      *
      * @param cluster open until {@link #close}
      */
     void watch(ResourceManager manager, Cluster cluster) {
         synchronized (this) {
-            if (closed || !known.add(manager)) {
+            if (closed || newestClients.put(manager, cluster) != null) {
                 return;
             }
         }
@@ -141,13 +144,14 @@ final class PromptRecovery implements AutoCloseable {
     private int inDoubt(ResourceManager manager, Cluster cluster) {
         while (!isClosed()) {
             try {
-                return manager.leftInDoubt(cluster).size();
+                return manager.leftInDoubt(replacements.getOrDefault(manager, cluster)).size();
             } catch (ClientException e) {
                 LOG.log(Level.DEBUG, "The in-doubt XA branches of " + manager.name() + " cannot be listed yet", e);
                 if (e.error() == Errors.UNSUPPORTED_VERSION) {
                     return 0;
                 }
                 pause(e.isAccessFailure() ? DENIED_PAUSE_MS : ASK_AGAIN_MS);
+                replacements.put(manager, newestClients.get(manager));
             }
         }
         return 0;

@@ -34,6 +34,7 @@ import org.milena.client.ClientConfig;
 import org.milena.client.Cluster;
 import org.milena.client.ResourceManager;
 import org.milena.client.ServerProcess;
+import org.milena.client.security.SecurityConfig;
 import org.milena.connector.OutboundRecord;
 import org.milena.connector.RecordListener;
 import org.milena.testing.Wait;
@@ -160,6 +161,24 @@ class PromptRecoveryTest {
             }
             assertThat(transactions.passes).hasValue(2);
             assertThat(log).anySatisfy(line -> assertThat(line).contains("left 1 XA branch(es) of asked in doubt", "Recovery has been requested"));
+        }
+    }
+
+    @Test
+    void theLoginOfARedeployedBeanReplacesARefusedOne() throws Exception {
+        leaveInDoubt("corrected", new FakeEndpoints.FakeXid(6));
+        SecurityConfig refused = SecurityConfig.of(Map.of("security.protocol", "SASL_PLAINTEXT", "sasl.mechanism", "PLAIN",
+                "sasl.username", "app", "sasl.password", "wrong"));
+        try (Clients clients = new Clients(threads, null, new AutomaticRecovery(null, threads))) {
+            Cluster cluster = client(clients).cluster();
+            ResourceManager manager = new ResourceManager(new ServerProcess("corrected", "second"), "i");
+            Manager transactions = new Manager(manager, cluster);
+            try (PromptRecovery recovery = new PromptRecovery(transactions, threads)) {
+                recovery.watch(manager, clients.acquire(new ClientSettings(broker.bootstrap(), ClientConfig.DEFAULT, refused)).cluster());
+                recovery.watch(manager, cluster);
+                Wait.until("the end of recovery is logged", () -> log.contains("No XA branch of corrected is in doubt any longer"));
+            }
+            assertThat(manager.leftInDoubt(cluster)).isEmpty();
         }
     }
 

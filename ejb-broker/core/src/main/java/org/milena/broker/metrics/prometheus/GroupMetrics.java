@@ -68,7 +68,7 @@ final class GroupMetrics implements MultiCollector {
                 String[] labels = {"consumergroup", group.groupId(), "group", group.groupId(), "topic", tp.topic(),
                     "partition", Integer.toString(tp.partition())};
                 out.gauge("kafka_consumergroup_current_offset", "Committed offset", group.committed().get(tp), labels);
-                out.gauge("kafka_consumergroup_lag", "Consumer lag: readable records between the committed offset and the high watermark",
+                out.gauge("kafka_consumergroup_lag", "Consumer lag: the high watermark minus the committed offset, or 0 if nothing is readable",
                         lag, labels);
             });
         }

@@ -1,6 +1,6 @@
 <?xml version="1.0"?>
 <!DOCTYPE module PUBLIC "-//Checkstyle//DTD Checkstyle Configuration 1.3//EN" "https://checkstyle.org/dtds/configuration_1_3.dtd">
-<!-- For source files added since release 5d2ac41: CheckstyleTest. -->
+<!-- For source files added since release 0.1: CheckstyleTest. -->
 <module name="Checker">
   <property name="charset" value="UTF-8"/>
   <module name="LineLength">

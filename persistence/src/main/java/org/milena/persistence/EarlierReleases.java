@@ -4,7 +4,7 @@ import jakarta.persistence.EntityManager;
 
 /**
  * Keeps releases out of a cluster's database that think they are alone in it, and would make themselves leader of every partition: the
- * first, commit 5d2ac41, and those that keep the history of migrations where it did. They read that before anything else. A migration that
+ * first, release 0.1, and those that keep the history of migrations where it did. They read that before anything else. A migration that
  * is unknown to them makes them ask Flyway; one that failed ends their start, and its description is what the operator reads.
  */
 final class EarlierReleases {

@@ -37,7 +37,7 @@ class ReleasedConnectApiTest {
             });
         }
 
-        today.assertCompatibleWith("converter-keys", "1b58640c");
+        today.assertCompatibleWith("converter-keys", "0.3");
     }
 
     @Test
@@ -49,7 +49,7 @@ class ReleasedConnectApiTest {
                     .filter(Objects::nonNull).forEach(verb -> describeRoute(verb.value() + " " + path, method));
         }
 
-        today.assertCompatibleWith("migration-api", "1b58640c");
+        today.assertCompatibleWith("migration-api", "0.3");
     }
 
     private void describeRoute(String route, Method method) {

@@ -13,7 +13,7 @@ public final class JobLogins {
     /** For a cluster that has no logins for jobs, such as Apache Kafka. */
     static final JobLogins NONE = new JobLogins((operation, job) -> Map.of("stage", Stage.BOUND.name(), "jobs", List.of()));
 
-    /** How far the service has moved from the logins of release 1b58640c, which outlive their jobs. */
+    /** How far the service has moved from the logins of release 0.3, which outlive their jobs. */
     public enum Stage {
         /** The brokers issue unbound logins. */
         UNBOUND,

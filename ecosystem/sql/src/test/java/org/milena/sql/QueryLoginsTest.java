@@ -26,13 +26,13 @@ class QueryLoginsTest extends ServiceTestBase {
 
     @Test
     void aRunningQuerySwitchesToALoginThatEndsWithIt() throws Exception {
-        setFeatureLevel(LevelGate.AFTER_1B58640C - 1);
+        setFeatureLevel(LevelGate.RELEASE_0_4 - 1);
         TestServer server = server();
         server.run(ADMIN, "INSERT INTO b SELECT * FROM a").expect(201);
         JsonNode unbound = server.awaitRequest("start", 1);
         assertThat(accepts(unbound)).isTrue();
 
-        setFeatureLevel(LevelGate.AFTER_1B58640C);
+        setFeatureLevel(LevelGate.RELEASE_0_4);
         JsonNode bound = server.awaitRequest("start", 2);
         assertThat(bound.get("resume").asBoolean()).isTrue();
         assertThat(server.requests("pause")).hasSize(1);

@@ -70,7 +70,7 @@ public final class RecordLock {
         return state == State.ENDED;
     }
 
-    /** False for Apache Kafka and for brokers up to release 1b58640c. */
+    /** False for Apache Kafka and for brokers up to release 0.3. */
     public boolean canReleaseUncounted() {
         return holder.privateTypes();
     }

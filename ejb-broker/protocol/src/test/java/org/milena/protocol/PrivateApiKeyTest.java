@@ -55,15 +55,15 @@ class PrivateApiKeyTest {
     void releasedVersionsAreUnchanged() throws IOException {
         Files.write(Files.createDirectories(Path.of("target", "release")).resolve("private-apis.txt"), current()); // to freeze a new release
 
-        assertThat(released("700cb6f2")).hasSize(19).isSubsetOf(current());
-        assertThat(released("1b58640c")).isNotEmpty().isSubsetOf(current());
+        assertThat(released("0.2")).hasSize(19).isSubsetOf(current());
+        assertThat(released("0.3")).isNotEmpty().isSubsetOf(current());
     }
 
     /** A broker closes the connection when it receives a key that it does not know. */
     @ParameterizedTest
     @EnumSource
     void anApiThatAReleaseLacksIsOptional(PrivateApiKey api) throws IOException {
-        assertThat(api.isOptional() || released("700cb6f2").stream().anyMatch(line -> line.startsWith(api.id() + " "))).isTrue();
+        assertThat(api.isOptional() || released("0.2").stream().anyMatch(line -> line.startsWith(api.id() + " "))).isTrue();
     }
 
     @ParameterizedTest

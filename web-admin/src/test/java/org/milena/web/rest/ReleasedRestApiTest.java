@@ -40,8 +40,8 @@ class ReleasedRestApiTest {
             }
         }));
 
-        today.assertCompatibleWith("rest-api", "700cb6f2");
-        today.assertCompatibleWith("rest-api", "1b58640c");
+        today.assertCompatibleWith("rest-api", "0.2");
+        today.assertCompatibleWith("rest-api", "0.3");
     }
 
     private void describeOperation(String name, JsonObject path, JsonObject operation) {

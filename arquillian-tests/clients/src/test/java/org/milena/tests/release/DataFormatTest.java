@@ -37,7 +37,7 @@ import org.milena.testing.Wait;
 import org.milena.tests.broker.Standalone;
 
 /**
- * Opens a data directory of format 1 as the first release, 5d2ac41, left it when it was killed: logs, internal topics, metadata database and
+ * Opens a data directory of format 1 as the first release, 0.1, left it when it was killed: logs, internal topics, metadata database and
  * settings. {@link ReleaseWriter} filled it.
  */
 @SecondTier

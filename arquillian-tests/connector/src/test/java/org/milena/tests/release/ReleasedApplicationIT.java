@@ -106,7 +106,7 @@ class ReleasedApplicationIT {
         Map<String, Set<Set<String>>> labels = new HashMap<>();
         exposition.lines().filter(line -> !line.startsWith("#")).map(SERIES::matcher).filter(Matcher::matches).forEach(series ->
                 labels.computeIfAbsent(series.group(1), name -> new HashSet<>()).add(series.group(2) == null ? Set.of() : names(series.group(2))));
-        try (InputStream released = ReleasedApplicationIT.class.getResourceAsStream("/release/metrics-5d2ac41.txt")) {
+        try (InputStream released = ReleasedApplicationIT.class.getResourceAsStream("/release/metrics-0.1.txt")) {
             return new String(released.readAllBytes(), StandardCharsets.UTF_8).lines().filter(line -> {
                 String[] series = line.split(" ");
                 Set<String> wanted = series.length == 1 ? Set.of() : new HashSet<>(Arrays.asList(series[1].split(",")));

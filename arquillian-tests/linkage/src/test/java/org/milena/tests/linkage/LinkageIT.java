@@ -38,7 +38,7 @@ class LinkageIT {
                 .isEmpty();
     }
 
-    /** Release 1b58640c had both faults in its Connect WAR: a class that needs an excluded library, and a class that Kafka had moved. */
+    /** Release 0.3 had both faults in its Connect WAR: a class that needs an excluded library, and a class that Kafka had moved. */
     @Test
     void findsWhatConnectLacksWithoutItsReplacementsOfKafkasClasses() throws IOException {
         assertThat(unresolved("connect", true, "(?!WEB-INF/classes/org/apache/).*", CONNECT))

@@ -27,7 +27,7 @@ import org.milena.testing.oidc.MockOidcProvider;
 import org.milena.testing.server.AppServer;
 
 /**
- * Deploys the EAR and both services on the data of release 1b58640c, with SASL and enforced ACLs.
+ * Deploys the EAR and both services on the data of release 0.3, with SASL and enforced ACLs.
  *
  * <p>The release has processed three orders with olga's connectors {@code copy} and {@code print}, her query {@code shop_paused}, and the query
  * {@code shop_running} of sam, who uses single sign-on. A fourth order arrives during the upgrade. The tests that change the jobs run last.
@@ -35,7 +35,7 @@ import org.milena.testing.server.AppServer;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class UpgradeIT {
 
-    private static final String RELEASE = "1b58640c";
+    private static final String RELEASE = "0.3";
     private static final String CONSOLE = "/milena/api/v1";
     private static final String REGISTRY = "/milena/registry";
     private static final String CONNECT = "/milena-connect";

@@ -85,7 +85,7 @@ public final class FiguresResource {
         others.remove(worker.setup().workerId());
         if (!others.isEmpty()) {
             addOtherWorkers(connectors, worker, others, headers.getHeaderString(HttpHeaders.AUTHORIZATION), deadline);
-            connectors.retain(visible); // a worker of release 1b58640c reports all
+            connectors.retain(visible); // a worker of release 0.3 reports all
         }
         lags.forEach((name, pending) -> await(pending, deadline).flatMap(lag -> lag).ifPresent(lag -> {
             connectors.withObjectProperty(name).put("lag", lag.total());

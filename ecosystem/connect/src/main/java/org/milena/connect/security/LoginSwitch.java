@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Moves the connectors of an upgraded cluster to logins that end with them. The leader has the brokers bind new logins, restarts every connector,
- * and then has them refuse the old logins. Restart requests also reach workers of release 1b58640c, which obtain the new logins like any others.
+ * and then has them refuse the old logins. Restart requests also reach workers of release 0.3, which obtain the new logins like any others.
  * Only {@link #begin} may be called by several threads.
  */
 final class LoginSwitch {
@@ -81,7 +81,7 @@ final class LoginSwitch {
             return;
         }
         Set<String> connectors = store.snapshot().connectors();
-        // A worker of release 1b58640c restarts a connector with its cached login while that is fresh.
+        // A worker of release 0.3 restarts a connector with its cached login while that is fresh.
         if (!hasPassed(CreatorLogins.FRESH, begunNanos) && !connectors.stream().allMatch(this::runsOnlyHere)) {
             return;
         }

@@ -23,7 +23,7 @@ final class TaskLogins {
     private TaskLogins() {
     }
 
-    /** Workers of release 1b58640c can start the result. */
+    /** Workers of release 0.3 can start the result. */
     static Map<String, String> withoutAddedKeys(Map<String, String> task) {
         return task.containsKey(Creator.KEY) ? LoginInjection.removeFrom(task) : task;
     }

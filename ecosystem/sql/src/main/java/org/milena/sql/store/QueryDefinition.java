@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * @param options         the options of the engine's {@code start} request
  * @param plan            Flink's compiled plan. State can be restored only with the same plan, so the statement is never planned again
  * @param topicIds        the ids of the sources and the sink at the query's creation, by name
- * @param authorAddress   where the author created the query from, for ACLs on {@code service:sql}; null if release 1b58640c stored the query
+ * @param authorAddress   where the author created the query from, for ACLs on {@code service:sql}; null if release 0.3 stored the query
  */
 public record QueryDefinition(String id, String name, String sql, String author, String grant, long created, List<String> sources, String sink,
                               String onError, String deadLetterTopic, JsonNode options, String plan, Map<String, String> topicIds,

@@ -71,7 +71,7 @@ public final class AccessControl implements AutoCloseable {
      * @throws org.apache.kafka.common.config.ConfigException names key, value and what is allowed
      */
     public AccessControl(AccessStore store, BrokerConfig config, BrokerClock clock, ThreadFactory threads, FormerState former, String consolePath,
-                         SecurityLevel level, LevelGate after1b58640c) {
+                         SecurityLevel level, LevelGate release04) {
         this.store = store;
         this.config = config;
         this.clock = clock;
@@ -87,7 +87,7 @@ public final class AccessControl implements AutoCloseable {
         trail = new StoredAudit(store, authorizer, thread);
         audit = new AuditLog(former, trail::add);
         Passwords passwords = new Passwords();
-        users = new UserDirectory(store, clock, audit, company, passwords, level, after1b58640c, credentialChanges, administrator::changed);
+        users = new UserDirectory(store, clock, audit, company, passwords, level, release04, credentialChanges, administrator::changed);
         mechanisms = new PasswordMechanisms(store, users, passwords, hashing);
     }
 

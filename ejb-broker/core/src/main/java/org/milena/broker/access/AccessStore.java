@@ -17,7 +17,7 @@ public interface AccessStore {
 
     int LONGEST_SIMPLE_NAME = 100;
 
-    /** Whether release 700cb6f2 can store and read a user of this name. */
+    /** Whether release 0.2 can store and read a user of this name. */
     static boolean isSimpleName(String name) {
         return name.length() <= LONGEST_SIMPLE_NAME && name.indexOf(':') < 0;
     }
@@ -110,12 +110,12 @@ public interface AccessStore {
             binding = user.company() ? binding : null;
         }
 
-        /** A user as release 1b58640c stores it. */
+        /** A user as release 0.3 stores it. */
         public StoredUser(User user, String password, Instant passwordChangedAt, long id, boolean linked, String scram) {
             this(user, password, passwordChangedAt, id, linked, scram, null);
         }
 
-        /** A user as release 700cb6f2 stores it. The time of its password stands in for the id. */
+        /** A user as release 0.2 stores it. The time of its password stands in for the id. */
         public StoredUser(User user, String password, Instant passwordChangedAt) {
             this(user, password, passwordChangedAt, passwordChangedAt.toEpochMilli(), false, null);
         }

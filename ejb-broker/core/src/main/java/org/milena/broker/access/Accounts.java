@@ -89,7 +89,7 @@ final class Accounts {
         }
     }
 
-    /** Costs one short query if nothing has changed. It misses changes by release 700cb6f2, which does not count them. */
+    /** Costs one short query if nothing has changed. It misses changes by release 0.2, which does not count them. */
     void reloadIfChanged() {
         if (store.userChanges() != loadedChanges) {
             reload();

@@ -13,7 +13,7 @@ import org.milena.broker.access.AccessStore.StoredUser;
  * The stored form of a user's password: SCRAM keys for one or both mechanisms. The first keys also verify the password itself, for the console and
  * for PLAIN. Immutable, except that it remembers a quick hash of the password once that has been verified.
  *
- * <p>Release 700cb6f2 reads and writes only the <em>legacy hash</em>, {@code PBKDF2WithHmacSHA512:iterations:salt:hash}, which is the SaltedPassword
+ * <p>Release 0.2 reads and writes only the <em>legacy hash</em>, {@code PBKDF2WithHmacSHA512:iterations:salt:hash}, which is the SaltedPassword
  * of SCRAM-SHA-512. While a user has one, it is the authority: the keys are stored with its fingerprint, and are ignored once it has changed.
  */
 final class Password {
@@ -46,7 +46,7 @@ final class Password {
         this.exposed = exposed;
     }
 
-    /** @param legacyHash null unless a broker of release 700cb6f2 may have to verify the password */
+    /** @param legacyHash null unless a broker of release 0.2 may have to verify the password */
     static Password of(Origin origin, List<ScramKeys> keys, String legacyHash) {
         return new Password(origin, keys, legacyHash, legacyHash != null);
     }
@@ -104,7 +104,7 @@ final class Password {
     }
 
     /**
-     * The successor of a password that {@linkplain #needsRenewal needs renewal}. A legacy hash stays as it is, because a broker of release 700cb6f2
+     * The successor of a password that {@linkplain #needsRenewal needs renewal}. A legacy hash stays as it is, because a broker of release 0.2
      * takes any other for a changed password.
      *
      * @param derived from the same text, with new salts

@@ -25,7 +25,7 @@ public final class ServiceJobs {
     private static final String ROWS = "service-job/";
     private static final int ID_BYTES = 12;
 
-    /** How far a service has moved from the logins of release 1b58640c, which outlive their jobs. The stage only advances. */
+    /** How far a service has moved from the logins of release 0.3, which outlive their jobs. The stage only advances. */
     public enum Stage {
         /** Unbound logins are issued. */
         UNBOUND,

@@ -135,7 +135,7 @@ final class SingleSignOn {
         Caller caller = new Caller(known.user().name(), Caller.Origin.CONSOLE, address);
         revokeTokens(caller, "no group of the user is mapped to a role"); // without a role they would still log in on the Kafka port
         if (known.user().role() != Role.NONE) {
-            Role lowest = securityLevel.isFinal() ? Role.NONE : Role.VIEWER; // release 700cb6f2 cannot read NONE
+            Role lowest = securityLevel.isFinal() ? Role.NONE : Role.VIEWER; // release 0.2 cannot read NONE
             StoredUser next = known.withUser(UserChanges.companyUser(caller.name(), lowest, known.user())).withSessionsEnded(changes.now())
                     .withBinding(known.binding() == null ? null : new Binding(identity, null));
             changes.run(caller, "AlterUser", caller.name(), describe(known), describe(next), () -> replace(known, next));

@@ -51,13 +51,13 @@ final class UserDirectory implements Users {
      * @param passwordChanged receives the name of each user whose password was changed
      */
     UserDirectory(AccessStore store, BrokerClock clock, AuditLog audit, CompanyLogin company, Passwords passwords, SecurityLevel level,
-                  LevelGate after1b58640c, Executor background, Consumer<String> passwordChanged) {
+                  LevelGate release04, Executor background, Consumer<String> passwordChanged) {
         this.company = company;
         accounts = new Accounts(store, new ServiceJobs(store, background), passwordChanged);
         changes = new UserChanges(accounts, audit, level, clock);
         catchUp = new CatchUp(accounts);
         tokens = new Tokens(accounts, changes);
-        singleSignOn = new SingleSignOn(accounts, changes, catchUp, company, level, after1b58640c);
+        singleSignOn = new SingleSignOn(accounts, changes, catchUp, company, level, release04);
         passwordChanges = new PasswordChanges(accounts, changes, passwords, level, passwordChanged);
         LoginThrottle throttle = new LoginThrottle(clock);
         logins = new PasswordLogins(accounts, passwords, throttle, catchUp, (account, text) -> {

@@ -6,8 +6,8 @@ import org.apache.kafka.common.errors.InvalidRequestException;
 /** Whether all brokers support one {@link Membership#LEVEL feature level}. Thread-safe, and answered from memory. */
 public interface LevelGate {
 
-    /** The level of everything that a broker of release 1b58640c would ignore or misread. */
-    int AFTER_1B58640C = 5;
+    /** The level of everything that a broker of release 0.3 would ignore or misread. */
+    int RELEASE_0_4 = 5;
 
     /** The registered brokers that run an earlier release; empty on a standalone broker. */
     List<Integer> olderBrokers();

@@ -25,9 +25,9 @@ public final class Membership {
 
     /**
      * Of this build: what it says to other brokers and keeps in the metadata store and the logs. It grows when an older build could not follow. What
-     * is new in a level begins when {@link ClusterView#level} has reached it. Level 1 is release 700cb6f2; level 2 stores all of Kafka's
+     * is new in a level begins when {@link ClusterView#level} has reached it. Level 1 is release 0.2; level 2 stores all of Kafka's
      * topic configs; level 3 has {@link SecurityLevel security}; level 4 has {@link FeatureLevel share groups and the schema registry}, and
-     * is release 1b58640c; level 5 has {@link LevelGate#AFTER_1B58640C what that release would misread}.
+     * is release 0.3; level 5 has {@link LevelGate#RELEASE_0_4 what that release would misread}.
      */
     public static final int LEVEL = 5;
 

@@ -10,7 +10,7 @@ import org.apache.kafka.common.security.auth.SecurityProtocol;
 /**
  * How this broker connects to other brokers.
  *
- * <p>Release 700cb6f2 ignored both keys and had only PLAINTEXT listeners. Such a configuration must still start, so with only those listeners an
+ * <p>Release 0.2 ignored both keys and had only PLAINTEXT listeners. Such a configuration must still start, so with only those listeners an
  * unusable value is a warning. With any other listener it stops the start, as in Kafka.
  *
  * @param listener      the name of the inter-broker listener

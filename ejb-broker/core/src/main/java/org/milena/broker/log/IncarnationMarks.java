@@ -58,7 +58,7 @@ public final class IncarnationMarks {
     }
 
     private Found read(Path directory) throws IOException {
-        long bySettings = SettingsFile.incarnation(disk, directory); // the only record that release 700cb6f2 keeps
+        long bySettings = SettingsFile.incarnation(disk, directory); // the only record that release 0.2 keeps
         Path file = directory.resolve(NAME);
         Matcher mark = FORMAT.matcher(disk.exists(file) ? new String(disk.readAll(file), StandardCharsets.UTF_8) : "");
         if (!mark.lookingAt() || Long.parseLong(mark.group(1)) < bySettings) {

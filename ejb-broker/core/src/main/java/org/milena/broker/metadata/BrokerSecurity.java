@@ -13,7 +13,7 @@ import java.util.Map;
  */
 public record BrokerSecurity(String fingerprint, String listener, boolean requiresTls, boolean plaintextOnly) {
 
-    /** Of a broker that has registered nothing but addresses, as release 700cb6f2 does. */
+    /** Of a broker that has registered nothing but addresses, as release 0.2 does. */
     public static final BrokerSecurity NONE = new BrokerSecurity(null, null, false, true);
 
     /** Whether the broker accepts TLS from other brokers, and connections that they relay for applications. */

@@ -128,7 +128,7 @@ public final class ServiceOperations implements BiFunction<String, Map<String, O
 
     /** Changes nothing while a broker can join that would refuse bound logins and accept unbound ones. */
     private Map<String, Object> advance(Service service, ServiceJobs.Stage stage) {
-        if (topics.levelGate(LevelGate.AFTER_1B58640C).isFinal()) {
+        if (topics.levelGate(LevelGate.RELEASE_0_4).isFinal()) {
             logins.jobs().advance(service, stage);
         }
         return jobs(service);

@@ -19,7 +19,7 @@ import org.milena.broker.api.access.Role;
 import org.milena.broker.api.operation.OperationException;
 import org.milena.broker.authentication.Login;
 
-/** Passwords during and after a rolling upgrade from release 700cb6f2, whose broker is played by its hash function and its way of saving. */
+/** Passwords during and after a rolling upgrade from release 0.2, whose broker is played by its hash function and its way of saving. */
 class PasswordUpgradeTest {
 
     private static final String PASSWORD = "Köln 5 € 암호";

@@ -51,7 +51,7 @@ class SingleSignOnTest {
         return users.createToken(ADMIN, "sam", name, null);
     }
 
-    /** Creates the reader sam as release 1b58640c does, and returns a token. */
+    /** Creates the reader sam as release 0.3 does, and returns a token. */
     private String unboundReader() throws LoginRefusedException {
         users.loginByOidc("sam", Set.of("readers"), HERE);
         return token("old");

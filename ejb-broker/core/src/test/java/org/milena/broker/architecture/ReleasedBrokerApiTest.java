@@ -37,8 +37,8 @@ class ReleasedBrokerApiTest {
         new ClassFileImporter().importPackages(API).stream().filter(type -> !type.getPackageName().equals(API + ".health"))
                 .map(JavaClass::reflect).filter(type -> Modifier.isPublic(type.getModifiers())).forEach(this::describe);
 
-        today.assertCompatibleWith("broker-api", "700cb6f2");
-        today.assertCompatibleWith("broker-api", "1b58640c");
+        today.assertCompatibleWith("broker-api", "0.2");
+        today.assertCompatibleWith("broker-api", "0.3");
     }
 
     @Test
@@ -51,8 +51,8 @@ class ReleasedBrokerApiTest {
             }
         }));
 
-        today.assertCompatibleWith("config-keys", "700cb6f2");
-        today.assertCompatibleWith("config-keys", "1b58640c");
+        today.assertCompatibleWith("config-keys", "0.2");
+        today.assertCompatibleWith("config-keys", "0.3");
     }
 
     /** {@code MetricsDocumentTest} ensures that the reference matches what brokers export. A metric without labels is a total, and gains none. */
@@ -65,7 +65,7 @@ class ReleasedBrokerApiTest {
             }
         });
 
-        today.assertCompatibleWith("metrics", "1b58640c");
+        today.assertCompatibleWith("metrics", "0.3");
     }
 
     private void describe(Class<?> type) {

@@ -80,7 +80,7 @@ class RestoredBrokerTest {
     }
 
     @Test
-    void aBackupThatRelease700cb6f2Wrote() {
+    void aBackupThatTheSecondReleaseWrote() {
         begin(2, "/logs");
         SimulatedDisk backup = backUpWhileStopped();
         backup.delete(LOGS.resolve("milena-incarnation"));
@@ -191,7 +191,7 @@ class RestoredBrokerTest {
             restored.kill();
         } else {
             stop(3);
-            restored.disk().delete(LOGS.resolve("milena-incarnation")); // as at the upgrade from 700cb6f2
+            restored.disk().delete(LOGS.resolve("milena-incarnation")); // as at the upgrade from 0.2
         }
 
         start(3);

@@ -77,7 +77,7 @@ class JobLoginTest {
     void loginsStayUnboundWhileAnEarlierReleaseCanJoin() {
         try (EmbeddedBroker broker = EmbeddedBroker.start(dir)) {
             ((RegisteredBrokers) broker.broker().topics().securityLevel())
-                    .update(new ClusterView(1, 1, 1, LevelGate.AFTER_1B58640C - 1, List.of()), Map.of());
+                    .update(new ClusterView(1, 1, 1, LevelGate.RELEASE_0_4 - 1, List.of()), Map.of());
             assertThat(new ServiceFixture(broker).call("sql/bind-logins")).containsEntry("stage", "UNBOUND");
         }
     }

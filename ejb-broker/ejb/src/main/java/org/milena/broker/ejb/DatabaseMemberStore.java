@@ -34,7 +34,7 @@ public final class DatabaseMemberStore implements MemberStore {
     private static final Pattern BASE64_SECRET = Pattern.compile("[A-Za-z0-9+/]{43}=");
     /**
      * A broker's {@link BrokerSecurity} is stored as the host of one more address, after the real ones and under a name that no listener can have.
-     * Release 700cb6f2 reads it as an address and never uses it (decision 30).
+     * Release 0.2 reads it as an address and never uses it (decision 30).
      */
     private static final String SECURITY = "#security";
 

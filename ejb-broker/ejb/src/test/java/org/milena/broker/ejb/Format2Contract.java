@@ -12,7 +12,7 @@ import org.milena.broker.api.access.AuditTrail.Entry;
 import org.milena.broker.api.access.User;
 import org.milena.testing.Wait;
 
-/** What must be found in data of format 2, which release 700cb6f2 wrote. */
+/** What must be found in data of format 2, which release 0.2 wrote. */
 abstract class Format2Contract extends ReleasedDataContract {
 
     /** As it was typed into the console's form. The release decoded its UTF-8 bytes as Latin-1 before it hashed them. */

@@ -21,7 +21,7 @@ import org.milena.broker.api.security.AclMode;
 import org.milena.broker.api.security.AclOperations;
 import org.milena.testing.Wait;
 
-/** What must be found in a broker's data of format 4, which release 1b58640c wrote. {@code UpgradeIT} covers schemas, connectors and queries. */
+/** What must be found in a broker's data of format 4, which release 0.3 wrote. {@code UpgradeIT} covers schemas, connectors and queries. */
 abstract class Format4Contract extends ReleasedDataContract {
 
     private static final User SINGLE_SIGN_ON = new User("sam", Role.OPERATOR, List.of("shop"), List.of(), true);

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Opens the data directory of a single broker on H2, as release 700cb6f2 left it when it was killed. */
+/** Opens the data directory of a single broker on H2, as release 0.2 left it when it was killed. */
 class H2Format2Test extends Format2Contract {
 
     private static UpgradedBrokers brokers;

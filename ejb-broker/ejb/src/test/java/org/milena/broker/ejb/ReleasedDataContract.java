@@ -207,7 +207,7 @@ abstract class ReleasedDataContract {
         committed("classic", 0);
         waitingBranches();
 
-        ReleasedMetrics released = new ReleasedMetrics("700cb6f2");
+        ReleasedMetrics released = new ReleasedMetrics("0.2");
         Wait.untilAsserted("all metrics of the release", () -> assertThat(released.missingIn(brokers().all())).isEmpty());
     }
 

@@ -32,7 +32,7 @@ import org.milena.connector.RecordSerializer;
 class ReleasedApiTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"5d2ac41", "700cb6f2", "1b58640c"})
+    @ValueSource(strings = {"0.1", "0.2", "0.3"})
     void whatAReleaseHadIsThere(String commit) throws IOException {
         Set<String> today = new TreeSet<>();
         new ClassFileImporter().importPackagesOf(MilenaConnection.class).stream()

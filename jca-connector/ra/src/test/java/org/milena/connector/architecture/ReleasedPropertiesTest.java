@@ -30,7 +30,7 @@ class ReleasedPropertiesTest {
             }
         }
 
-        today.assertCompatibleWith("properties", "1b58640c");
+        today.assertCompatibleWith("properties", "0.3");
     }
 
     private void describeBean(Class<?> type) throws ReflectiveOperationException, IntrospectionException {

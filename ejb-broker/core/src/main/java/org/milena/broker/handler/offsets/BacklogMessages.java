@@ -45,7 +45,7 @@ public final class BacklogMessages {
             return new Backlog(error, -1, -1, -1, UNKNOWN);
         }
 
-        /** Whether no record follows the requested offset. The age alone does not prove it: release 700cb6f2 returns 0 for future timestamps. */
+        /** Whether no record follows the requested offset. The age alone does not prove it: release 0.2 returns 0 for future timestamps. */
         public boolean isConsumed(long offset) {
             return ageMs == 0 && offset >= stable;
         }

@@ -54,7 +54,7 @@ final class ShareStateCodec {
         out.putShort(VERSION).putLong(value.stateEpoch()).putInt(value.leaderEpoch()).putInt(value.logEpoch()).putLong(value.startOffset());
         putRanges(out, value.ranges());
         if (value.topicPartitions() > 0) {
-            ByteUtils.writeVarint(value.topicPartitions(), out); // Release 1b58640c ignores what follows the ranges.
+            ByteUtils.writeVarint(value.topicPartitions(), out); // Release 0.3 ignores what follows the ranges.
         }
         return written(out);
     }

@@ -37,7 +37,7 @@ public sealed interface ShareStateRecord extends CoordinatorRecord {
      *
      * @param leaderEpoch the newest leader epoch of the data partition that has read the state
      * @param logEpoch    see {@link ShareState#logEpoch}
-     * @param topicPartitions the topic's partition count when this state was created; 0 if release 1b58640c has written the state
+     * @param topicPartitions the topic's partition count when this state was created; 0 if release 0.3 has written the state
      */
     record SnapshotValue(long stateEpoch, int leaderEpoch, int logEpoch, long startOffset, List<StateRange> ranges, int topicPartitions) {
     }

@@ -26,7 +26,7 @@
     <dependency><groupId>org.milena</groupId><artifactId>milena-broker-core</artifactId><scope>test</scope></dependency>
     <!-- the load and its verification: the same for the broker alone and in the server -->
     <dependency>
-      <groupId>org.milena</groupId><artifactId>milena-broker-core</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope>
+      <groupId>org.milena</groupId><artifactId>milena-embedded-broker</artifactId><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <!-- XaLoad, and its database -->

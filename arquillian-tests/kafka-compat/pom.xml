@@ -11,7 +11,7 @@
     <dependency><groupId>org.milena</groupId><artifactId>milena-kafka-libs</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-broker-core</artifactId><scope>test</scope></dependency>
     <dependency><!-- the whole broker in this JVM, and a client that speaks frames -->
-      <groupId>org.milena</groupId><artifactId>milena-broker-core</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope>
+      <groupId>org.milena</groupId><artifactId>milena-embedded-broker</artifactId><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <!-- An application server provides it. Without it, the segment caches of a cluster fail to start and retry for ever. -->

@@ -73,7 +73,7 @@
       <groupId>org.glassfish.jersey.inject</groupId><artifactId>jersey-hk2</artifactId><version>${version.jersey}</version><scope>test</scope>
     </dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-broker-core</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.milena</groupId><artifactId>milena-broker-core</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>org.milena</groupId><artifactId>milena-embedded-broker</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-schema-registry</artifactId><scope>test</scope></dependency>
     <!-- Only for the build order: the migration's test starts Apache Kafka from that module's files. -->
     <dependency>

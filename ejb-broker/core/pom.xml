@@ -6,8 +6,6 @@
   <artifactId>milena-broker-core</artifactId>
   <name>Milena: broker, plain Java</name>
   <description>Everything the broker does, without a server: no Jakarta type is on this module's class path.</description>
-  <!-- Many tests wait more than they compute, and the EAR cannot be built until they end. -->
-  <properties><forkCount>4</forkCount></properties>
   <dependencies>
     <dependency><groupId>org.milena</groupId><artifactId>milena-broker-api</artifactId></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-protocol</artifactId></dependency>
@@ -29,46 +27,5 @@
     <dependency><groupId>jakarta.transaction</groupId><artifactId>jakarta.transaction-api</artifactId><version>2.0.1</version><scope>provided</scope></dependency>
     <dependency><groupId>org.pcollections</groupId><artifactId>pcollections</artifactId><version>4.0.2</version></dependency>
     <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>1.8</version></dependency>
-    <dependency><groupId>org.milena</groupId><artifactId>milena-test-support</artifactId></dependency>
-    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId></dependency>
-    <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId></dependency>
-    <dependency><groupId>com.puppycrawl.tools</groupId><artifactId>checkstyle</artifactId></dependency>
-    <dependency><!-- Apache Kafka's own record classes, to compare ours with; never in product code -->
-      <groupId>org.apache.kafka</groupId><artifactId>kafka-group-coordinator</artifactId><version>4.3.1</version><scope>test</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency><!-- likewise -->
-      <groupId>org.apache.kafka</groupId><artifactId>kafka-transaction-coordinator</artifactId><version>4.3.1</version><scope>test</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
   </dependencies>
-  <build>
-    <plugins>
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <systemPropertyVariables>
-            <java.util.logging.config.file>${project.basedir}/src/test/resources/logging.properties</java.util.logging.config.file>
-            <!-- Kafka's clients log through the slf4j-simple that Checkstyle brings: megabytes that would bury a failure on the console. -->
-            <org.slf4j.simpleLogger.logFile>${project.build.directory}/test-clients-${surefire.forkNumber}.log</org.slf4j.simpleLogger.logFile>
-          </systemPropertyVariables>
-        </configuration>
-      </plugin>
-      <plugin>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions><execution><id>test-jar</id><goals><goal>test-jar</goal></goals></execution></executions>
-      </plugin>
-    </plugins>
-  </build>
-  <profiles>
-    <profile><!-- fault tests start further JVMs, and ClassLoaderTest needs the optimizing compiler -->
-      <id>second-tier</id>
-      <properties><forkCount>3</forkCount><milena.test.jit.level>4</milena.test.jit.level></properties>
-    </profile>
-    <profile>
-      <id>long</id>
-      <properties><forkCount>2</forkCount></properties>
-    </profile>
-  </profiles>
 </project>

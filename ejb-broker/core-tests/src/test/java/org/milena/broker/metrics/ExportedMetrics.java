@@ -44,7 +44,7 @@ import org.milena.testing.Wait;
 /** Every metric that a broker can export, scraped from a cluster in which the features with metrics of their own are in use. */
 final class ExportedMetrics {
 
-    private static final Path SOURCES = Path.of("src/main/java/org/milena/broker");
+    private static final Path SOURCES = Path.of("../core/src/main/java/org/milena/broker");
     private static final Pattern NAME_IN_SOURCE = Pattern.compile("\"((?:kafka|milena|jvm|process)_[a-z_]+)\"");
     private static final Pattern LABEL = Pattern.compile("(\\w+)=\"([^\"]*)\"");
 

@@ -131,6 +131,7 @@
       <dependency><groupId>org.milena</groupId><artifactId>milena-embedded-broker</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.milena</groupId><artifactId>milena-ejb-broker</artifactId><version>${project.version}</version><type>ejb</type></dependency>
       <dependency><groupId>org.milena</groupId><artifactId>milena-protocol</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.milena</groupId><artifactId>milena-common</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.milena</groupId><artifactId>milena-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.milena</groupId><artifactId>milena-connector-api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.milena</groupId><artifactId>milena-connector-ra</artifactId><version>${project.version}</version></dependency>

@@ -11,6 +11,7 @@
     <!-- Tests evaluate expressions as Jakarta EE 11 does. These come before the API of Jakarta EE 10, against which the console is compiled. -->
     <dependency><groupId>jakarta.el</groupId><artifactId>jakarta.el-api</artifactId><version>6.0.1</version><scope>test</scope></dependency>
     <dependency><groupId>org.glassfish.expressly</groupId><artifactId>expressly</artifactId><version>6.0.0</version><scope>test</scope></dependency>
+    <dependency><groupId>org.milena</groupId><artifactId>milena-common</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-broker-api</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-records</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-schema-registry</artifactId><scope>provided</scope></dependency>

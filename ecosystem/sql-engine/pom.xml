@@ -7,6 +7,7 @@
   <name>Milena: SQL, the process that runs Flink</name>
   <properties><milena.first-tier-only>true</milena.first-tier-only></properties>
   <dependencies>
+    <dependency><groupId>org.milena</groupId><artifactId>milena-common</artifactId></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-records</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${version.jackson}</version></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>

@@ -8,6 +8,7 @@
   <description>Speaks to brokers in Kafka's protocol, without a server. Nothing of the broker may be a dependency, in tests neither, so that the broker can depend on it.</description>
   <properties><milena.first-tier-only>true</milena.first-tier-only></properties>
   <dependencies>
+    <dependency><groupId>org.milena</groupId><artifactId>milena-common</artifactId></dependency>
     <!-- its records to send and their headers, which need nothing themselves -->
     <dependency><groupId>org.milena</groupId><artifactId>milena-connector-api</artifactId></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-protocol</artifactId></dependency>

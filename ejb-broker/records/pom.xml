@@ -10,6 +10,7 @@
     <version.wire>7.2.2</version.wire>
   </properties>
   <dependencies>
+    <dependency><groupId>org.milena</groupId><artifactId>milena-common</artifactId></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-broker-api</artifactId></dependency>
     <dependency><groupId>dev.cel</groupId><artifactId>compiler</artifactId></dependency>
     <dependency><groupId>dev.cel</groupId><artifactId>runtime</artifactId></dependency>

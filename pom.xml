@@ -34,9 +34,21 @@
     <excludedGroups>second-tier,long</excludedGroups>
     <!-- true in a module without second-tier tests, which then starts no JVM in that tier -->
     <milena.first-tier-only>false</milena.first-tier-only>
+    <!-- true in a module without first-tier tests. It also sets the groups to "any() | none()", so that its tests need no tag. -->
+    <milena.second-tier-only>false</milena.second-tier-only>
+    <milena.second-tier.groups>second-tier</milena.second-tier.groups>
+    <skipTests>${milena.second-tier-only}</skipTests>
+    <!-- A subdirectory of surefire-reports and failsafe-reports, so that one tier does not overwrite another's reports. -->
+    <milena.reports>.</milena.reports>
+    <!-- The profile built changes these three. -->
+    <milena.test.compile.skip>false</milena.test.compile.skip>
+    <milena.it.phase>integration-test</milena.it.phase>
+    <milena.dist.phase>package</milena.dist.phase>
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+    <surefire.printSummary>false</surefire.printSummary>
     <!-- Test JVMs end before the optimizing compiler (level 4) pays off: without it they need 35 to 50 percent less CPU time. -->
     <milena.test.jit.level>1</milena.test.jit.level>
-    <milena.test.jvm.options>-XX:TieredStopAtLevel=${milena.test.jit.level} -XX:+UseSerialGC</milena.test.jvm.options>
+    <milena.test.jvm.options>-XX:TieredStopAtLevel=${milena.test.jit.level} -XX:+UseSerialGC -XX:MetaspaceSize=256m</milena.test.jvm.options>
     <!-- Tests append a line for each server start and EAR deployment; .ci/run counts them. -->
     <milena.test.starts>${maven.multiModuleProjectDirectory}/target/server-starts.log</milena.test.starts>
 
@@ -152,6 +164,7 @@
         <plugin>
           <artifactId>maven-compiler-plugin</artifactId><version>3.14.1</version>
           <configuration><compilerArgs><arg>-Xlint:all,-processing,-serial,-try,-options</arg></compilerArgs><showWarnings>true</showWarnings></configuration>
+          <executions><execution><id>default-testCompile</id><configuration><skip>${milena.test.compile.skip}</skip></configuration></execution></executions>
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
@@ -159,6 +172,7 @@
             <argLine>${milena.test.jvm.options}</argLine>
             <runOrder>alphabetical</runOrder>
             <trimStackTrace>false</trimStackTrace>
+            <reportsDirectory>${project.build.directory}/surefire-reports/${milena.reports}</reportsDirectory>
             <systemPropertyVariables>
               <milena.long>${milena.long}</milena.long>
               <milena.test.starts>${milena.test.starts}</milena.test.starts>
@@ -168,6 +182,9 @@
         <plugin>
           <artifactId>maven-failsafe-plugin</artifactId><version>3.5.4</version>
           <configuration>
+            <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m</argLine>
+            <runOrder>alphabetical</runOrder>
+            <reportsDirectory>${project.build.directory}/failsafe-reports/${milena.reports}</reportsDirectory>
             <systemPropertyVariables>
               <milena.long>${milena.long}</milena.long>
               <milena.test.starts>${milena.test.starts}</milena.test.starts>
@@ -206,9 +223,13 @@
 
   <profiles>
     <profile>
-      <!-- The README's start command compiles no tests. Maven still resolves the test jars that modules share, so empty ones are built. -->
+      <!--
+        The README's start command builds no test modules, because product modules depend on them only in their profile test-modules.
+        Test modules still resolve each other's test jars, so empty ones are built.
+      -->
       <id>no-tests</id>
       <activation><property><name>maven.test.skip</name></property></activation>
+      <properties><milena.test.compile.skip>true</milena.test.compile.skip></properties>
       <build>
         <pluginManagement>
           <plugins>
@@ -218,12 +239,55 @@
       </build>
     </profile>
     <profile>
+      <!-- A test that is selected by name runs, whichever of the two tiers it is in. -->
+      <id>selected-tests</id>
+      <activation><property><name>test</name></property></activation>
+      <properties>
+        <excludedGroups>long</excludedGroups>
+        <skipTests>false</skipTests>
+        <it.test>none</it.test>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
+      </properties>
+    </profile>
+    <profile>
       <id>second-tier</id>
-      <properties><groups>second-tier</groups><excludedGroups>long</excludedGroups><skipTests>${milena.first-tier-only}</skipTests></properties>
+      <properties>
+        <groups>${milena.second-tier.groups}</groups>
+        <excludedGroups>long</excludedGroups>
+        <skipTests>${milena.first-tier-only}</skipTests>
+        <milena.reports>second-tier</milena.reports>
+      </properties>
     </profile>
     <profile>
       <id>long</id>
-      <properties><milena.long>true</milena.long><excludedGroups>none</excludedGroups><milena.test.jit.level>4</milena.test.jit.level></properties>
+      <properties>
+        <milena.long>true</milena.long>
+        <excludedGroups>none</excludedGroups>
+        <skipTests>false</skipTests>
+        <milena.reports>long</milena.reports>
+      </properties>
+    </profile>
+    <profile>
+      <!-- mvn test -Pbuilt runs unit and integration tests on the classes and archives of an earlier build, and changes none of them. -->
+      <id>built</id>
+      <properties>
+        <maven.main.skip>true</maven.main.skip>
+        <milena.test.compile.skip>true</milena.test.compile.skip>
+        <maven.resources.skip>true</maven.resources.skip>
+        <milena.it.phase>test</milena.it.phase>
+        <milena.dist.phase>test</milena.dist.phase>
+      </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <artifactId>maven-ear-plugin</artifactId>
+              <executions><execution><id>default-generate-application-xml</id><phase>none</phase></execution></executions>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
     </profile>
   </profiles>
 </project>

@@ -11,8 +11,18 @@
   <packaging>pom</packaging>
   <name>Milena :: tests against a real server</name>
 
+  <properties>
+    <!-- The module app-servers unpacks them once. Tests only read them. -->
+    <milena.servers>${maven.multiModuleProjectDirectory}/arquillian-tests/app-servers/target</milena.servers>
+    <wildfly.skip>false</wildfly.skip>
+    <payara.skip>true</payara.skip>
+    <payara.groups>payara</payara.groups>
+    <ee11.skip>true</ee11.skip>
+  </properties>
+
   <modules>
     <module>support</module>
+    <module>app-servers</module>
     <module>linkage</module>
     <module>server</module>
     <module>order-service</module>
@@ -22,4 +32,15 @@
     <module>clients</module>
     <module>kafka-compat</module>
   </modules>
+
+  <profiles>
+    <profile>
+      <id>second-tier</id>
+      <properties><payara.skip>false</payara.skip></properties>
+    </profile>
+    <profile>
+      <id>long</id>
+      <properties><payara.skip>false</payara.skip><payara.groups>any() | none()</payara.groups><ee11.skip>false</ee11.skip></properties>
+    </profile>
+  </profiles>
 </project>

@@ -11,6 +11,8 @@
   <name>Milena :: tests :: clients that must not notice</name>
 
   <properties>
+    <milena.second-tier-only>true</milena.second-tier-only>
+    <milena.second-tier.groups>any() | none()</milena.second-tier.groups>
     <milena.clients.required>${env.CI}</milena.clients.required>
     <milena.test.wildfly/>
     <milena.test.payara/>
@@ -19,6 +21,7 @@
   </properties>
 
   <dependencies>
+    <dependency><groupId>org.milena</groupId><artifactId>milena-app-servers</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope></dependency>
     <dependency>
       <groupId>org.milena</groupId><artifactId>milena-kafka-libs</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
@@ -91,7 +94,7 @@
       <id>wildfly</id>
       <activation><property><name>!milena.bootstrap</name></property></activation>
       <properties>
-        <milena.test.wildfly>${project.build.directory}/wildfly/wildfly-${version.wildfly}</milena.test.wildfly>
+        <milena.test.wildfly>${milena.servers}/wildfly-${version.wildfly}</milena.test.wildfly>
         <milena.test.ear>${project.basedir}/../../ear/target/milena.ear</milena.test.ear>
       </properties>
       <dependencies>
@@ -108,63 +111,14 @@
           <groupId>org.milena</groupId><artifactId>milena-sql</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
           <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
         </dependency>
-        <!-- only so that two modules at a time begin with the connector's tests, which take longer: these keep both cores busy by themselves -->
-        <dependency>
-          <groupId>org.milena</groupId><artifactId>milena-order-service-ear</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
-          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-        </dependency>
       </dependencies>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-dependency-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>wildfly</id>
-                <phase>process-test-resources</phase>
-                <goals><goal>unpack</goal></goals>
-                <configuration>
-                  <artifactItems>
-                    <artifactItem>
-                      <groupId>org.wildfly</groupId><artifactId>wildfly-dist</artifactId><version>${version.wildfly}</version><type>zip</type>
-                      <outputDirectory>${project.build.directory}/wildfly</outputDirectory>
-                    </artifactItem>
-                  </artifactItems>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
     <profile>
       <!-- every advertised API in every version, compared with Apache Kafka's answers: minutes, not seconds -->
       <id>long</id>
       <properties>
-        <milena.test.payara>${project.build.directory}/payara6</milena.test.payara>
+        <milena.test.payara>${milena.servers}/payara6</milena.test.payara>
       </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-dependency-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>payara</id>
-                <phase>process-test-resources</phase>
-                <goals><goal>unpack</goal></goals>
-                <configuration>
-                  <artifactItems>
-                    <artifactItem>
-                      <groupId>fish.payara.distributions</groupId><artifactId>payara</artifactId><version>${version.payara}</version><type>zip</type>
-                      <outputDirectory>${project.build.directory}</outputDirectory>
-                    </artifactItem>
-                  </artifactItems>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
   </profiles>
 </project>

@@ -7,26 +7,24 @@
   <name>Milena :: tests :: the connector in an application of its own, on WildFly and Payara</name>
 
   <properties>
-    <!-- Payara is in the second tier. -->
-    <payara.skip>true</payara.skip>
-    <payara.micro.skip>true</payara.micro.skip>
-    <skipITs>${skipTests}</skipITs>
-    <skipTests>false</skipTests>
+    <milena.second-tier-only>true</milena.second-tier-only>
+    <milena.second-tier.groups>any() | none()</milena.second-tier.groups>
   </properties>
 
   <dependencies>
+    <dependency><groupId>org.milena</groupId><artifactId>milena-app-servers</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope></dependency>
     <!-- the EAR under test, built before -->
     <dependency>
-      <groupId>org.milena</groupId><artifactId>milena-ear</artifactId><type>ear</type><scope>test</scope>
+      <groupId>org.milena</groupId><artifactId>milena-ear</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency>
-      <groupId>org.milena</groupId><artifactId>milena-connector</artifactId><type>rar</type><scope>test</scope>
+      <groupId>org.milena</groupId><artifactId>milena-connector</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <!-- the sample -->
     <dependency>
-      <groupId>org.milena</groupId><artifactId>milena-order-service-ear</artifactId><version>${project.version}</version><type>ear</type><scope>test</scope>
+      <groupId>org.milena</groupId><artifactId>milena-order-service-ear</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-connector-api</artifactId><scope>test</scope></dependency>
@@ -62,36 +60,12 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <id>wildfly</id>
-            <phase>pre-integration-test</phase>
-            <goals><goal>unpack</goal></goals>
-            <configuration>
-              <skip>${skipITs}</skip>
-              <artifactItems>
-                <artifactItem><groupId>org.wildfly</groupId><artifactId>wildfly-dist</artifactId><version>${version.wildfly}</version><type>zip</type></artifactItem>
-              </artifactItems>
-              <outputDirectory>${project.build.directory}</outputDirectory>
-            </configuration>
-          </execution>
-          <execution>
-            <id>payara</id>
-            <phase>pre-integration-test</phase>
-            <goals><goal>unpack</goal></goals>
-            <configuration>
-              <skip>${payara.skip}</skip>
-              <artifactItems>
-                <artifactItem><groupId>fish.payara.distributions</groupId><artifactId>payara</artifactId><version>${version.payara}</version><type>zip</type></artifactItem>
-              </artifactItems>
-              <outputDirectory>${project.build.directory}</outputDirectory>
-            </configuration>
-          </execution>
-          <execution>
             <!-- for an application: the first version that loads only trusted classes -->
             <id>avro</id>
-            <phase>pre-integration-test</phase>
+            <phase>generate-test-resources</phase>
             <goals><goal>copy</goal></goals>
             <configuration>
-              <skip>${skipITs}</skip>
+              <skip>${skipTests}</skip>
               <artifactItems>
                 <artifactItem><groupId>org.apache.avro</groupId><artifactId>avro</artifactId><version>1.12.2</version></artifactItem>
               </artifactItems>
@@ -100,10 +74,10 @@
           </execution>
           <execution>
             <id>payara-micro</id>
-            <phase>pre-integration-test</phase>
+            <phase>generate-test-resources</phase>
             <goals><goal>copy</goal></goals>
             <configuration>
-              <skip>${payara.micro.skip}</skip>
+              <skip>${ee11.skip}</skip>
               <artifactItems>
                 <artifactItem><groupId>fish.payara.extras</groupId><artifactId>payara-micro</artifactId><version>7.2026.11</version></artifactItem>
               </artifactItems>
@@ -115,8 +89,6 @@
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
-          <runOrder>alphabetical</runOrder>
           <systemPropertyVariables>
             <milena.test.ear>${project.basedir}/../../ear/target/milena.ear</milena.test.ear>
             <milena.test.rar>${project.basedir}/../../jca-connector/rar/target/milena-connector.rar</milena.test.rar>
@@ -128,90 +100,54 @@
           </systemPropertyVariables>
         </configuration>
         <executions>
-          <!-- On WildFly, a test's tag decides its tier. -->
           <execution>
             <id>wildfly</id>
+            <phase>${milena.it.phase}</phase>
             <goals><goal>integration-test</goal></goals>
             <configuration>
+              <skipITs>${wildfly.skip}</skipITs>
               <reportNameSuffix>WildFly</reportNameSuffix>
               <systemPropertyVariables>
                 <milena.test.server>wildfly</milena.test.server>
-                <milena.test.server.home>${project.build.directory}/wildfly-${version.wildfly}</milena.test.server.home>
+                <milena.test.server.home>${milena.servers}/wildfly-${version.wildfly}</milena.test.server.home>
               </systemPropertyVariables>
             </configuration>
           </execution>
-          <!-- On Payara, the profile does. -->
           <execution>
             <id>payara</id>
+            <phase>${milena.it.phase}</phase>
             <goals><goal>integration-test</goal></goals>
             <configuration>
-              <groups>any() | none()</groups>
-              <excludedGroups>none</excludedGroups>
+              <groups>${payara.groups}</groups>
               <skipITs>${payara.skip}</skipITs>
               <reportNameSuffix>Payara</reportNameSuffix>
               <systemPropertyVariables>
                 <milena.test.server>payara</milena.test.server>
-                <milena.test.server.home>${project.build.directory}/payara6</milena.test.server.home>
+                <milena.test.server.home>${milena.servers}/payara6</milena.test.server.home>
+              </systemPropertyVariables>
+            </configuration>
+          </execution>
+          <execution>
+            <id>ee11</id>
+            <phase>${milena.it.phase}</phase>
+            <goals><goal>integration-test</goal></goals>
+            <configuration>
+              <includes><include>DatabaseOutageIT, ShopIT</include></includes>
+              <skipITs>${ee11.skip}</skipITs>
+              <reportNameSuffix>EE11</reportNameSuffix>
+              <systemPropertyVariables>
+                <milena.test.server>wildfly</milena.test.server>
+                <milena.test.server.home>${milena.servers}/wildfly-preview-${version.wildfly.preview}</milena.test.server.home>
               </systemPropertyVariables>
             </configuration>
           </execution>
           <execution>
             <id>verify</id>
+            <phase>${milena.it.phase}</phase>
             <goals><goal>verify</goal></goals>
           </execution>
         </executions>
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <id>second-tier</id>
-      <properties><payara.skip>${skipITs}</payara.skip></properties>
-    </profile>
-    <profile>
-      <id>long</id>
-      <properties><payara.skip>${skipITs}</payara.skip><payara.micro.skip>${skipITs}</payara.micro.skip></properties>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-dependency-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>ee11</id>
-                <phase>pre-integration-test</phase>
-                <goals><goal>unpack</goal></goals>
-                <configuration>
-                  <skip>${skipITs}</skip>
-                  <artifactItems>
-                    <artifactItem><groupId>org.wildfly</groupId><artifactId>wildfly-preview-dist</artifactId><version>${version.wildfly.preview}</version><type>zip</type></artifactItem>
-                  </artifactItems>
-                  <!-- This optional module rewrites javax to jakarta in each deployed archive, which takes minutes. -->
-                  <excludes>**/org/wildfly/deployment/transformation/**</excludes>
-                  <outputDirectory>${project.build.directory}</outputDirectory>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>ee11</id>
-                <goals><goal>integration-test</goal></goals>
-                <configuration>
-                  <includes><include>DatabaseOutageIT, ShopIT</include></includes>
-                  <reportNameSuffix>EE11</reportNameSuffix>
-                  <systemPropertyVariables>
-                    <milena.test.server>wildfly</milena.test.server>
-                    <milena.test.server.home>${project.build.directory}/wildfly-preview-${version.wildfly.preview}</milena.test.server.home>
-                  </systemPropertyVariables>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

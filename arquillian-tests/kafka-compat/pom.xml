@@ -5,7 +5,10 @@
   <parent><groupId>org.milena</groupId><artifactId>milena-arquillian-tests</artifactId><version>0.4.0</version></parent>
   <artifactId>milena-kafka-compat</artifactId>
   <name>Milena: our log and Apache Kafka's tools and files</name>
-  <properties><milena.first-tier-only>true</milena.first-tier-only></properties>
+  <properties>
+    <milena.second-tier-only>true</milena.second-tier-only>
+    <milena.second-tier.groups>any() | none()</milena.second-tier.groups>
+  </properties>
   <dependencies>
     <!-- only for the order of the build: its class path must never reach this one -->
     <dependency><groupId>org.milena</groupId><artifactId>milena-kafka-libs</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>

@@ -5,7 +5,10 @@
   <parent><groupId>org.milena</groupId><artifactId>milena-arquillian-tests</artifactId><version>0.4.0</version></parent>
   <artifactId>milena-linkage-tests</artifactId>
   <name>Milena :: tests :: linkage of the archives</name>
-  <properties><milena.first-tier-only>true</milena.first-tier-only></properties>
+  <properties>
+    <milena.second-tier-only>true</milena.second-tier-only>
+    <milena.second-tier.groups>any() | none()</milena.second-tier.groups>
+  </properties>
   <dependencies>
     <!-- Only for the build order. -->
     <dependency>
@@ -40,7 +43,7 @@
     <plugins>
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <executions><execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution></executions>
+        <executions><execution><phase>${milena.it.phase}</phase><goals><goal>integration-test</goal><goal>verify</goal></goals></execution></executions>
       </plugin>
     </plugins>
   </build>

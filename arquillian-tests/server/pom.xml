@@ -7,18 +7,14 @@
   <name>Milena :: tests :: the EAR on WildFly and Payara</name>
 
   <properties>
-    <!-- The first tier proves that the EAR boots and serves on Payara. The second runs the other tests there. -->
-    <payara.includes>BootIT</payara.includes>
-    <payara.excludes>none</payara.excludes>
     <milena.clients.required>${env.CI}</milena.clients.required>
-    <skipITs>${skipTests}</skipITs>
-    <skipTests>false</skipTests>
   </properties>
 
   <dependencies>
+    <dependency><groupId>org.milena</groupId><artifactId>milena-app-servers</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope></dependency>
     <!-- the EAR under test, built before -->
     <dependency>
-      <groupId>org.milena</groupId><artifactId>milena-ear</artifactId><type>ear</type><scope>test</scope>
+      <groupId>org.milena</groupId><artifactId>milena-ear</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <!-- the optional deployments, built before -->
@@ -69,28 +65,8 @@
   <build>
     <plugins>
       <plugin>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>servers</id>
-            <phase>pre-integration-test</phase>
-            <goals><goal>unpack</goal></goals>
-            <configuration>
-              <skip>${skipITs}</skip>
-              <artifactItems>
-                <artifactItem><groupId>org.wildfly</groupId><artifactId>wildfly-dist</artifactId><version>${version.wildfly}</version><type>zip</type></artifactItem>
-                <artifactItem><groupId>fish.payara.distributions</groupId><artifactId>payara</artifactId><version>${version.payara}</version><type>zip</type></artifactItem>
-              </artifactItems>
-              <outputDirectory>${project.build.directory}</outputDirectory>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
-          <runOrder>alphabetical</runOrder>
           <systemPropertyVariables>
             <milena.test.ear>${project.basedir}/../../ear/target/milena.ear</milena.test.ear>
             <milena.test.connect>${project.basedir}/../../ecosystem/connect/target/milena-connect.war</milena.test.connect>
@@ -100,38 +76,53 @@
           </systemPropertyVariables>
         </configuration>
         <executions>
-          <!-- On WildFly, a test's tag decides its tier. -->
           <execution>
             <id>wildfly</id>
+            <phase>${milena.it.phase}</phase>
             <goals><goal>integration-test</goal></goals>
             <configuration>
               <classpathDependencyExcludes><classpathDependencyExclude>fish.payara.arquillian:*</classpathDependencyExclude></classpathDependencyExcludes>
+              <skipITs>${wildfly.skip}</skipITs>
               <reportNameSuffix>WildFly</reportNameSuffix>
               <systemPropertyVariables>
                 <milena.test.server>wildfly</milena.test.server>
-                <milena.test.server.home>${project.build.directory}/wildfly-${version.wildfly}</milena.test.server.home>
+                <milena.test.server.home>${milena.servers}/wildfly-${version.wildfly}</milena.test.server.home>
               </systemPropertyVariables>
             </configuration>
           </execution>
-          <!-- On Payara, the profile does. -->
           <execution>
             <id>payara</id>
+            <phase>${milena.it.phase}</phase>
             <goals><goal>integration-test</goal></goals>
             <configuration>
-              <groups>any() | none()</groups>
-              <excludedGroups>none</excludedGroups>
-              <includes><include>${payara.includes}</include></includes>
-              <excludes><exclude>${payara.excludes}</exclude></excludes>
+              <groups>${payara.groups}</groups>
               <classpathDependencyExcludes><classpathDependencyExclude>org.wildfly.arquillian:*</classpathDependencyExclude></classpathDependencyExcludes>
+              <skipITs>${payara.skip}</skipITs>
               <reportNameSuffix>Payara</reportNameSuffix>
               <systemPropertyVariables>
                 <milena.test.server>payara</milena.test.server>
-                <milena.test.server.home>${project.build.directory}/payara6</milena.test.server.home>
+                <milena.test.server.home>${milena.servers}/payara6</milena.test.server.home>
+              </systemPropertyVariables>
+            </configuration>
+          </execution>
+          <execution>
+            <id>ee11</id>
+            <phase>${milena.it.phase}</phase>
+            <goals><goal>integration-test</goal></goals>
+            <configuration>
+              <includes><include>ConnectConsoleIT, ConnectIT, ConsoleIT, SqlIT</include></includes>
+              <classpathDependencyExcludes><classpathDependencyExclude>fish.payara.arquillian:*</classpathDependencyExclude></classpathDependencyExcludes>
+              <skipITs>${ee11.skip}</skipITs>
+              <reportNameSuffix>EE11</reportNameSuffix>
+              <systemPropertyVariables>
+                <milena.test.server>wildfly</milena.test.server>
+                <milena.test.server.home>${milena.servers}/wildfly-preview-${version.wildfly.preview}</milena.test.server.home>
               </systemPropertyVariables>
             </configuration>
           </execution>
           <execution>
             <id>verify</id>
+            <phase>${milena.it.phase}</phase>
             <goals><goal>verify</goal></goals>
           </execution>
         </executions>
@@ -141,37 +132,19 @@
 
   <profiles>
     <profile>
-      <id>second-tier</id>
-      <properties><payara.includes>*IT</payara.includes><payara.excludes>BootIT</payara.excludes></properties>
-    </profile>
-    <profile>
       <id>long</id>
-      <properties><payara.includes>*IT</payara.includes><version.keycloak>26.7.3</version.keycloak></properties>
+      <properties><version.keycloak>26.7.3</version.keycloak></properties>
       <build>
         <plugins>
           <plugin>
             <artifactId>maven-dependency-plugin</artifactId>
             <executions>
               <execution>
-                <id>ee11</id>
-                <phase>pre-integration-test</phase>
-                <goals><goal>unpack</goal></goals>
-                <configuration>
-                  <skip>${skipITs}</skip>
-                  <artifactItems>
-                    <artifactItem><groupId>org.wildfly</groupId><artifactId>wildfly-preview-dist</artifactId><version>${version.wildfly.preview}</version><type>zip</type></artifactItem>
-                  </artifactItems>
-                  <!-- This optional module rewrites javax to jakarta in each deployed archive, which takes minutes. -->
-                  <excludes>**/org/wildfly/deployment/transformation/**</excludes>
-                  <outputDirectory>${project.build.directory}</outputDirectory>
-                </configuration>
-              </execution>
-              <execution>
                 <id>keycloak</id>
-                <phase>pre-integration-test</phase>
+                <phase>generate-test-resources</phase>
                 <goals><goal>unpack</goal></goals>
                 <configuration>
-                  <skip>${skipITs}</skip>
+                  <skip>${skipTests}</skip>
                   <artifactItems>
                     <artifactItem><groupId>org.keycloak</groupId><artifactId>keycloak-quarkus-dist</artifactId><version>${version.keycloak}</version><type>zip</type></artifactItem>
                   </artifactItems>
@@ -187,41 +160,6 @@
                 <milena.test.keycloak>${project.build.directory}/keycloak-${version.keycloak}</milena.test.keycloak>
               </systemPropertyVariables>
             </configuration>
-            <executions>
-              <execution>
-                <id>ee11</id>
-                <goals><goal>integration-test</goal></goals>
-                <configuration>
-                  <includes><include>ConnectConsoleIT, ConnectIT, ConsoleIT, SqlIT</include></includes>
-                  <classpathDependencyExcludes><classpathDependencyExclude>fish.payara.arquillian:*</classpathDependencyExclude></classpathDependencyExcludes>
-                  <reportNameSuffix>EE11</reportNameSuffix>
-                  <systemPropertyVariables>
-                    <milena.test.server>wildfly</milena.test.server>
-                    <milena.test.server.home>${project.build.directory}/wildfly-preview-${version.wildfly.preview}</milena.test.server.home>
-                  </systemPropertyVariables>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.5.1</version>
-            <executions>
-              <execution>
-                <id>first-run</id>
-                <phase>integration-test</phase>
-                <goals><goal>exec</goal></goals>
-                <configuration>
-                  <skip>${skipITs}</skip>
-                  <executable>${project.basedir}/src/test/scripts/first-run</executable>
-                  <arguments>
-                    <!-- Kafka's port, and the offset that moves WildFly's ports 8080 to 9990 into 28000 to 29999 -->
-                    <argument>28092</argument>
-                    <argument>20000</argument>
-                  </arguments>
-                  <environmentVariables><MILENA_TEST_STARTS>${milena.test.starts}</MILENA_TEST_STARTS></environmentVariables>
-                </configuration>
-              </execution>
-            </executions>
           </plugin>
         </plugins>
       </build>

@@ -26,7 +26,7 @@
     <plugins>
       <plugin><!-- these tests wait more than they compute -->
         <artifactId>maven-surefire-plugin</artifactId>
-        <configuration><forkCount>3</forkCount></configuration>
+        <configuration><forkCount>2</forkCount></configuration>
       </plugin>
       <!-- XaLoad: for the faults of servers -->
       <plugin><artifactId>maven-jar-plugin</artifactId><executions><execution><id>test-jar</id><goals><goal>test-jar</goal></goals></execution></executions></plugin>

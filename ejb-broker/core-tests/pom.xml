@@ -6,7 +6,7 @@
   <artifactId>milena-broker-core-tests</artifactId>
   <name>Milena: broker, tests</name>
   <description>The tests of the broker's core. They need the embedded broker, which depends on the core, and no other module waits for them.</description>
-  <properties><forkCount>3</forkCount></properties>
+  <properties><forkCount>2</forkCount></properties>
   <dependencies>
     <dependency><groupId>org.milena</groupId><artifactId>milena-broker-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-embedded-broker</artifactId><scope>test</scope></dependency>
@@ -44,13 +44,13 @@
     </plugins>
   </build>
   <profiles>
-    <profile><!-- fault tests start further JVMs, and ClassLoaderTest needs the optimizing compiler -->
+    <profile><!-- ClassLoaderTest needs the optimizing compiler -->
       <id>second-tier</id>
-      <properties><forkCount>3</forkCount><milena.test.jit.level>4</milena.test.jit.level></properties>
+      <properties><milena.test.jit.level>4</milena.test.jit.level></properties>
     </profile>
     <profile>
       <id>long</id>
-      <properties><forkCount>2</forkCount></properties>
+      <properties><milena.test.jit.level>4</milena.test.jit.level></properties>
     </profile>
   </profiles>
 </project>

@@ -8,7 +8,7 @@
   <name>Milena :: sample :: order service, web</name>
   <dependencies>
     <dependency><groupId>jakarta.platform</groupId><artifactId>jakarta.jakartaee-api</artifactId></dependency>
-    <dependency><groupId>org.milena</groupId><artifactId>milena-order-service-ejb</artifactId><version>${project.version}</version><type>ejb</type><scope>provided</scope></dependency>
+    <dependency><groupId>org.milena</groupId><artifactId>milena-order-service-ejb</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
   </dependencies>
   <build>
     <plugins>

@@ -6,7 +6,8 @@ import java.util.List;
 
 /** Command lines for short-lived child JVMs, which end before the optimizing compiler or a concurrent collector would pay off. */
 public final class CheapJvm {
-    public static final List<String> OPTIONS = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData");
+    public static final List<String> OPTIONS = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData",
+            "-XX:MetaspaceSize=256m", "-XX:ReservedCodeCacheSize=160m");
 
     private CheapJvm() { }
 

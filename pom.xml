@@ -51,6 +51,9 @@
     <milena.test.jvm.options>-XX:TieredStopAtLevel=${milena.test.jit.level} -XX:+UseSerialGC -XX:MetaspaceSize=256m</milena.test.jvm.options>
     <!-- Tests append a line for each server start and EAR deployment; .ci/run counts them. -->
     <milena.test.starts>${maven.multiModuleProjectDirectory}/target/server-starts.log</milena.test.starts>
+    <!-- Tests append their outcomes, which the last module prints. -->
+    <maven.build.timestamp.format>yyyyMMdd-HHmmss</maven.build.timestamp.format>
+    <milena.test.journal>${maven.multiModuleProjectDirectory}/target/tests-${maven.build.timestamp}.log</milena.test.journal>
 
     <version.jakartaee>10.0.0</version.jakartaee>
     <version.microprofile.config>3.1</version.microprofile.config>
@@ -176,6 +179,7 @@
             <systemPropertyVariables>
               <milena.long>${milena.long}</milena.long>
               <milena.test.starts>${milena.test.starts}</milena.test.starts>
+              <milena.test.journal>${milena.test.journal}</milena.test.journal>
             </systemPropertyVariables>
           </configuration>
         </plugin>
@@ -188,6 +192,7 @@
             <systemPropertyVariables>
               <milena.long>${milena.long}</milena.long>
               <milena.test.starts>${milena.test.starts}</milena.test.starts>
+              <milena.test.journal>${milena.test.journal}</milena.test.journal>
             </systemPropertyVariables>
           </configuration>
         </plugin>

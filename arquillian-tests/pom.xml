@@ -31,6 +31,7 @@
     <module>kafka-libs</module>
     <module>clients</module>
     <module>kafka-compat</module>
+    <module>report</module>
   </modules>
 
   <profiles>

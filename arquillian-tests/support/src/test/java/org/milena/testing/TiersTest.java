@@ -12,34 +12,60 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The second tier skips modules whose POM sets {@code milena.first-tier-only}, so a {@link SecondTier} test there would never run in CI. */
+/** Mistakes in a module's POM that would keep its tests from running in CI, or from being reported. */
 class TiersTest {
+    private static final Path ROOT = MachineSharing.checkout(Path.of("").toAbsolutePath());
     private static final Pattern MODULE = Pattern.compile("<module>(.+?)</module>");
     private static final Pattern TAG = Pattern.compile("^ *(@\\w+ +)*@SecondTier\\b", Pattern.MULTILINE);
+    private static final String SECOND_TIER_ONLY = "<milena.second-tier-only>true<";
 
     @Test
     void noModuleThatTheSecondTierSkipsHasATestForIt() throws IOException {
-        List<Path> skipped = skippedModules(MachineSharing.checkout(Path.of("").toAbsolutePath()));
-        assertThat(skipped).isNotEmpty();
-        for (Path module : skipped) {
-            try (Stream<Path> files = Files.walk(module.resolve("src/test/java"))) {
-                for (Path source : files.filter(Files::isRegularFile).toList()) {
-                    assertThat(TAG.matcher(Files.readString(source)).find())
-                            .withFailMessage("%s is in the second tier: remove milena.first-tier-only from the module's POM", source).isFalse();
-                }
-            }
-        }
+        assertThat(modulesWithTests(ROOT)).filteredOn(module -> module.pom.contains("<milena.first-tier-only>true<")).isNotEmpty()
+                .allSatisfy(module -> {
+                    try (Stream<Path> files = Files.walk(module.tests)) {
+                        for (Path source : files.filter(Files::isRegularFile).toList()) {
+                            assertThat(TAG.matcher(Files.readString(source)).find())
+                                    .withFailMessage("%s is in the second tier: remove milena.first-tier-only from its POM", source).isFalse();
+                        }
+                    }
+                });
     }
 
-    private static List<Path> skippedModules(Path module) throws IOException {
-        String pom = Files.readString(module.resolve("pom.xml"));
-        List<Path> skipped = new ArrayList<>();
-        if (pom.contains("<milena.first-tier-only>true<")) {
-            skipped.add(module);
+    @Test
+    void aModuleThatTheFirstTierSkipsRunsItsUntaggedTestsInTheSecond() throws IOException {
+        assertThat(modulesWithTests(ROOT)).filteredOn(module -> module.pom.contains(SECOND_TIER_ONLY)).isNotEmpty()
+                .allMatch(module -> module.pom.contains("<milena.second-tier.groups>any() | none()<"));
+    }
+
+    @Test
+    void everyModuleWritesToTheJournal() throws IOException {
+        assertThat(modulesWithTests(ROOT)).allMatch(module -> module.pom.contains(">milena-test-support<"), "depends on milena-test-support");
+    }
+
+    @Test
+    void theReportWaitsForEveryModule() throws IOException {
+        String report = Files.readString(ROOT.resolve("arquillian-tests/report/pom.xml"));
+        assertThat(modulesWithTests(ROOT)).allMatch(module -> report.contains(">" + module.artifactId() + "<"), "is in the report's POM");
+    }
+
+    private static List<TestedModule> modulesWithTests(Path directory) throws IOException {
+        TestedModule module = new TestedModule(directory.resolve("src/test/java"), Files.readString(directory.resolve("pom.xml")));
+        List<TestedModule> modules = new ArrayList<>(Files.exists(module.tests) ? List.of(module) : List.of());
+        for (MatchResult child : MODULE.matcher(module.pom).results().toList()) {
+            modules.addAll(modulesWithTests(directory.resolve(child.group(1))));
         }
-        for (MatchResult child : MODULE.matcher(pom).results().toList()) {
-            skipped.addAll(skippedModules(module.resolve(child.group(1))));
+        return modules;
+    }
+
+    private record TestedModule(Path tests, String pom) {
+        String artifactId() {
+            return pom.replaceFirst("(?s).*?</parent>.*?<artifactId>(.+?)<.*", "$1");
         }
-        return skipped;
+
+        @Override
+        public String toString() {
+            return artifactId();
+        }
     }
 }

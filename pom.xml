@@ -16,6 +16,7 @@
     <module>ecosystem</module>
     <module>web-admin</module>
     <module>ear</module>
+    <module>deploy</module>
     <module>arquillian-tests</module>
   </modules>
 
@@ -217,9 +218,42 @@
           <executions><execution><id>flatten</id><phase>prepare-package</phase><goals><goal>flatten</goal></goals></execution></executions>
         </plugin>
         <plugin>
-          <!-- runs in every module of a reactor: only the ear lets it -->
+          <!-- The trimmed WildFly of the README's server and the distribution. Goals on the command line run in every module, hence the skip. -->
           <groupId>org.wildfly.plugins</groupId><artifactId>wildfly-maven-plugin</artifactId><version>6.0.1.Final</version>
-          <configuration><skip>true</skip></configuration>
+          <configuration>
+            <skip>true</skip>
+            <feature-packs>
+              <feature-pack><location>org.wildfly:wildfly-galleon-pack:${version.wildfly}</location></feature-pack>
+            </feature-packs>
+            <layers>
+              <layer>ejb</layer>
+              <layer>jpa</layer>
+              <layer>jsf</layer>
+              <layer>jsonp</layer>
+              <layer>jsonb</layer>
+              <layer>jaxrs</layer>
+              <layer>h2-driver</layer>
+              <!-- jboss-cli.sh, for data sources and the like -->
+              <layer>core-tools</layer>
+              <layer>resource-adapters</layer>
+              <layer>microprofile-config</layer>
+              <layer>microprofile-health</layer>
+              <layer>management</layer>
+              <layer>undertow</layer>
+              <layer>ee-security</layer>
+              <layer>ee-concurrency</layer>
+              <layer>logging</layer>
+              <layer>jmx-remoting</layer>
+            </layers>
+            <excluded-layers>
+              <layer>messaging-activemq</layer>
+            </excluded-layers>
+            <galleon-options>
+              <jboss-fork-embedded>true</jboss-fork-embedded>
+              <!-- the version that WildFly names is missing where Maven looks -->
+              <jboss-overridden-artifacts>org.glassfish.web:jakarta.servlet.jsp.jstl:3.0.1::jar</jboss-overridden-artifacts>
+            </galleon-options>
+          </configuration>
         </plugin>
         <plugin><artifactId>maven-site-plugin</artifactId><version>3.21.0</version></plugin>
       </plugins>

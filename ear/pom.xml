@@ -27,6 +27,11 @@
     <dependency><groupId>com.nimbusds</groupId><artifactId>oauth2-oidc-sdk</artifactId></dependency>
     <!-- A server that brings slf4j (WildFly) wins over these; on one that doesn't, kafka-clients' log goes to java.util.logging, which is the server's. -->
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId></dependency>
+    <!-- Only makes Maven build the connector first, for the provisioned server. Nothing of it enters the EAR. -->
+    <dependency>
+      <groupId>org.milena</groupId><artifactId>milena-connector</artifactId><version>${project.version}</version><type>pom</type><scope>provided</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
   </dependencies>
   <build>
     <finalName>milena</finalName>
@@ -67,6 +72,29 @@
               </target>
             </configuration>
           </execution>
+          <execution>
+            <!--
+              wildfly:run repeats the package phase after wildfly:provision. Other builds leave the server alone, because it may be running.
+              A connector that was deployed with jboss-cli stays: WildFly does not boot with two deployments of one name.
+            -->
+            <id>deploy-connector</id>
+            <phase>package</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <target xmlns:if="ant:if">
+                <property name="base" location="${project.build.directory}/server/standalone"/>
+                <condition property="deploy.connector">
+                  <and>
+                    <contains string="${session.goals}" substring="wildfly"/>
+                    <available file="${base}/configuration/standalone.xml"/>
+                    <not><resourcecontains resource="${base}/configuration/standalone.xml" substring="name=&quot;milena-connector.rar"/></not>
+                  </and>
+                </condition>
+                <copy if:set="deploy.connector" file="${project.basedir}/../jca-connector/rar/target/milena-connector.rar"
+                      todir="${base}/deployments" overwrite="true"/>
+              </target>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -80,37 +108,6 @@
           <overwrite-provisioned-server>${milena.server.overwrite}</overwrite-provisioned-server>
           <!-- Seconds. A server that has the EAR from an earlier run starts with it, and a busy machine needs more than the default of 60. -->
           <startup-timeout>600</startup-timeout>
-          <feature-packs>
-            <feature-pack><location>org.wildfly:wildfly-galleon-pack:${version.wildfly}</location></feature-pack>
-          </feature-packs>
-          <layers>
-            <layer>ejb</layer>
-            <layer>jpa</layer>
-            <layer>jsf</layer>
-            <layer>jsonp</layer>
-            <layer>jsonb</layer>
-            <layer>jaxrs</layer>
-            <layer>h2-driver</layer>
-            <!-- jboss-cli.sh, for data sources and the like -->
-            <layer>core-tools</layer>
-            <layer>resource-adapters</layer>
-            <layer>microprofile-config</layer>
-            <layer>microprofile-health</layer>
-            <layer>management</layer>
-            <layer>undertow</layer>
-            <layer>ee-security</layer>
-            <layer>ee-concurrency</layer>
-            <layer>logging</layer>
-            <layer>jmx-remoting</layer>
-          </layers>
-          <excluded-layers>
-            <layer>messaging-activemq</layer>
-          </excluded-layers>
-          <galleon-options>
-            <jboss-fork-embedded>true</jboss-fork-embedded>
-            <!-- the version that WildFly names is missing where Maven looks -->
-            <jboss-overridden-artifacts>org.glassfish.web:jakarta.servlet.jsp.jstl:3.0.1::jar</jboss-overridden-artifacts>
-          </galleon-options>
           <java-opts>
             <javaOpt>-Xms256m</javaOpt>
             <javaOpt>-Xmx1g</javaOpt>

@@ -1,0 +1,180 @@
+# Part of bin/milena: starts, finds and stops the server's process.
+# shellcheck shell=sh
+
+command_line() {
+    if [ -d /proc/self ]; then
+        tr '\0' ' ' < "/proc/$pid/cmdline"
+    else
+        ps -ww -o args= -p "$pid"
+    fi 2> /dev/null
+}
+
+# After a crash or a reboot, the id in the pid file may belong to another process.
+is_server() {
+    command_line | grep -qF -- "-Djboss.server.base.dir=$server "
+}
+
+# Sets pid.
+is_running() {
+    pid=$(cat "$base/milena.pid" 2> /dev/null) && is_server
+}
+
+# The running server's port, so that jboss-cli never changes another server of this machine.
+management_port() {
+    port=$(command_line | sed -n 's/.*-Djboss.management.http.port=\([0-9]*\).*/\1/p')
+    offset=$(command_line | sed -n 's/.*-Djboss.socket.binding.port-offset=\([0-9]*\).*/\1/p')
+    echo $((${port:-9990} + offset))
+}
+
+# The JVM inherits the lock and holds it until it ends. Without flock, as on macOS, only the pid file prevents a second server.
+claim_base() {
+    ! is_running || fail "Milena is running in $base as process $pid. Stop it first."
+    create_base
+    exec 9>> "$server/lock"
+    if command -v flock > /dev/null && ! flock -w 10 9; then
+        fail "Another process uses $base: it has locked $server/lock."
+    fi
+}
+
+prepare_start() {
+    if [ "$(real_path "${MILENA_DATA_DIR:-$base}")" != "$base" ]; then
+        fail "MILENA_DATA_DIR is $MILENA_DATA_DIR, but this server keeps its data in $base. Set MILENA_BASE instead."
+    fi
+    find_java
+    claim_base
+    link_archives
+    read_tx_node_id
+    modular=$(module_options)
+    # A killed server leaves its unpacked deployments behind.
+    rm -rf "$server/tmp/startup-marker" "$server/tmp/vfs"
+}
+
+# The errors since WildFly last logged that it is starting, without stack traces.
+boot_errors() {
+    awk '/WFLYSRV0049/ { errors = "" } /^[0-9-]+ [0-9:,]+ (ERROR|FATAL) / { errors = errors substr($0, 1, 1000) "\n" } END { printf "%s", errors }' \
+        "$server/log/server.log"
+}
+
+# WildFly writes the first marker when its boot ends, with or without errors.
+has_booted() {
+    [ -s "$server/tmp/startup-marker" ] && { [ -e "$base/deployments/milena.ear.deployed" ] || [ -e "$base/deployments/milena.ear.failed" ]; }
+}
+
+# Fails if the process ends first.
+await_boot() {
+    waited=0
+    until has_booted; do
+        kill -0 "$pid" 2> /dev/null || return 1
+        if [ $waited -ge "$timeout" ]; then
+            abandon_start "Milena did not start within $timeout seconds. Raise MILENA_TIMEOUT if log recovery needs longer."
+        fi
+        sleep 1 || true
+        waited=$((waited + 1))
+    done
+}
+
+abandon_start() {
+    warn "$1 The log is $server/log/server.log."
+    terminate
+    exit 1
+}
+
+# WildFly keeps running after errors. The start fails if they affect the broker or a port, but not for another application.
+check_boot() {
+    if grep -q '^success' "$server/tmp/startup-marker" && [ -e "$base/deployments/milena.ear.deployed" ]; then
+        return
+    fi
+    boot_errors | head -n 5 >&2
+    if [ -e "$base/deployments/milena.ear.failed" ] \
+        || boot_errors | grep -qE 'MSC000001.* org\.wildfly\.(undertow\.listener|management\.http|network\.interface|security\.(key|ssl))'; then
+        abandon_start "Milena did not start because of the errors above."
+    fi
+    warn "The broker has started, but another deployment or resource has failed with the errors above."
+}
+
+start_server() {
+    if is_running; then
+        printf 'Milena is already running in %s as process %s.\n' "$base" "$pid"
+        await_boot || fail "That process has ended. The log is $server/log/server.log."
+        [ ! -e "$base/deployments/milena.ear.failed" ] || fail "milena.ear has failed to deploy. The log is $server/log/server.log."
+        return
+    fi
+    prepare_start
+    # console.log is not rotated, so it gets only errors and the JVM's own output.
+    console_level=ERROR detach=nohup
+    if command -v setsid > /dev/null; then detach=setsid; fi
+    exec_wildfly "$@" < /dev/null > "$server/log/console.log" 2>&1 &
+    pid=$!
+    echo "$pid" > "$base/milena.pid"
+    if ! await_boot; then
+        rm -f "$base/milena.pid"
+        grep -v '^[[:space:]]*at ' "$server/log/console.log" | tail -n 30 >&2
+        fail "The server ended while it was starting. Its output is in $server/log/console.log."
+    fi
+    check_boot
+    printf 'Milena is running as process %s.\n' "$pid"
+    print_addresses
+    printf '  Configuration:  %s\n  Log:            %s\n' "$base/milena.properties" "$server/log/server.log"
+    [ ! -e "$base/admin-password" ] || printf '  Login:          admin, with the password in %s\n' "$base/admin-password"
+}
+
+# For display only: a line that the log lacks is left out.
+print_addresses() {
+    root=$(command_line | sed -n 's|.*-Dmilena.web.context.root=/*\([^ ]*\).*|\1|p')
+    awk -v root="${root:-milena}" '
+        /WFLYSRV0049/ { lines = "" }
+        /WFLYUT0006/ { lines = lines "  Console:        " (/HTTPS/ ? "https" : "http") "://" $NF "/" root "/\n" }
+        /Milena is ready/ { sub(/.*told \[/, ""); sub(/\]$/, ""); lines = lines "  Kafka clients:  " $0 "\n" }
+        END { printf "%s", lines }' "$server/log/server.log" 2> /dev/null || true
+}
+
+run_server() {
+    prepare_start
+    console_level=INFO detach=
+    exec_wildfly "$@" &
+    pid=$!
+    trap 'kill "$pid" 2> /dev/null || true' HUP INT TERM
+    echo "$pid" > "$base/milena.pid"
+    if await_boot; then check_boot; fi
+    # A signal interrupts wait, so wait again until the server has shut down.
+    while true; do
+        wait "$pid" && status=0 || status=$?
+        kill -0 "$pid" 2> /dev/null || break
+    done
+    rm -f "$base/milena.pid"
+    # A JVM that SIGTERM has shut down exits with 143.
+    [ "$status" = 143 ] || exit "$status"
+}
+
+terminate() {
+    kill "$pid" || ! is_server || fail "Process $pid cannot be stopped. Run this command as the user who started it."
+    waited=0
+    while is_server; do
+        [ $waited -lt "$timeout" ] || fail "Process $pid is still shutting down after $timeout seconds. Wait, or end it with kill -9 $pid."
+        sleep 1
+        waited=$((waited + 1))
+    done
+    is_running || rm -f "$base/milena.pid"
+}
+
+stop_server() {
+    if is_running; then
+        terminate
+        echo "Milena has stopped."
+    else
+        printf 'Milena is not running in %s.\n' "$base"
+    fi
+}
+
+report_status() {
+    if ! is_running; then
+        printf 'Milena is not running in %s.\n' "$base"
+        exit 3
+    fi
+    state=starting
+    if has_booted; then state=running; fi
+    printf 'Milena is %s in %s as process %s.\n' $state "$base" "$pid"
+    for marker in "$base"/deployments/*.failed; do
+        [ ! -e "$marker" ] || warn "$(basename "$marker" .failed) has failed to deploy. The cause is in $marker."
+    done
+}

@@ -1,0 +1,18 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent><groupId>org.milena</groupId><artifactId>milena</artifactId><version>0.4.0</version></parent>
+  <artifactId>milena-deploy</artifactId>
+  <packaging>pom</packaging>
+  <name>Milena: deployment</name>
+  <description>The distribution and its add-on, which only the profile dist builds.</description>
+  <modules>
+    <module>distribution</module>
+    <module>services</module>
+  </modules>
+  <properties>
+    <!-- With "test", the archives of an earlier build are packed without being built again. -->
+    <milena.dist.phase>package</milena.dist.phase>
+  </properties>
+</project>

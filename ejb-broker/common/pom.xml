@@ -5,9 +5,10 @@
   <parent><groupId>org.milena</groupId><artifactId>milena-ejb-broker-parent</artifactId><version>0.4.0</version></parent>
   <artifactId>milena-common</artifactId>
   <name>Milena: HTTP, backoff and config keys</name>
-  <description>Code that every archive needs. It depends only on the JDK.</description>
+  <description>Code that every archive needs. It depends only on the JDK, and the package config also on kafka-clients.</description>
   <dependencies>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId></dependency>
   </dependencies>
   <profiles>

@@ -14,6 +14,8 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
+import org.milena.common.config.ConfigValues;
+import org.milena.common.config.services.ServiceKeys;
 
 /**
  * The operations for a cluster that has none, such as Apache Kafka. All clients use the properties that the operator has configured, and the
@@ -31,12 +33,13 @@ final class KafkaOperations implements ServiceOperations {
 
     KafkaOperations(ServiceSettings settings) {
         this.settings = settings;
-        Map<String, String> properties = new TreeMap<>(settings.withPrefix("client."));
-        properties.put("bootstrap.servers", settings.string("bootstrap.servers", ""));
-        Optional<RegistryAccess> registry = Urls.setting(settings, "registry.url")
-                .map(url -> new RegistryAccess(url, settings.string("registry.user", null), settings.string("registry.password", null)));
-        String name = settings.string("admin.user", "admin");
-        password = settings.find("admin.password");
+        ConfigValues values = settings.values();
+        Map<String, String> properties = new TreeMap<>(settings.withPrefix(ServiceKeys.CLIENT_PREFIX));
+        properties.put("bootstrap.servers", values.getString(ServiceKeys.BOOTSTRAP_SERVERS));
+        Optional<RegistryAccess> registry = Urls.setting(settings, ServiceKeys.REGISTRY_URL)
+                .map(url -> new RegistryAccess(url, values.getString(ServiceKeys.REGISTRY_USER), values.getString(ServiceKeys.REGISTRY_PASSWORD)));
+        String name = values.getString(ServiceKeys.ADMIN_USER);
+        password = settings.find(ServiceKeys.ADMIN_PASSWORD);
         access = new ClientAccess(properties, registry, (short) -1, password.map(secret -> Urls.basic(name, secret)));
         administrator = new Caller(name, Caller.ADMINISTRATOR, "0:" + name, Set.of(Caller.VIEW, Caller.QUERY, Caller.MANAGE, Caller.ADMINISTER));
     }
@@ -54,7 +57,7 @@ final class KafkaOperations implements ServiceOperations {
     @Override
     public Caller authenticate(String authorization, String address) {
         if (password.isEmpty()) {
-            throw new LoginRefusedException("No login is configured. Set " + settings.fullKey("admin.password") + ".", Duration.ZERO);
+            throw new LoginRefusedException("No login is configured. Set " + settings.fullKey(ServiceKeys.ADMIN_PASSWORD) + ".", Duration.ZERO);
         }
         if (authorization == null) {
             throw new LoginRefusedException("Log in with a user name and a password.", Duration.ZERO);

@@ -11,14 +11,13 @@ import org.milena.service.ServiceStatus.Metric;
 /** Writes a service's metrics in Prometheus's text format, or as a part of an OpenMetrics document. */
 final class MetricsText {
 
-    private static final String COUNTER = "_total";
+    static final String COUNTER = "_total";
 
     private MetricsText() {
     }
 
     static String of(ServiceKind kind, ServiceStatus status, boolean openMetrics) {
-        Metric up = new Metric("milena_" + kind.id() + "_up", "1 while the service is running on this server", Map.of(),
-                status.state() == ServiceStatus.State.RUNNING ? 1 : 0);
+        Metric up = MetricFamilies.up(kind).sample(status.state() == ServiceStatus.State.RUNNING ? 1 : 0);
         Map<String, List<Metric>> families = Stream.concat(Stream.of(up), status.metrics().stream().filter(each -> !each.name().equals(up.name())))
                 .collect(Collectors.groupingBy(Metric::name, LinkedHashMap::new, Collectors.toList()));
         StringBuilder text = new StringBuilder();

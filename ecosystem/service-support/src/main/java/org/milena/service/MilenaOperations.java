@@ -35,7 +35,7 @@ final class MilenaOperations implements ServiceOperations {
     MilenaOperations(ServiceSettings settings, BrokerLink broker) {
         kind = settings.kind();
         this.broker = broker;
-        listener = settings.string("listener", null);
+        listener = settings.values().getString("listener");
         registryUrl = Urls.setting(settings, "registry.url");
         overrides = settings.withPrefix("client.");
         // They would replace the login of every user.

@@ -1,6 +1,9 @@
 package org.milena.service;
 
 import java.util.Locale;
+import org.milena.common.config.ConfigKeys;
+import org.milena.common.config.services.ConnectKeys;
+import org.milena.common.config.services.SqlKeys;
 
 /** The optional deployments that use the broker's service operations. */
 public enum ServiceKind {
@@ -15,6 +18,11 @@ public enum ServiceKind {
     /** The prefix of the service's settings, such as {@code milena.sql.}. */
     public String settingPrefix() {
         return "milena." + id() + ".";
+    }
+
+    /** The service's config keys, without its prefix. */
+    public ConfigKeys keys() {
+        return this == CONNECT ? ConnectKeys.KEYS : SqlKeys.KEYS;
     }
 
     /** The prefix of the service's internal topics, groups and transactional ids, such as {@code _milena-sql}. */

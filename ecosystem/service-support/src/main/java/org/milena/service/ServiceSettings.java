@@ -4,20 +4,18 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.apache.kafka.common.config.ConfigException;
+import org.milena.common.config.ConfigValues;
 
 /**
  * The settings of one service, from the broker's sources: system properties, environment variables and the application server's MicroProfile
@@ -28,9 +26,6 @@ public final class ServiceSettings {
 
     private static final String FILE = "milena.properties";
     private static final String DATA_DIR = "milena.data.dir";
-    /** The keys of both services, of which only some are read in each mode. */
-    private static final Set<String> SHARED_KEYS = Set.of("advertised.url", "url", "listener", "milena.url", "milena.token", "bootstrap.servers",
-            "registry.url", "registry.user", "registry.password", "admin.user", "admin.password");
     /** The environment variables that Kubernetes sets for a service named {@code milena-connect} or {@code milena-sql}. */
     private static final Pattern OF_KUBERNETES = Pattern.compile("service\\.(host|port(\\..+)?)|port(\\.\\d+\\..+)?");
 
@@ -38,8 +33,6 @@ public final class ServiceSettings {
     private final SettingSource server;
     private final Map<String, String> file;
     private final Path dataDirectory;
-    private final Set<String> readKeys = ConcurrentHashMap.newKeySet();
-    private final Set<String> readPrefixes = new CopyOnWriteArraySet<>(Set.of("client."));
 
     private ServiceSettings(ServiceKind kind, SettingSource server, Map<String, String> file, Path dataDirectory) {
         this.kind = kind;
@@ -94,9 +87,14 @@ public final class ServiceSettings {
         return kind.settingPrefix() + key;
     }
 
+    /** The values of the service's declared keys. */
+    public ConfigValues values() {
+        return new ConfigValues(kind.keys(), kind.settingPrefix(), name -> findFull(name).orElse(null));
+    }
+
+    /** The validated value of a string or a password, or else its default. */
     public Optional<String> find(String key) {
-        readKeys.add(key);
-        return findFull(fullKey(key));
+        return Optional.ofNullable(values().getString(key));
     }
 
     /** Looks up a key that does not belong to the service, such as {@code milena.web.context.root}. */
@@ -104,58 +102,21 @@ public final class ServiceSettings {
         return server.find(name).or(() -> Optional.ofNullable(file.get(name))).map(String::strip).filter(value -> !value.isEmpty());
     }
 
-    public String string(String key, String defaultValue) {
-        return find(key).orElse(defaultValue);
-    }
-
-    public int integer(String key, int defaultValue, int min, int max) {
-        return (int) number(key, defaultValue, min, max);
-    }
-
-    public long number(String key, long defaultValue, long min, long max) {
-        Optional<String> text = find(key);
-        if (text.isEmpty()) {
-            return defaultValue;
-        }
-        String allowed = "It must be a whole number from " + min + " to " + max;
-        long value;
-        try {
-            value = Long.parseLong(text.get());
-        } catch (NumberFormatException e) {
-            throw new ConfigException(fullKey(key), text.get(), allowed);
-        }
-        if (value < min || value > max) {
-            throw new ConfigException(fullKey(key), text.get(), allowed);
-        }
-        return value;
-    }
-
-    public boolean flag(String key, boolean defaultValue) {
-        return find(key).map(text -> switch (text.toLowerCase(Locale.ROOT)) {
-            case "true" -> true;
-            case "false" -> false;
-            default -> throw new ConfigException(fullKey(key), text, "It must be true or false");
-        }).orElse(defaultValue);
-    }
-
-    /** The items of a comma-separated value; empty if the key is not set. */
-    public List<String> list(String key) {
-        return Arrays.stream(string(key, "").split(",")).map(String::strip).filter(item -> !item.isEmpty()).toList();
-    }
-
     /**
      * All settings whose key begins with {@code prefix}, such as {@code "worker."}, by the rest of their key. In the name of an environment
      * variable, each underscore stands for a dot.
      */
     public Map<String, String> withPrefix(String prefix) {
-        readPrefixes.add(prefix);
+        if (!kind.keys().contains(prefix + "*")) {
+            throw new IllegalArgumentException("The config keys " + fullKey(prefix) + "* are not declared");
+        }
         Map<String, String> found = new TreeMap<>();
         keys().filter(key -> key.startsWith(prefix) && key.length() > prefix.length())
-                .forEach(key -> find(key).ifPresent(value -> found.put(key.substring(prefix.length()), value)));
+                .forEach(key -> findFull(fullKey(key)).ifPresent(value -> found.put(key.substring(prefix.length()), value)));
         return found;
     }
 
-    /** Logs a warning that names the settings that are set but have not been read, such as misspelled ones. Call it after reading all settings. */
+    /** Logs a warning that names the settings that are set but not declared, such as misspelled ones. */
     public void warnAboutUnknown() {
         List<String> unknown = unknown();
         if (!unknown.isEmpty()) {
@@ -165,8 +126,11 @@ public final class ServiceSettings {
     }
 
     List<String> unknown() {
-        return keys().filter(key -> !SHARED_KEYS.contains(key) && !readKeys.contains(key) && readPrefixes.stream().noneMatch(key::startsWith))
-                .filter(key -> !OF_KUBERNETES.matcher(key).matches()).map(this::fullKey).distinct().sorted().toList();
+        return keys().filter(key -> !isDeclared(key) && !OF_KUBERNETES.matcher(key).matches()).map(this::fullKey).distinct().sorted().toList();
+    }
+
+    private boolean isDeclared(String key) {
+        return kind.keys().all().keySet().stream().anyMatch(name -> name.endsWith("*") ? key.startsWith(name.replace("*", "")) : key.equals(name));
     }
 
     /** The keys that are set, without the service's prefix. */

@@ -11,6 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.text.PropertiesFiles;
+import org.milena.common.config.ConfigValues;
 
 /** Where settings come from, and how invalid ones are refused. */
 class ServiceSettingsTest {
@@ -30,7 +31,6 @@ class ServiceSettingsTest {
         ServiceSettings settings = ServiceSettings.of(ServiceKind.SQL, new SettingSource.Plain(Map.of("milena.sql.client.a", "property"),
                 Map.of("MILENA_SQL_CLIENT_A", "variable", "MILENA_SQL_CLIENT_B_C", "variable", "MILENA_SQL_CLIENT_E_F", " variable ")), dir);
         assertThat(settings.withPrefix("client.")).isEqualTo(Map.of("a", "property", "b.c", "variable", "d", "file", "e.f", "variable"));
-        assertThat(settings.find("client.empty")).isEmpty();
     }
 
     @Test
@@ -46,20 +46,30 @@ class ServiceSettingsTest {
 
     @Test
     void anInvalidValueNamesItsKey() {
-        ServiceSettings settings = settings(Map.of("n", "11", "word", "ten", "list", " a, ,b"));
-        assertThat(settings.integer("n", 1, 0, 11)).isEqualTo(11);
-        assertThat(settings.integer("absent", 1, 0, 11)).isOne();
-        assertThat(settings.list("list")).containsExactly("a", "b");
-        assertThatThrownBy(() -> settings.integer("n", 1, 0, 10)).hasMessageContainingAll("milena.sql.n", "from 0 to 10");
-        assertThatThrownBy(() -> settings.integer("word", 1, 0, 10)).hasMessageContaining("milena.sql.word");
-        assertThatThrownBy(() -> settings.flag("word", true)).hasMessageContainingAll("milena.sql.word", "true or false");
+        ConfigValues values = settings(Map.of("max.queries", "1000", "parallelism", "129", "max.result.rows", "ten", "engine.heap.mb", " ")).values();
+        assertThat(values.getInt("max.queries")).isEqualTo(1000);
+        assertThat(values.getInt("engine.heap.mb")).as("the default for an empty value").isEqualTo(768);
+        assertThatThrownBy(() -> values.getInt("parallelism")).hasMessageContainingAll("milena.sql.parallelism", "129", "128");
+        assertThatThrownBy(() -> values.getInt("max.result.rows")).hasMessageContainingAll("milena.sql.max.result.rows", "ten");
     }
 
     @Test
-    void settingsThatNothingReadsAreNamed() {
+    void listsAndPasswordsKeepTheirText() {
+        ServiceSettings settings = ServiceSettings.of(ServiceKind.CONNECT, Map.of("plugin.path", " a b, ,c", "admin.password", "${a}, 'b'"), dir);
+        assertThat(settings.values().getList("plugin.path")).containsExactly("a b", "c");
+        assertThat(settings.values().getList("allowed.directories")).isEmpty();
+        assertThat(settings.find("admin.password")).hasValue("${a}, 'b'");
+    }
+
+    @Test
+    void codeCannotReadAnUndeclaredKey() {
+        assertThatThrownBy(() -> settings(Map.of()).find("plugin.path")).hasMessageContaining("milena.sql.plugin.path is not declared");
+        assertThatThrownBy(() -> settings(Map.of()).withPrefix("worker.")).hasMessageContaining("milena.sql.worker.* are not declared");
+    }
+
+    @Test
+    void undeclaredSettingsAreNamed() {
         ServiceSettings settings = settings(Map.of("max.queries", "1", "max.querys", "1", "flink.config.a", "1", "url", "u", "client.a", "1"));
-        settings.find("max.queries");
-        settings.withPrefix("flink.config.");
         assertThat(settings.unknown()).containsExactly("milena.sql.max.querys");
     }
 

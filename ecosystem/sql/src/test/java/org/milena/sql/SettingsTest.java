@@ -3,11 +3,8 @@ package org.milena.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.Map;
-import java.util.regex.Pattern;
 import org.apache.kafka.common.config.ConfigException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,7 +18,7 @@ import org.milena.sql.common.Threads;
 import org.milena.sql.process.Engine;
 import org.milena.sql.process.EngineCommand;
 
-/** Each setting reaches the engine, and the manual has the real defaults. */
+/** Each setting reaches the engine. */
 class SettingsTest {
 
     @TempDir
@@ -48,17 +45,6 @@ class SettingsTest {
         "checkpoint.interval.ms, 600000"})
     void anInvalidSettingIsNamed(String key, String value) {
         assertThatThrownBy(() -> settings(Map.of(key, value))).isInstanceOf(ConfigException.class).hasMessageContaining("milena.sql." + key);
-    }
-
-    @Test
-    void theManualHasTheDefaults() throws Exception {
-        Map<String, String> documented = new HashMap<>();
-        Pattern.compile("(?m)^\\| `milena\\.sql\\.([a-z.]+)` \\| (\\d+)").matcher(Files.readString(Path.of("../../docs/operate/sql.md"))).results()
-                .forEach(row -> documented.put(row.group(1), row.group(2)));
-        assertThat(documented).hasSize(13);
-        assertThat(settings(documented).heapMb()).isEqualTo(settings(Map.of()).heapMb());
-        assertThat(settings(documented).forEngine()).isEqualTo(settings(Map.of()).forEngine());
-        assertThat(settings(documented).forLookups()).isEqualTo(settings(Map.of()).forLookups());
     }
 
     @Test

@@ -8,8 +8,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.milena.broker.config.BrokerKeys;
-import org.milena.broker.config.ConfigKey;
 import org.milena.broker.config.TopicKeys;
+import org.milena.common.config.ConfigKey;
 import org.milena.web.page.InputException;
 
 /** Conversions between typed text and config values. */

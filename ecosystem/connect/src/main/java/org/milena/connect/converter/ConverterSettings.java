@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
-import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigDef.Type;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.types.Password;
 import org.apache.kafka.connect.errors.DataException;
+import org.milena.common.config.ConfigKeys;
 import org.milena.service.RegistryAccess;
 
 /** A converter's config. The keys that Confluent's converters also have keep their names and meanings. */
@@ -43,23 +43,24 @@ final class ConverterSettings extends AbstractConfig {
         });
     }
 
-    static ConfigDef definition() {
-        ConfigDef definition = new ConfigDef()
-                .define(URL, Type.LIST, "", Importance.LOW, "The URLs of another schema registry. By default, the converter uses Milena's "
-                        + "registry with the rights of the connector's creator.")
-                .define(USER_INFO, Type.PASSWORD, null, Importance.LOW, "USER:PASSWORD for the registry in " + URL + ".")
-                .define(AUTO_REGISTER, Type.BOOLEAN, true, Importance.MEDIUM, "Whether to register new schemas. If false, a record whose "
-                        + "schema is not registered is an error.")
-                .define(RETRY_TIMEOUT, Type.LONG, 300_000L, ConfigDef.Range.between(0, Integer.MAX_VALUE), Importance.LOW,
-                        "How long to wait for a registry that is unavailable.");
+    /** The keys of both converters. */
+    static ConfigKeys keys() {
+        ConfigKeys keys = new ConfigKeys();
+        keys.key(URL, Type.LIST, "").low().add("The URLs of another schema registry, which never gets the creator's login. By default, the "
+                + "converter uses Milena's registry with the rights of the connector's creator.");
+        keys.key(USER_INFO, Type.PASSWORD, null).low().add("USER:PASSWORD for the registry in " + URL + ".");
+        keys.key(AUTO_REGISTER, Type.BOOLEAN, "true")
+                .add("Whether to register new schemas. If false, a record whose schema is not registered is an error.");
+        keys.key(RETRY_TIMEOUT, Type.LONG, "300000").between(0, Integer.MAX_VALUE).low().add("How long to wait for a registry that is unavailable.");
         for (String role : List.of("key", "value")) {
-            definition.define(role + STRATEGY, Type.STRING, BY_TOPIC, ConfigDef.LambdaValidator.with((key, value) -> {
+            keys.key(role + STRATEGY, Type.STRING, BY_TOPIC).low().check(ConfigDef.LambdaValidator.with((key, value) -> {
                 if (!STRATEGIES.contains(simpleName(String.valueOf(value)))) {
                     throw new ConfigException(key, value, "Expected one of " + STRATEGIES);
                 }
-            }, STRATEGIES::toString), Importance.LOW, "How the subject of a " + role + " is named: " + String.join(", ", STRATEGIES) + ".");
+            }, STRATEGIES::toString))
+                    .add("How the subject of a " + role + " is named: " + String.join(", ", STRATEGIES) + ". Confluent's class names work too.");
         }
-        return definition;
+        return keys;
     }
 
     private static String simpleName(String strategy) {

@@ -6,6 +6,7 @@ import java.util.Map;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.data.Schema;
+import org.milena.common.config.ConfigKeys;
 
 /** Reads and writes JSON with a JSON Schema, in Confluent's wire format. */
 public final class JsonSchemaConverter extends RegistryConverter {
@@ -18,9 +19,15 @@ public final class JsonSchemaConverter extends RegistryConverter {
 
     @Override
     public ConfigDef config() {
-        return super.config().define(ADDITIONAL_PROPERTIES, ConfigDef.Type.BOOLEAN, false, ConfigDef.Importance.LOW,
-                "Whether registered schemas allow properties that they do not list. If false, adding an optional field is backward compatible; "
-                        + "if true, removing a field is.");
+        return keys().toConfigDef();
+    }
+
+    static ConfigKeys keys() {
+        ConfigKeys keys = ConverterSettings.keys();
+        keys.key(ADDITIONAL_PROPERTIES, ConfigDef.Type.BOOLEAN, "false").low()
+                .add("JSON Schema only: whether registered schemas allow properties that they do not list. If false, adding an optional field is "
+                        + "backward compatible; if true, removing a field is.");
+        return keys;
     }
 
     @Override

@@ -62,7 +62,7 @@ public abstract class RegistryConverter implements Converter, Versioned {
 
     @Override
     public ConfigDef config() {
-        return ConverterSettings.definition();
+        return ConverterSettings.keys().toConfigDef();
     }
 
     @Override

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -16,6 +15,7 @@ import org.apache.kafka.connect.storage.StatusBackingStore;
 import org.milena.connect.runtime.RunningWorker;
 import org.milena.connect.runtime.WorkerState;
 import org.milena.connect.runtime.WorkerSupervisor;
+import org.milena.service.MetricFamilies.Family;
 import org.milena.service.ServiceStatus;
 import org.milena.service.ServiceStatus.Failure;
 import org.milena.service.ServiceStatus.Metric;
@@ -25,9 +25,9 @@ public final class ConnectStatus implements Supplier<ServiceStatus> {
     private static final List<State> STATES = List.of(State.RUNNING, State.PAUSED, State.STOPPED, State.FAILED, State.UNASSIGNED, State.RESTARTING);
     private static final Pattern EXCEPTION = Pattern.compile("(?:\\A|\\nCaused by: )([\\w.$]+(?:Exception|Error))\\b");
     private static final List<Counter> COUNTERS = List.of(
-        new Counter(TaskFigures.RECORDS, "task_records_total", "Records that a source task wrote to Kafka, or that a sink task received"),
-        new Counter(TaskFigures.ERRORS, "task_errors_total", "Records that a task could not convert, transform or deliver"),
-        new Counter(TaskFigures.DEAD_LETTERS, "task_dead_letters_total", "Records that a task sent to its dead letter topic"));
+        new Counter(TaskFigures.RECORDS, ConnectMetricFamilies.TASK_RECORDS),
+        new Counter(TaskFigures.ERRORS, ConnectMetricFamilies.TASK_ERRORS),
+        new Counter(TaskFigures.DEAD_LETTERS, ConnectMetricFamilies.TASK_DEAD_LETTERS));
 
     private final WorkerSupervisor supervisor;
 
@@ -41,16 +41,16 @@ public final class ConnectStatus implements Supplier<ServiceStatus> {
         boolean running = state.phase() == WorkerState.Phase.RUNNING;
         List<Failure> failures = new ArrayList<>();
         List<Metric> metrics = new ArrayList<>();
-        metrics.add(metric("worker_running", "1 if the worker is running and connected, otherwise 0", Map.of(), running ? 1 : 0));
-        metrics.add(metric("worker_failures_total", "Failures of the worker since the deployment", Map.of(), supervisor.failures()));
-        metrics.add(metric("broken_plugins", "Plugins that could not be loaded", Map.of(), supervisor.pluginProblems().size()));
+        metrics.add(ConnectMetricFamilies.WORKER_RUNNING.sample(running ? 1 : 0));
+        metrics.add(ConnectMetricFamilies.WORKER_FAILURES.sample(supervisor.failures()));
+        metrics.add(ConnectMetricFamilies.BROKEN_PLUGINS.sample(supervisor.pluginProblems().size()));
         supervisor.running().ifPresent(worker -> {
             addStates(worker, failures, metrics);
             TaskFigures.of(worker.worker()).forEach((task, figures) -> {
-                Map<String, String> labels = Map.of("connector", task.connector(), "task", String.valueOf(task.task()));
-                COUNTERS.forEach(counter -> metrics.add(metric(counter.name, counter.help, labels, TaskFigures.number(figures, counter.figure))));
+                String[] labels = {task.connector(), String.valueOf(task.task())};
+                COUNTERS.forEach(counter -> metrics.add(counter.family.sample(TaskFigures.number(figures, counter.figure), labels)));
                 double blocked = TaskFigures.number(figures, TaskFigures.BLOCKED_SECONDS);
-                metrics.add(metric("task_blocked_seconds", "How long a task has been unable to write to a topic, or 0", labels, blocked));
+                metrics.add(ConnectMetricFamilies.TASK_BLOCKED_SECONDS.sample(blocked, labels));
                 if (blocked > 0) {
                     failures.add(new Failure(task.connector(), task.task(), "it cannot write to a topic, and keeps trying"));
                 }
@@ -75,13 +75,12 @@ public final class ConnectStatus implements Supplier<ServiceStatus> {
                 .forEach(task -> failures.add(new Failure(name, task.id().task(), rootException(task.trace()))));
             for (State state : STATES) {
                 if (state != State.STOPPED) {
-                    metrics.add(metric("tasks", "Tasks in the Connect cluster, by connector and state",
-                        Map.of("connector", name, "state", label(state)), tasks.stream().filter(task -> task.state() == state).count()));
+                    metrics.add(ConnectMetricFamilies.TASKS.sample(tasks.stream().filter(task -> task.state() == state).count(), name, label(state)));
                 }
             }
         }
-        STATES.forEach(state -> metrics.add(metric("connectors", "Connectors in the Connect cluster, by state", Map.of("state", label(state)),
-            connectors.stream().filter(state::equals).count())));
+        STATES.forEach(state -> metrics.add(ConnectMetricFamilies.CONNECTORS
+            .sample(connectors.stream().filter(state::equals).count(), label(state))));
     }
 
     /** Only the type: every user sees the overview, and a message may quote a password or a record. */
@@ -97,11 +96,7 @@ public final class ConnectStatus implements Supplier<ServiceStatus> {
         return state.name().toLowerCase(Locale.ROOT);
     }
 
-    private static Metric metric(String name, String help, Map<String, String> labels, double value) {
-        return new Metric("milena_connect_" + name, help, labels, value);
-    }
-
     /** A figure of a task that is exported as a metric. */
-    private record Counter(String figure, String name, String help) {
+    private record Counter(String figure, Family family) {
     }
 }

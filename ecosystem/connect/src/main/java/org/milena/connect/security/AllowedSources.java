@@ -11,20 +11,20 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.provider.DirectoryConfigProvider;
 import org.apache.kafka.common.config.provider.FileConfigProvider;
+import org.milena.common.config.services.ConnectKeys;
 import org.milena.service.ServiceSettings;
 
 /** The directories and the OAuth URLs that an operator allows connector configs to name. By default there are none. */
 record AllowedSources(ServiceSettings settings, List<String> listedDirectories, List<String> urls) {
 
-    static final String DIRECTORIES = "allowed.directories";
-    static final String URLS = "allowed.oauth.urls";
+    static final String DIRECTORIES = ConnectKeys.ALLOWED_DIRECTORIES;
+    static final String URLS = ConnectKeys.ALLOWED_OAUTH_URLS;
 
     private static final String PROVIDERS = "config.providers";
     private static final Map<String, Class<?>> FILE_PROVIDERS = Map.of("file", FileConfigProvider.class, "directory", DirectoryConfigProvider.class);
 
-    /** Reads the settings at once, because those that are unread when the worker starts are reported as unknown. */
     AllowedSources(ServiceSettings settings) {
-        this(settings, settings.list(DIRECTORIES), settings.list(URLS));
+        this(settings, settings.values().getList(DIRECTORIES), settings.values().getList(URLS));
     }
 
     /**

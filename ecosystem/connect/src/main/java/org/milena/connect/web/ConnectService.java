@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.apache.kafka.connect.runtime.WorkerConfig;
+import org.milena.common.config.services.ConnectKeys;
 import org.milena.connect.monitor.ConnectStatus;
 import org.milena.connect.monitor.FiguresResource;
 import org.milena.connect.rest.ConcurrencyLimit;
@@ -46,9 +47,10 @@ public final class ConnectService implements AutoCloseable {
         this.settings = settings;
         this.operations = operations;
         this.url = url;
-        this.limit = new ConcurrencyLimit(settings.integer("max.concurrent.requests", ConcurrencyLimit.DEFAULT, 2, 10_000));
+        Integer maxRequests = (Integer) settings.values().get(ConnectKeys.MAX_CONCURRENT_REQUESTS);
+        this.limit = new ConcurrencyLimit(maxRequests == null ? ConcurrencyLimit.DEFAULT : maxRequests);
         this.supervisor = new WorkerSupervisor(this::setup, extensions);
-        this.restSingletons = ConnectApi.singletons(supervisor, settings.withPrefix("worker."));
+        this.restSingletons = ConnectApi.singletons(supervisor, settings.withPrefix(ConnectKeys.WORKER_PREFIX));
         restSingletons.add(new FiguresResource(supervisor));
     }
 
@@ -73,7 +75,7 @@ public final class ConnectService implements AutoCloseable {
     /** Runs on the supervisor's thread. */
     private WorkerSetup setup() {
         URI own = url.get();
-        Map<String, String> overrides = withPluginPath(new HashMap<>(settings.withPrefix("worker.")));
+        Map<String, String> overrides = withPluginPath(new HashMap<>(settings.withPrefix(ConnectKeys.WORKER_PREFIX)));
         if (!registered) {
             operations.register(own, new ConnectStatus(supervisor));
             settings.warnAboutUnknown();
@@ -83,14 +85,14 @@ public final class ConnectService implements AutoCloseable {
     }
 
     private Map<String, String> withPluginPath(Map<String, String> overrides) {
-        List<String> directories = new ArrayList<>(settings.list("plugin.path"));
+        List<String> directories = new ArrayList<>(settings.values().getList(ConnectKeys.PLUGIN_PATH));
         if (directories.isEmpty()) {
             Path standard = settings.dataDirectory().resolve("connect").resolve("plugins").toAbsolutePath();
             try {
                 directories.add(Files.createDirectories(standard).toString());
             } catch (IOException e) {
                 LOG.warn("The plugin directory {} cannot be created ({}). Only the bundled plugins are available; set {} to use others.",
-                    standard, e.toString(), settings.fullKey("plugin.path"));
+                    standard, e.toString(), settings.fullKey(ConnectKeys.PLUGIN_PATH));
                 return overrides;
             }
         }

@@ -7,17 +7,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.apache.kafka.common.config.ConfigException;
+import org.milena.common.config.ConfigValues;
+import org.milena.common.config.services.SqlKeys;
 import org.milena.service.ServiceSettings;
 
 /** The validated {@code milena.sql.*} settings. They are read once, when the service is deployed. */
 public final class SqlSettings {
-
-    private static final long MIB = 1L << 20;
-    private static final long GIB = 1L << 30;
-    private static final int HOUR_MS = 3_600_000;
-    private static final Pattern HTTP_URL = Pattern.compile("https?://[^/@\\s]+:\\d+/?");
 
     private final Path directory;
     private final Optional<Path> sharedCheckpoints;
@@ -29,42 +25,33 @@ public final class SqlSettings {
 
     /** @throws ConfigException if a value is invalid */
     public SqlSettings(ServiceSettings source) {
+        ConfigValues values = source.values();
         directory = source.dataDirectory().resolve("sql");
-        sharedCheckpoints = source.find("checkpoint.dir").map(text -> absolutePath(source, text));
-        flinkUrl = source.find("flink.url");
-        if (flinkUrl.isPresent() && !HTTP_URL.matcher(flinkUrl.get()).matches()) {
-            throw new ConfigException(source.fullKey("flink.url") + " must be the address of a JobManager's REST API, such as http://flink:8081");
-        }
-        heapMb = source.integer("engine.heap.mb", 768, 512, 1 << 20);
-        jvmOptions = Arrays.stream(source.string("engine.jvm.options", "").split("\\s+")).filter(option -> !option.isEmpty()).toList();
+        sharedCheckpoints = source.find(SqlKeys.CHECKPOINT_DIR).map(text -> Path.of(text).normalize());
+        flinkUrl = source.find(SqlKeys.FLINK_URL);
+        heapMb = values.getInt(SqlKeys.ENGINE_HEAP_MB);
+        jvmOptions = Arrays.stream(values.getString(SqlKeys.ENGINE_JVM_OPTIONS).split("\\s+")).filter(option -> !option.isEmpty()).toList();
         engine.put("workDirectory", workDirectory().toString())
                 .put("checkpointDirectory", checkpointDirectory().toString())
-                .put("parallelism", source.integer("parallelism", 1, 1, 128))
-                .put("maxQueries", source.integer("max.queries", 20, 1, 1000))
-                .put("maxInteractive", source.integer("max.interactive.queries", 5, 1, 100))
-                .put("checkpointIntervalMs", source.number("checkpoint.interval.ms", 5000, 100, HOUR_MS))
-                .put("transactionTimeoutMs", source.number("transaction.timeout.ms", 900_000, 1000, Integer.MAX_VALUE))
-                .put("maxStateBytes", source.number("max.state.bytes", 10 * GIB, 1, Long.MAX_VALUE))
-                .put("stateTtlMs", source.number("state.ttl.ms", 0, 0, Long.MAX_VALUE))
-                .put("maxRows", source.integer("max.result.rows", 10_000, 1, 1_000_000))
-                .put("maxResultBytes", source.number("max.result.bytes", 16 * MIB, 1024, 64 * MIB))
-                .put("interactiveTimeoutMs", source.number("interactive.timeout.ms", 600_000, 1000, 24 * HOUR_MS));
+                .put("parallelism", values.getInt(SqlKeys.PARALLELISM))
+                .put("maxQueries", values.getInt(SqlKeys.MAX_QUERIES))
+                .put("maxInteractive", values.getInt(SqlKeys.MAX_INTERACTIVE_QUERIES))
+                .put("checkpointIntervalMs", values.getLong(SqlKeys.CHECKPOINT_INTERVAL_MS))
+                .put("transactionTimeoutMs", values.getLong(SqlKeys.TRANSACTION_TIMEOUT_MS))
+                .put("maxStateBytes", values.getLong(SqlKeys.MAX_STATE_BYTES))
+                .put("stateTtlMs", values.getLong(SqlKeys.STATE_TTL_MS))
+                .put("maxRows", values.getInt(SqlKeys.MAX_RESULT_ROWS))
+                .put("maxResultBytes", values.getLong(SqlKeys.MAX_RESULT_BYTES))
+                .put("interactiveTimeoutMs", values.getLong(SqlKeys.INTERACTIVE_TIMEOUT_MS));
         if (engine.get("checkpointIntervalMs").asLong() * 2 > engine.get("transactionTimeoutMs").asLong()) {
-            throw new ConfigException(source.fullKey("transaction.timeout.ms") + " must be at least twice " + source.fullKey("checkpoint.interval.ms")
-                    + ", because a query commits its output once per checkpoint");
+            throw new ConfigException(source.fullKey(SqlKeys.TRANSACTION_TIMEOUT_MS) + " must be at least twice "
+                    + source.fullKey(SqlKeys.CHECKPOINT_INTERVAL_MS) + ", because a query commits its output once per checkpoint");
         }
         flinkUrl.ifPresent(url -> engine.put("flinkUrl", url));
-        Map<String, String> flink = source.withPrefix("flink.config.");
+        Map<String, String> flink = source.withPrefix(SqlKeys.FLINK_CONFIG_PREFIX);
         engine.set("flink", Json.tree(flink));
-        lookups.put("maxTables", source.integer("max.lookup.tables", 16, 1, 1000))
-                .put("maxBytes", source.number("max.lookup.bytes", 10 * GIB, 1, Long.MAX_VALUE));
-    }
-
-    private static Path absolutePath(ServiceSettings source, String text) {
-        if (text.contains("://") || !Path.of(text).isAbsolute()) {
-            throw new ConfigException(source.fullKey("checkpoint.dir"), text, "It must be an absolute path");
-        }
-        return Path.of(text).normalize();
+        lookups.put("maxTables", values.getInt(SqlKeys.MAX_LOOKUP_TABLES))
+                .put("maxBytes", values.getLong(SqlKeys.MAX_LOOKUP_BYTES));
     }
 
     /** The service's directory on this server. */

@@ -3,8 +3,8 @@ package org.milena.sql.query;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import org.milena.service.MetricFamilies.Family;
 import org.milena.service.ServiceStatus;
 import org.milena.service.ServiceStatus.Failure;
 import org.milena.service.ServiceStatus.Metric;
@@ -20,16 +20,16 @@ public record Status(SqlSettings settings, Engine engine, QueryStore store, Resu
 
     private static final List<String> STATES = List.of("starting", "running", "restarting", "pausing", "paused", "finished", "failed", "waiting");
     private static final List<Figure> FIGURES = List.of(
-            new Figure("lag", "lag", "Records of the query's source topics that it has not read yet", 1),
-            new Figure("recordsIn", "records_in_total", "Records that the query has read since its job started", 1),
-            new Figure("recordsOut", "records_out_total", "Records that the query has written since its job started", 1),
-            new Figure("lateRecords", "late_records_total", "Records that the query has dropped as late since its job started", 1),
-            new Figure("unreadableRecords", "unreadable_records_total", "Records that the query could not read since its job started", 1),
-            new Figure("stateBytes", "state_bytes", "Size of the query's last checkpoint", 1),
-            new Figure("lastCheckpoint", "last_checkpoint_timestamp_seconds", "Time of the query's last checkpoint", 1000));
+            new Figure("lag", SqlMetricFamilies.QUERY_LAG, 1),
+            new Figure("recordsIn", SqlMetricFamilies.QUERY_RECORDS_IN, 1),
+            new Figure("recordsOut", SqlMetricFamilies.QUERY_RECORDS_OUT, 1),
+            new Figure("lateRecords", SqlMetricFamilies.QUERY_LATE_RECORDS, 1),
+            new Figure("unreadableRecords", SqlMetricFamilies.QUERY_UNREADABLE_RECORDS, 1),
+            new Figure("stateBytes", SqlMetricFamilies.QUERY_STATE_BYTES, 1),
+            new Figure("lastCheckpoint", SqlMetricFamilies.QUERY_LAST_CHECKPOINT, 1000));
 
     /** A member of a query's view that is also a metric. */
-    private record Figure(String member, String metric, String help, double divisor) {
+    private record Figure(String member, Family family, double divisor) {
     }
 
     public ObjectNode describe() {
@@ -62,26 +62,21 @@ public record Status(SqlSettings settings, Engine engine, QueryStore store, Resu
     /** Only the active server reports the figures of queries, so that a sum over all servers counts them once. */
     private List<Metric> metrics(StoreState state) {
         List<Metric> metrics = new ArrayList<>(List.of(
-                metric("active", "1 if this server runs the persistent queries", Map.of(), server.isActive() ? 1 : 0),
-                metric("engine_running", "1 if the engine's process is running", Map.of(), engine.running().isPresent() ? 1 : 0),
-                metric("engine_starts_total", "Starts of the engine's process", Map.of(), engine.starts()),
-                metric("interactive_queries", "Interactive queries that are running on this server", Map.of(), results.running())));
+                SqlMetricFamilies.ACTIVE.sample(server.isActive() ? 1 : 0),
+                SqlMetricFamilies.ENGINE_RUNNING.sample(engine.running().isPresent() ? 1 : 0),
+                SqlMetricFamilies.ENGINE_STARTS.sample(engine.starts()),
+                SqlMetricFamilies.INTERACTIVE_QUERIES.sample(results.running())));
         List<ObjectNode> queries = new ArrayList<>();
         for (StoredQuery query : state.queries()) {
             queries.add(views.describe(state, query, false));
         }
         for (String name : STATES) {
-            metrics.add(metric("queries", "Persistent queries of the cluster, by state", Map.of("state", name),
-                    queries.stream().filter(query -> query.get("state").asText().equals(name)).count()));
+            metrics.add(SqlMetricFamilies.QUERIES.sample(queries.stream().filter(query -> query.get("state").asText().equals(name)).count(), name));
         }
         for (Figure figure : server.isActive() ? FIGURES : List.<Figure>of()) {
-            queries.stream().filter(query -> query.has(figure.member())).forEach(query -> metrics.add(metric("query_" + figure.metric(),
-                    figure.help(), Map.of("query", query.get("name").asText()), query.get(figure.member()).asDouble() / figure.divisor())));
+            queries.stream().filter(query -> query.has(figure.member())).forEach(query -> metrics.add(figure.family()
+                    .sample(query.get(figure.member()).asDouble() / figure.divisor(), query.get("name").asText())));
         }
         return metrics;
-    }
-
-    private static Metric metric(String name, String help, Map<String, String> labels, double value) {
-        return new Metric("milena_sql_" + name, help, labels, value);
     }
 }

@@ -18,10 +18,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.config.BrokerKeys;
-import org.milena.broker.config.ConfigKeys;
 import org.milena.broker.config.GroupKeys;
 import org.milena.broker.config.TopicKeys;
 import org.milena.broker.testing.FrozenList;
+import org.milena.common.config.ConfigKeys;
 
 /** Code that was written against {@code org.milena.broker.api} of a release compiles and links, and its config keys and metrics remain. */
 class ReleasedBrokerApiTest {

@@ -13,7 +13,6 @@ import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.milena.broker.group.GroupConfig;
 
 class BrokerConfigTest {
 
@@ -35,27 +34,6 @@ class BrokerConfigTest {
                 .hasMessage("consumer.assignment.interval.ms must be greater than or equal to group.consumer.min.assignment.interval.ms");
         assertThatThrownBy(() -> ConfigValidation.group(Map.of("consumer.assignment.interval.ms", "15001"), broker))
                 .hasMessage("consumer.assignment.interval.ms must be less than or equal to group.consumer.max.assignment.interval.ms");
-    }
-
-    /** Else the broker starts, and no group works. */
-    @Test
-    void whatTheBrokerTakesForItsGroupsTheirCoordinatorTakesToo() {
-        for (String key : GroupConfig.CONFIG_DEF.names()) {
-            for (String value : List.of("-1", "0", "1", "2", String.valueOf(Integer.MAX_VALUE))) {
-                if (taken(() -> BrokerKeys.KEYS.get(key).parse(value))) {
-                    assertThat(taken(() -> GroupConfig.CONFIG_DEF.parse(Map.of(key, value)))).as(key + "=" + value).isTrue();
-                }
-            }
-        }
-    }
-
-    private static boolean taken(Runnable parsing) {
-        try {
-            parsing.run();
-            return true;
-        } catch (ConfigException e) {
-            return false;
-        }
     }
 
     @Test

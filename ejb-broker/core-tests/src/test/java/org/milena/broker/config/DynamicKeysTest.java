@@ -14,6 +14,7 @@ import org.apache.kafka.common.config.ConfigResource.Type;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.milena.common.config.ConfigKey;
 
 /** Settings made while the broker runs: which of them wins, and that they outlive it. */
 class DynamicKeysTest {

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.milena.common.config.ConfigKey;
 
 /**
  * Every topic key, and every broker key that is its default, changes what comes of the same steps: set with the topic, changed on a

@@ -26,6 +26,7 @@ import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.SyncGroupRequestData.SyncGroupRequestAssignment;
 import org.apache.kafka.common.message.SyncGroupResponseData;
 import org.apache.kafka.common.protocol.Errors;
+import org.milena.broker.config.CoordinatorConfig;
 import org.milena.broker.group.consumer.ConsumerGroups;
 import org.milena.broker.group.consumer.RegexResolver;
 import org.milena.broker.metadata.MetadataImage;
@@ -58,7 +59,7 @@ public final class GroupFixture {
 
     public GroupFixture(Map<String, ?> overrides) {
         settings.putAll(overrides);
-        config = GroupConfig.of(settings);
+        config = CoordinatorConfig.parseGroups(settings);
         restart();
     }
 

@@ -10,6 +10,7 @@ import org.apache.kafka.common.message.LeaveGroupRequestData.MemberIdentity;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.milena.broker.config.CoordinatorConfig;
 
 /** KIP-345 and KIP-814: members with a group.instance.id. */
 class StaticMembersTest {
@@ -118,7 +119,7 @@ class StaticMembersTest {
     @Test
     void aStaticMemberComesBackToAFullGroup() {
         f.settings.put("group.max.size", 2);
-        f.config = GroupConfig.of(f.settings);
+        f.config = CoordinatorConfig.parseGroups(f.settings);
         assertThat(error(f.world.get(f.join(9, joinRequest("", "C"))))).isEqualTo(Errors.GROUP_MAX_SIZE_REACHED);
         assertThat(error(f.world.get(f.join(9, joinRequest("", null))))).isEqualTo(Errors.GROUP_MAX_SIZE_REACHED);
         var again = f.world.get(f.join(9, joinRequest("", "B")));
@@ -131,7 +132,7 @@ class StaticMembersTest {
     @Test
     void aStaticMemberComesBackToAFullGroupThatRebalances() {
         f.settings.put("group.max.size", 2);
-        f.config = GroupConfig.of(f.settings);
+        f.config = CoordinatorConfig.parseGroups(f.settings);
         var rejoin = f.join(9, joinRequest(leader, "A"));
         assertThat(f.state()).isEqualTo("PreparingRebalance");
         var again = f.join(9, joinRequest("", "B"));

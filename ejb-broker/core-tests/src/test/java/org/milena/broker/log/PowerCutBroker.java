@@ -30,6 +30,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.milena.broker.config.CoordinatorConfig;
 import org.milena.broker.group.GroupConfig;
 import org.milena.broker.group.GroupCoordinator;
 import org.milena.broker.group.OffsetsTopic;
@@ -161,7 +162,7 @@ final class PowerCutBroker {
                 86_400_000, CONFIG));
         replicas = new ReplicaManager(logs, AppendGate.OPEN, () -> image);
         topics.values().forEach(topic -> Leaders.lead(replicas, topic, topic.partitions(), CONFIG));
-        GroupConfig groupConfig = GroupConfig.of(Map.of("offsets.topic.num.partitions", 1));
+        GroupConfig groupConfig = CoordinatorConfig.parseGroups(Map.of("offsets.topic.num.partitions", 1));
         groups = new GroupCoordinator(() -> groupConfig, () -> image, new CoordinatorPartitions(replicas, OffsetsTopic.NAME),
                 () -> coordinator.branches().promisedProducers(), world, world, world, ConsumerGroups.factory(new RegexResolver(world)));
         groups.onElection(0, leaderEpoch);

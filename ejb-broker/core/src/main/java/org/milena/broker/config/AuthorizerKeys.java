@@ -10,6 +10,7 @@ import org.apache.kafka.common.config.ConfigException;
 import org.milena.broker.acl.AclSet;
 import org.milena.broker.api.security.AclMode;
 import org.milena.broker.authorizer.AclPolicy;
+import org.milena.common.config.ConfigKeys;
 
 /** The broker keys for ACLs and super users. */
 public final class AuthorizerKeys {

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.types.Password;
 import org.milena.broker.metadata.MetadataImage;
+import org.milena.common.config.ConfigKey;
 
 /**
  * The broker's configuration, complete and checked; immutable. Static values come from the server (system property, environment,

@@ -1,15 +1,16 @@
 package org.milena.broker.config;
 
-import static org.milena.broker.config.ConfigKey.Unit.BYTES;
-import static org.milena.broker.config.ConfigKey.Unit.BYTES_PER_SECOND;
-import static org.milena.broker.config.ConfigKey.Unit.COUNT;
-import static org.milena.broker.config.ConfigKey.Unit.HOURS;
-import static org.milena.broker.config.ConfigKey.Unit.MILLISECONDS;
-import static org.milena.broker.config.ConfigKey.Unit.MINUTES;
+import static org.milena.common.config.ConfigKey.Unit.BYTES;
+import static org.milena.common.config.ConfigKey.Unit.BYTES_PER_SECOND;
+import static org.milena.common.config.ConfigKey.Unit.COUNT;
+import static org.milena.common.config.ConfigKey.Unit.HOURS;
+import static org.milena.common.config.ConfigKey.Unit.MILLISECONDS;
+import static org.milena.common.config.ConfigKey.Unit.MINUTES;
 
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Type;
-import org.milena.broker.config.ConfigKey.Scope;
+import org.milena.common.config.ConfigKey.Scope;
+import org.milena.common.config.ConfigKeys;
 
 /**
  * The keys of the broker. Names, types and defaults are Kafka's unless the documentation says otherwise; keys of ours begin
@@ -17,7 +18,7 @@ import org.milena.broker.config.ConfigKey.Scope;
  */
 public final class BrokerKeys {
 
-    public static final ConfigKeys KEYS = new ConfigKeys();
+    public static final ConfigKeys KEYS = new ConfigKeys((name, keys) -> ListenerKeyName.parse(name, keys).map(ListenerKeyName::key));
 
     private static final String MAX_INT = String.valueOf(Integer.MAX_VALUE);
     private static final String MAX_LONG = String.valueOf(Long.MAX_VALUE);

@@ -12,6 +12,8 @@ import java.util.Set;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.InvalidRequestException;
+import org.milena.common.config.ConfigKey;
+import org.milena.common.config.ConfigKeys;
 
 /** What an alteration makes of the settings of one resource: worked out and checked before anything is written. */
 public final class ConfigChange {

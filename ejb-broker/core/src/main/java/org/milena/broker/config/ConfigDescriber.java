@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigSource;
+import org.milena.common.config.ConfigKey;
 
 /** Settings as DescribeConfigs shows them: value, where it comes from, and what would stand in for it. */
 public final class ConfigDescriber {
@@ -54,7 +55,7 @@ public final class ConfigDescriber {
     }
 
     private static String shown(ConfigKey key, String value) {
-        return key.sensitive() ? null : key.masked(value);
+        return key.sensitive() ? null : UrlCredentials.mask(key, value);
     }
 
     /** As Kafka: what comes before the first setting of the family's first key is not shown. */

@@ -1,7 +1,12 @@
 package org.milena.broker.config;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.milena.common.config.ConfigKey;
+import org.milena.common.config.ConfigKeys;
+import org.milena.common.config.KeyTable;
+import org.milena.common.config.KeyTable.Column;
 
 /** The tables of {@code docs/reference/configuration.md}, made from the definitions. */
 public final class ConfigTable {
@@ -37,14 +42,8 @@ public final class ConfigTable {
 
     private static void section(StringBuilder text, String title, ConfigKeys keys) {
         text.append("\n## ").append(title).append(" keys\n\n");
-        text.append("| Key | Type | Default | Unit | Valid values | Dynamic | Description |\n");
-        text.append("|---|---|---|---|---|---|---|\n");
-        for (Map.Entry<String, ConfigKey> entry : keys.all().entrySet()) {
-            ConfigKey key = entry.getValue();
-            text.append("| `").append(key.name()).append("` | ").append(key.type().name().toLowerCase(java.util.Locale.ROOT))
-                    .append(" | ").append(defaultText(key)).append(" | ").append(key.unit()).append(" | ").append(cell(key.allowed()))
-                    .append(" | ").append(acts(key)).append(" | ").append(cell(key.documentation())).append(" |\n");
-        }
+        text.append(KeyTable.markdown(keys, List.of(KeyTable.NAME, KeyTable.TYPE, new Column("Default", ConfigTable::defaultText),
+                new Column("Unit", key -> key.unit().toString()), KeyTable.ALLOWED, new Column("Dynamic", ConfigTable::acts), KeyTable.DESCRIPTION)));
     }
 
     private static String defaultText(ConfigKey key) {
@@ -54,7 +53,7 @@ public final class ConfigTable {
         if (key.scope() != ConfigKey.Scope.BROKER && !key.synonyms().isEmpty()) {
             return "`" + key.synonyms().get(0) + "`";
         }
-        return key.defaultValue() == null || key.defaultValue().isEmpty() ? "" : "`" + key.defaultValue() + "`";
+        return KeyTable.DEFAULT.cell().apply(key);
     }
 
     private static String acts(ConfigKey key) {
@@ -63,9 +62,5 @@ public final class ConfigTable {
             case PER_BROKER -> "yes, per broker";
             case CLUSTER_WIDE -> key.scope() == ConfigKey.Scope.BROKER ? "yes, per broker or cluster-wide" : "yes";
         };
-    }
-
-    private static String cell(String text) {
-        return text.replace("|", "\\|").replace("\n", " ");
     }
 }

@@ -7,6 +7,8 @@ import java.util.Map;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.InvalidRequestException;
+import org.milena.common.config.ConfigKey;
+import org.milena.common.config.ConfigKeys;
 
 /** Whether the settings of a resource may stand together; errors in Kafka's words. */
 public final class ConfigValidation {

@@ -1,11 +1,12 @@
 package org.milena.broker.config;
 
-import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.milena.broker.group.GroupConfig;
 import org.milena.broker.transaction.TransactionConfig;
+import org.milena.common.config.ConfigValues;
 
 /** A coordinator's settings out of the broker's. Asked for at every request, parsed once for each broker configuration. */
 public final class CoordinatorConfig<T> implements Supplier<T> {
@@ -42,13 +43,12 @@ public final class CoordinatorConfig<T> implements Supplier<T> {
     }
 
     private static GroupConfig groups(BrokerConfig broker) {
-        Map<String, String> values = new HashMap<>();
-        for (String key : GroupConfig.CONFIG_DEF.names()) {
-            if (BrokerKeys.KEYS.contains(key)) {
-                values.put(key, broker.effective(key));
-            }
-        }
-        return GroupConfig.of(values);
+        return GroupConfig.of(new ConfigValues(BrokerKeys.KEYS, "", broker::effective));
+    }
+
+    /** The group coordinator's config from these broker keys, with the defaults of all others. */
+    public static GroupConfig parseGroups(Map<String, ?> values) {
+        return GroupConfig.of(new ConfigValues(BrokerKeys.KEYS, "", name -> Objects.toString(values.get(name), null)));
     }
 
     private static TransactionConfig transactions(BrokerConfig broker) {

@@ -8,6 +8,8 @@ import java.util.Optional;
 import org.apache.kafka.common.config.ConfigDef.Type;
 import org.apache.kafka.common.config.ConfigException;
 import org.milena.broker.api.ExternalRegistrySettings;
+import org.milena.common.config.ConfigKey;
+import org.milena.common.config.ConfigKeys;
 
 /** The broker keys for an external schema registry, with which the console decodes and produces messages. */
 public final class ExternalRegistryKeys {

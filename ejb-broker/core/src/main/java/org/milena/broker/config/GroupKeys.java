@@ -1,8 +1,9 @@
 package org.milena.broker.config;
 
 import org.apache.kafka.common.config.ConfigDef.Type;
-import org.milena.broker.config.ConfigKey.Scope;
-import org.milena.broker.config.ConfigKey.Unit;
+import org.milena.common.config.ConfigKey.Scope;
+import org.milena.common.config.ConfigKey.Unit;
+import org.milena.common.config.ConfigKeys;
 
 /** The keys of a consumer group (KIP-848) or a share group. */
 public final class GroupKeys {

@@ -1,7 +1,7 @@
 package org.milena.broker.config;
 
-import static org.milena.broker.config.ConfigKey.Unit.BYTES;
-import static org.milena.broker.config.ConfigKey.Unit.MILLISECONDS;
+import static org.milena.common.config.ConfigKey.Unit.BYTES;
+import static org.milena.common.config.ConfigKey.Unit.MILLISECONDS;
 
 import java.util.Set;
 import java.util.function.Predicate;
@@ -9,7 +9,8 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Type;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.TopicConfig;
-import org.milena.broker.config.ConfigKey.Scope;
+import org.milena.common.config.ConfigKey.Scope;
+import org.milena.common.config.ConfigKeys;
 
 /**
  * Kafka's topic configs for features that Milena does not have. Tools such as MirrorMaker copy them along with the others, so they are stored and

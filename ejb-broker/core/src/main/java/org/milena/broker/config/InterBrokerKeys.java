@@ -1,6 +1,7 @@
 package org.milena.broker.config;
 
 import org.apache.kafka.common.config.ConfigDef.Type;
+import org.milena.common.config.ConfigKeys;
 
 /** The broker keys for the connections between brokers. {@link InterBrokerConfig} checks their values. */
 final class InterBrokerKeys {

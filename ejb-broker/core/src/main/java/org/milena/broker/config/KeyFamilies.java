@@ -2,6 +2,7 @@ package org.milena.broker.config;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.milena.common.config.ConfigKey;
 
 /** Broker keys that set the same thing, the strongest first: another name, another unit. */
 public final class KeyFamilies {

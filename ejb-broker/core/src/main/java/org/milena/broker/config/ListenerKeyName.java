@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.milena.common.config.ConfigKeys;
 
 /**
  * The name of a key that applies to one listener: {@code listener.name.<listener>.[<mechanism>.]<key>}, in lower case as in Kafka.

@@ -5,6 +5,7 @@ import java.util.Map;
 import org.apache.kafka.common.record.TimestampType;
 import org.milena.broker.log.LogConfig;
 import org.milena.broker.metadata.MetadataImage;
+import org.milena.common.config.ConfigKey;
 
 /** From configuration to {@link LogConfig}: topic over dynamic broker over static broker over default. */
 public final class LogConfigs {

@@ -10,6 +10,8 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Type;
 import org.apache.kafka.common.config.ConfigException;
 import org.milena.broker.api.access.OidcSettings;
+import org.milena.common.config.ConfigKey;
+import org.milena.common.config.ConfigKeys;
 
 /** The broker keys for the console's login by OpenID Connect. */
 public final class OidcKeys {

@@ -1,6 +1,6 @@
 package org.milena.broker.config;
 
-import static org.milena.broker.config.ConfigKey.Unit.COUNT;
+import static org.milena.common.config.ConfigKey.Unit.COUNT;
 
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
@@ -9,6 +9,7 @@ import java.util.Map;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Type;
 import org.apache.kafka.common.config.ConfigException;
+import org.milena.common.config.ConfigKeys;
 
 /** The broker keys for quotas and connection rates. */
 public final class QuotaKeys {

@@ -4,7 +4,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Type;
-import org.milena.broker.config.ConfigKey.Unit;
+import org.milena.common.config.ConfigKey.Unit;
+import org.milena.common.config.ConfigKeys;
 
 /** The broker keys for SASL and its mechanisms. */
 final class SaslKeys {

@@ -1,7 +1,8 @@
 package org.milena.broker.config;
 
 import org.apache.kafka.common.config.ConfigDef.Type;
-import org.milena.broker.config.ConfigKey.Scope;
+import org.milena.common.config.ConfigKey.Scope;
+import org.milena.common.config.ConfigKeys;
 
 /** The broker and topic keys of the built-in schema registry. */
 public final class SchemaRegistryKeys {

@@ -2,7 +2,8 @@ package org.milena.broker.config;
 
 import java.util.Set;
 import org.apache.kafka.common.config.ConfigDef.Type;
-import org.milena.broker.config.ConfigKey.Scope;
+import org.milena.common.config.ConfigKey.Scope;
+import org.milena.common.config.ConfigKeys;
 
 /** The topic keys of broker-side schema validation. */
 public final class SchemaValidationKeys {

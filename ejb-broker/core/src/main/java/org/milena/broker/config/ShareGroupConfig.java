@@ -5,6 +5,7 @@ import java.time.format.DateTimeParseException;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigException;
 import org.milena.broker.metadata.MetadataImage;
+import org.milena.common.config.ConfigKey;
 
 /**
  * The configs that govern the delivery of one share group's records: the group's own, or else the broker's defaults. A stored value outside the

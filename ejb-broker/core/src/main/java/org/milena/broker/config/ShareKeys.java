@@ -1,7 +1,7 @@
 package org.milena.broker.config;
 
-import static org.milena.broker.config.ConfigKey.Unit.COUNT;
-import static org.milena.broker.config.ConfigKey.Unit.MILLISECONDS;
+import static org.milena.common.config.ConfigKey.Unit.COUNT;
+import static org.milena.common.config.ConfigKey.Unit.MILLISECONDS;
 
 import java.util.List;
 import java.util.Optional;
@@ -11,9 +11,10 @@ import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.internals.Topic;
 import org.milena.broker.authorizer.Service;
-import org.milena.broker.config.ConfigKey.Scope;
-import org.milena.broker.config.ConfigKey.Unit;
 import org.milena.broker.group.GroupConfig;
+import org.milena.common.config.ConfigKey.Scope;
+import org.milena.common.config.ConfigKey.Unit;
+import org.milena.common.config.ConfigKeys;
 
 /** The group and broker keys of share groups (KIP-932). {@link ShareGroupConfig} holds the effective values of one group. */
 public final class ShareKeys {

@@ -2,6 +2,7 @@ package org.milena.broker.config;
 
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Type;
+import org.milena.common.config.ConfigKeys;
 
 /** The broker keys for TLS on the listeners. */
 final class TlsKeys {

@@ -1,12 +1,14 @@
 package org.milena.broker.config;
 
-import static org.milena.broker.config.ConfigKey.Unit.BYTES;
-import static org.milena.broker.config.ConfigKey.Unit.COUNT;
-import static org.milena.broker.config.ConfigKey.Unit.MILLISECONDS;
+import static org.milena.common.config.ConfigKey.Unit.BYTES;
+import static org.milena.common.config.ConfigKey.Unit.COUNT;
+import static org.milena.common.config.ConfigKey.Unit.MILLISECONDS;
 
 import org.apache.kafka.common.config.ConfigDef.Type;
 import org.apache.kafka.common.config.TopicConfig;
-import org.milena.broker.config.ConfigKey.Scope;
+import org.milena.common.config.ConfigKey;
+import org.milena.common.config.ConfigKey.Scope;
+import org.milena.common.config.ConfigKeys;
 
 /** The keys of a topic. The default of most is a broker key ({@link ConfigKey#synonyms}), whose own default is the same. */
 public final class TopicKeys {

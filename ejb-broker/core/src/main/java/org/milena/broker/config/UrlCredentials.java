@@ -2,6 +2,8 @@ package org.milena.broker.config;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.kafka.common.config.ConfigDef;
+import org.milena.common.config.ConfigKey;
 
 /** Masks the credentials in a URL, and leaves host, database and other parameters readable. The URL need not be well-formed. */
 public final class UrlCredentials {
@@ -24,6 +26,14 @@ public final class UrlCredentials {
     /** Returns text without credentials, and null, unchanged. */
     public static String mask(String url) {
         return url == null || url.indexOf('=') < 0 && url.indexOf('@') < 0 ? url : maskUserInfo(maskParameters(url));
+    }
+
+    /** A value of a key as it may be shown or logged: a password is masked, and so are the credentials in a URL. Null stays null. */
+    public static String mask(ConfigKey key, String value) {
+        if (value != null && key.sensitive()) {
+            return MASK;
+        }
+        return key.type() == ConfigDef.Type.STRING ? mask(value) : value;
     }
 
     private static String maskParameters(String url) {

@@ -11,6 +11,7 @@ import org.apache.kafka.common.config.ConfigException;
 import org.milena.broker.api.Configuration.Setting;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.BrokerKeys;
+import org.milena.broker.config.UrlCredentials;
 import org.milena.broker.log.NioDisk;
 import org.milena.broker.log.OthersFiles;
 
@@ -27,7 +28,7 @@ record BareSettings(Map<String, Setting> taken) {
     static BareSettings of(Settings settings) {
         Map<String, Setting> taken = new TreeMap<>();
         BrokerKeys.KEYS.all().keySet().forEach(key -> settings.bare(key).ifPresent(setting ->
-            taken.put(key, new Setting(BrokerKeys.KEYS.get(key).masked(setting.value()), setting.source()))));
+            taken.put(key, new Setting(UrlCredentials.mask(BrokerKeys.KEYS.get(key), setting.value()), setting.source()))));
         return new BareSettings(taken);
     }
 

@@ -22,6 +22,7 @@ import org.milena.broker.api.ExternalRegistrySettings;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.BrokerKeys;
 import org.milena.broker.config.ExternalRegistryKeys;
+import org.milena.broker.config.UrlCredentials;
 
 /** Reads the settings; a wrong one stops the deployment here, before anything was opened. */
 @Startup
@@ -87,7 +88,7 @@ public class ConfigurationBean implements Configuration {
     public Map<String, Setting> settings() {
         Map<String, Setting> found = new TreeMap<>();
         Stream.concat(BrokerKeys.KEYS.all().keySet().stream(), config.listenerKeys().stream()).forEach(name -> settings.find(name)
-            .ifPresent(setting -> found.put(name, new Setting(BrokerKeys.KEYS.get(name).masked(setting.value()), setting.source()))));
+            .ifPresent(setting -> found.put(name, new Setting(UrlCredentials.mask(BrokerKeys.KEYS.get(name), setting.value()), setting.source()))));
         return found;
     }
 }

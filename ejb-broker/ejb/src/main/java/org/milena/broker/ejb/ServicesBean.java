@@ -21,6 +21,7 @@ import org.milena.broker.api.Configuration.Setting;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.service.Services;
 import org.milena.broker.service.ServiceOperations;
+import org.milena.common.config.services.ServiceKeys;
 
 /** Offers the broker's {@link ServiceOperations} to the console, and binds them in JNDI for the services in this application server. */
 @Startup
@@ -63,7 +64,8 @@ public class ServicesBean implements Services {
 
     @Override
     public Optional<String> configuredUrl(String service) {
-        return parts.get(Settings.class).find("milena." + service + ".url").map(Setting::value).map(String::strip).filter(url -> !url.isEmpty());
+        return parts.get(Settings.class).find("milena." + service + "." + ServiceKeys.URL).map(Setting::value).map(String::strip)
+                .filter(url -> !url.isEmpty());
     }
 
     @Override

@@ -5,6 +5,8 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.milena.common.config.ConfigValues;
+import org.milena.common.config.services.SqlKeys;
 
 /**
  * The members of the {@code configure} request.
@@ -25,10 +27,18 @@ public record Settings(Path workDirectory, Path checkpointDirectory, URI flinkUr
         Path checkpoints = json.hasNonNull("checkpointDirectory") ? Path.of(Json.text(json, "checkpointDirectory")) : work.resolve("checkpoints");
         Map<String, String> flink = new LinkedHashMap<>();
         json.path("flink").properties().forEach(option -> flink.put(option.getKey(), option.getValue().asText()));
-        return new Settings(work, checkpoints.toAbsolutePath(), url(json), flink, integer(json, "parallelism", 1), integer(json, "maxQueries", 20),
-                integer(json, "maxInteractive", 5), number(json, "checkpointIntervalMs", 5000, 10), integer(json, "transactionTimeoutMs", 900_000),
-                number(json, "maxStateBytes", 10L << 30, 1), number(json, "stateTtlMs", 0, 0), integer(json, "maxRows", 10_000),
-                number(json, "maxResultBytes", 16 << 20, 1), number(json, "interactiveTimeoutMs", 600_000, 1),
+        ConfigValues defaults = new ConfigValues(SqlKeys.KEYS, "", name -> null);
+        return new Settings(work, checkpoints.toAbsolutePath(), url(json), flink,
+                integer(json, "parallelism", defaults.getInt(SqlKeys.PARALLELISM)),
+                integer(json, "maxQueries", defaults.getInt(SqlKeys.MAX_QUERIES)),
+                integer(json, "maxInteractive", defaults.getInt(SqlKeys.MAX_INTERACTIVE_QUERIES)),
+                number(json, "checkpointIntervalMs", defaults.getLong(SqlKeys.CHECKPOINT_INTERVAL_MS), 10),
+                integer(json, "transactionTimeoutMs", defaults.getLong(SqlKeys.TRANSACTION_TIMEOUT_MS)),
+                number(json, "maxStateBytes", defaults.getLong(SqlKeys.MAX_STATE_BYTES), 1),
+                number(json, "stateTtlMs", defaults.getLong(SqlKeys.STATE_TTL_MS), 0),
+                integer(json, "maxRows", defaults.getInt(SqlKeys.MAX_RESULT_ROWS)),
+                number(json, "maxResultBytes", defaults.getLong(SqlKeys.MAX_RESULT_BYTES), 1),
+                number(json, "interactiveTimeoutMs", defaults.getLong(SqlKeys.INTERACTIVE_TIMEOUT_MS), 1),
                 number(json, "fetchTimeoutMs", 60_000, 1));
     }
 
@@ -54,7 +64,7 @@ public record Settings(Path workDirectory, Path checkpointDirectory, URI flinkUr
         }
     }
 
-    private static int integer(JsonNode json, String name, int otherwise) {
+    private static int integer(JsonNode json, String name, long otherwise) {
         return (int) Math.min(Integer.MAX_VALUE, number(json, name, otherwise, 1));
     }
 

@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
+import org.milena.broker.config.CoordinatorConfig;
 import org.milena.broker.coordinator.Result;
 import org.milena.broker.coordinator.ShardTimer;
 import org.milena.broker.group.ConsumerProtocol;
@@ -82,7 +83,7 @@ final class GroupHarness {
 
     private GroupConfig config() {
         if (config == null) {
-            config = GroupConfig.of(settings);
+            config = CoordinatorConfig.parseGroups(settings);
         }
         return config;
     }

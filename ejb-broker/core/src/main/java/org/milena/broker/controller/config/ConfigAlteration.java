@@ -19,7 +19,6 @@ import org.milena.broker.config.BrokerKeys;
 import org.milena.broker.config.ConfigChange;
 import org.milena.broker.config.ConfigChange.OpType;
 import org.milena.broker.config.ConfigChange.Operation;
-import org.milena.broker.config.ConfigKeys;
 import org.milena.broker.config.ConfigValidation;
 import org.milena.broker.config.CurrentBrokerConfig;
 import org.milena.broker.config.GroupKeys;
@@ -31,6 +30,7 @@ import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.metadata.MetadataImages;
 import org.milena.broker.metadata.MetadataKinds;
 import org.milena.broker.metadata.ResourceKind;
+import org.milena.common.config.ConfigKeys;
 
 /** Alters the settings of topics, brokers and groups; runs on the serial executor. */
 public final class ConfigAlteration {

@@ -22,7 +22,6 @@ import org.milena.broker.authorizer.Operation;
 import org.milena.broker.authorizer.Resource;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.ConfigDescriber;
-import org.milena.broker.config.ConfigKey;
 import org.milena.broker.handler.AccessCheck;
 import org.milena.broker.handler.AccessRule;
 import org.milena.broker.handler.Api;
@@ -35,6 +34,7 @@ import org.milena.broker.handler.Throttling;
 import org.milena.broker.handler.audit.Audit;
 import org.milena.broker.metadata.MetadataCache;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
+import org.milena.common.config.ConfigKey;
 
 /** DescribeConfigs (key 32): topics, this broker, the cluster-wide broker defaults, consumer groups. */
 final class DescribeConfigsHandler implements RequestHandler<DescribeConfigsRequestData> {

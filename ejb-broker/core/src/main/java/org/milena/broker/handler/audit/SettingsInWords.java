@@ -6,9 +6,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.config.ConfigResource;
 import org.milena.broker.config.BrokerKeys;
-import org.milena.broker.config.ConfigKey;
 import org.milena.broker.config.GroupKeys;
 import org.milena.broker.config.TopicKeys;
+import org.milena.broker.config.UrlCredentials;
+import org.milena.common.config.ConfigKey;
 
 /** Settings as the audit trail shows them: {@code retention.ms=1000, segment.ms=(default)}. */
 public final class SettingsInWords {
@@ -58,6 +59,6 @@ public final class SettingsInWords {
             case GROUP -> GroupKeys.KEYS.get(name);
             default -> null;
         };
-        return key == null ? HIDDEN : key.masked(value);
+        return key == null ? HIDDEN : UrlCredentials.mask(key, value);
     }
 }

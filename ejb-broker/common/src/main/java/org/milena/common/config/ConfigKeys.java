@@ -1,33 +1,44 @@
-package org.milena.broker.config;
+package org.milena.common.config;
 
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigDef.Type;
-import org.milena.broker.config.ConfigKey.Scope;
-import org.milena.broker.config.ConfigKey.Unit;
-import org.milena.broker.config.ConfigKey.Update;
+import org.apache.kafka.common.config.ConfigException;
+import org.milena.common.config.ConfigKey.Scope;
+import org.milena.common.config.ConfigKey.Unit;
+import org.milena.common.config.ConfigKey.Update;
 
-/** A set of {@link ConfigKey}s, by name; with the small language the definitions are written in. */
+/** A set of {@link ConfigKey}s, by name, and the builder that declares them. It is filled once, by a static initializer. */
 public final class ConfigKeys {
 
     private final Map<String, ConfigKey> keys = new TreeMap<>();
     private final Set<String> security = new TreeSet<>();
     private final Set<String> perListener = new TreeSet<>();
     private final Set<String> perMechanism = new TreeSet<>();
+    private final BiFunction<String, ConfigKeys, Optional<String>> overridden;
 
-    ConfigKeys() {
+    public ConfigKeys() {
+        this((name, declared) -> Optional.empty());
+    }
+
+    /** @param overridden returns the name of the declared key that an undeclared name overrides */
+    public ConfigKeys(BiFunction<String, ConfigKeys, Optional<String>> overridden) {
+        this.overridden = overridden;
     }
 
     /** Also finds the key that a name with a listener's prefix overrides, as in {@code listener.name.external.ssl.client.auth}. */
     public ConfigKey get(String name) {
         ConfigKey key = keys.get(name);
-        return key != null ? key : ListenerKeyName.parse(name, this).map(parsed -> keys.get(parsed.key())).orElse(null);
+        return key != null ? key : overridden.apply(name, this).map(keys::get).orElse(null);
     }
 
     public boolean contains(String name) {
@@ -44,12 +55,12 @@ public final class ConfigKeys {
     }
 
     /** The keys that {@code listener.name.<listener>.<key>} overrides. */
-    Set<String> perListener() {
+    public Set<String> perListener() {
         return perListener;
     }
 
     /** The keys that {@code listener.name.<listener>.<mechanism>.<key>} overrides. */
-    Set<String> perMechanism() {
+    public Set<String> perMechanism() {
         return perMechanism;
     }
 
@@ -58,18 +69,31 @@ public final class ConfigKeys {
         return java.util.Collections.unmodifiableMap(keys);
     }
 
-    Definition key(String name, Type type, String defaultValue, Scope scope) {
+    public Definition key(String name, Type type, String defaultValue, Scope scope) {
         return new Definition(name, type, defaultValue, scope);
     }
 
+    /** A key of a service. */
+    public Definition key(String name, Type type, String defaultValue) {
+        return key(name, type, defaultValue, Scope.SERVICE);
+    }
+
+    /** These keys for Kafka's interfaces that require a {@link ConfigDef}, such as a converter's. */
+    public ConfigDef toConfigDef() {
+        ConfigDef definition = new ConfigDef();
+        keys.values().forEach(key -> definition.define(key.name(), key.type(), key.defaultValue(), key.validator(), key.importance(),
+                key.documentation()));
+        return definition;
+    }
+
     /** A broker key for which {@link #isSecurity} holds. */
-    Definition securityKey(String name, Type type, String defaultValue) {
+    public Definition securityKey(String name, Type type, String defaultValue) {
         security.add(name);
         return key(name, type, defaultValue, Scope.BROKER);
     }
 
     /** A key under construction; {@link #add} ends it. */
-    final class Definition {
+    public final class Definition {
         private final String name;
         private final Type type;
         private final String defaultValue;
@@ -85,74 +109,87 @@ public final class ConfigKeys {
             this.type = type;
             this.defaultValue = defaultValue;
             this.scope = scope;
-            if (scope != Scope.BROKER) {
+            if (scope == Scope.TOPIC || scope == Scope.GROUP) {
                 update = Update.CLUSTER_WIDE;
             }
         }
 
-        Definition atLeast(Number minimum) {
+        public Definition atLeast(Number minimum) {
             validator = ConfigDef.Range.atLeast(minimum);
             return this;
         }
 
-        Definition between(Number minimum, Number maximum) {
+        public Definition between(Number minimum, Number maximum) {
             validator = ConfigDef.Range.between(minimum, maximum);
             return this;
         }
 
-        Definition oneOf(String... values) {
+        public Definition oneOf(String... values) {
             validator = ConfigDef.ValidString.in(values);
             return this;
         }
 
-        Definition check(ConfigDef.Validator other) {
+        public Definition check(ConfigDef.Validator other) {
             validator = other;
             return this;
         }
 
-        Definition high() {
+        /**
+         * Refuses a value that fails the test. The error leaves out the value, which may contain a password.
+         *
+         * @param allowed completes the sentence "The key must be ..."
+         */
+        public Definition require(String allowed, Predicate<String> test) {
+            return check(ConfigDef.LambdaValidator.with((key, value) -> {
+                if (value != null && !test.test(ConfigDef.convertToString(value, type))) {
+                    throw new ConfigException(key + " must be " + allowed);
+                }
+            }, () -> allowed));
+        }
+
+        public Definition high() {
             importance = Importance.HIGH;
             return this;
         }
 
-        Definition low() {
+        public Definition low() {
             importance = Importance.LOW;
             return this;
         }
 
-        Definition in(Unit what) {
+        public Definition in(Unit what) {
             unit = what;
             return this;
         }
 
-        Definition clusterWide() {
+        public Definition clusterWide() {
             update = Update.CLUSTER_WIDE;
             return this;
         }
 
-        Definition perBroker() {
+        public Definition perBroker() {
             update = Update.PER_BROKER;
             return this;
         }
 
         /** Each listener may have its own value. */
-        Definition perListener() {
+        public Definition perListener() {
             perListener.add(name);
             return this;
         }
 
         /** Each listener, and each SASL mechanism of a listener, may have its own value. */
-        Definition perMechanism() {
+        public Definition perMechanism() {
             perMechanism.add(name);
             return perListener();
         }
 
-        Definition or(String... names) {
+        public Definition or(String... names) {
             synonyms = List.of(names);
             return this;
         }
 
-        void add(String documentation) {
+        public void add(String documentation) {
             ConfigKey key = new ConfigKey(name, type, defaultValue, validator, importance, documentation, scope, unit, update, synonyms);
             if (keys.put(name, key) != null) {
                 throw new IllegalStateException("defined twice: " + name);
@@ -164,7 +201,7 @@ public final class ConfigKeys {
     }
 
     /** Copies the entries whose key is in this set. */
-    Map<String, String> known(Map<String, String> values) {
+    public Map<String, String> known(Map<String, String> values) {
         Map<String, String> result = new LinkedHashMap<>();
         values.forEach((name, value) -> {
             if (contains(name)) {

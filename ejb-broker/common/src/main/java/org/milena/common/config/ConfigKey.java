@@ -1,11 +1,11 @@
-package org.milena.broker.config;
+package org.milena.common.config;
 
 import java.util.List;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 
 /**
- * One configuration key that acts. The single source for parsing, DescribeConfigs, AlterConfigs and the table in the documents.
+ * The declaration of a config key: the single source for parsing, DescribeConfigs, AlterConfigs and the reference in the manual.
  *
  * @param defaultValue as text; null when there is none
  * @param validator    may be null: every value of the type is allowed
@@ -16,8 +16,8 @@ public record ConfigKey(String name, ConfigDef.Type type, String defaultValue, C
                         ConfigDef.Importance importance, String documentation, Scope scope, Unit unit, Update update,
                         List<String> synonyms) {
 
-    /** What the key belongs to. */
-    public enum Scope { BROKER, TOPIC, GROUP }
+    /** What the key belongs to. {@code SERVICE} is Connect, one of its converters, or SQL. */
+    public enum Scope { BROKER, TOPIC, GROUP, SERVICE }
 
     /** How a broker key changes: Kafka's update modes. */
     public enum Update {
@@ -35,6 +35,7 @@ public record ConfigKey(String name, ConfigDef.Type type, String defaultValue, C
         }
     }
 
+    /** The unit of a numeric value. */
     public enum Unit {
         NONE(""), MILLISECONDS("ms"), MINUTES("minutes"), HOURS("hours"), BYTES("bytes"), BYTES_PER_SECOND("bytes/s"), COUNT("number");
 
@@ -45,7 +46,7 @@ public record ConfigKey(String name, ConfigDef.Type type, String defaultValue, C
         }
 
         /** How many milliseconds one of this unit is. */
-        long toMillis() {
+        public long toMillis() {
             return switch (this) {
                 case MINUTES -> 60_000L;
                 case HOURS -> 3_600_000L;
@@ -64,15 +65,7 @@ public record ConfigKey(String name, ConfigDef.Type type, String defaultValue, C
         return type == ConfigDef.Type.PASSWORD;
     }
 
-    /** A value of this key as it may be shown or logged: a password is masked, and so are the credentials in a URL. Null stays null. */
-    public String masked(String value) {
-        if (value != null && sensitive()) {
-            return UrlCredentials.MASK;
-        }
-        return type == ConfigDef.Type.STRING ? UrlCredentials.mask(value) : value;
-    }
-
-    /** This key under the name of a listener's override. */
+    /** This key under another name: with the prefix of a listener or of a service. */
     public ConfigKey named(String other) {
         return new ConfigKey(other, type, defaultValue, validator, importance, documentation, scope, unit, update, synonyms);
     }

@@ -1,0 +1,29 @@
+package org.milena.testing;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** A part of a page of the manual that is generated from the code. */
+public final class GeneratedSection {
+
+    private GeneratedSection() {
+    }
+
+    /** Fails unless the section has the expected text. With {@code -DwriteDocs=true}, writes the text instead. */
+    public static void check(Path page, String name, String expected) throws IOException {
+        String opening = "<!-- generated " + name + ": begin -->\n\n";
+        String text = Files.readString(page);
+        int begin = text.indexOf(opening);
+        int end = text.indexOf("\n<!-- generated " + name + ": end -->");
+        if (begin < 0 || end < begin) {
+            throw new AssertionError(page + " has no generated section " + name);
+        }
+        String current = text.substring(0, begin) + opening + expected + text.substring(end);
+        if (Boolean.getBoolean("writeDocs")) {
+            Files.writeString(page, current);
+        } else if (!current.equals(text)) {
+            throw new AssertionError("The section " + name + " of " + page + " is outdated. Run this test with -DwriteDocs=true.");
+        }
+    }
+}

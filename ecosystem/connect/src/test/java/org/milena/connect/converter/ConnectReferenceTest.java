@@ -1,0 +1,21 @@
+package org.milena.connect.converter;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.milena.common.config.KeyTable;
+import org.milena.connect.monitor.ConnectMetricFamilies;
+import org.milena.service.ServiceKind;
+import org.milena.testing.GeneratedSection;
+
+/** Run it with {@code -DwriteDocs=true} after changing a key or a metric. */
+class ConnectReferenceTest {
+
+    @Test
+    void theReferenceMatchesTheDeclarations() throws IOException {
+        Path page = Path.of("../../docs/reference/connect.md");
+        GeneratedSection.check(page, "keys", KeyTable.markdown(ServiceKind.CONNECT.settingPrefix(), ServiceKind.CONNECT.keys()));
+        GeneratedSection.check(page, "converter keys", KeyTable.markdown("", JsonSchemaConverter.keys()));
+        GeneratedSection.check(page, "metrics", ConnectMetricFamilies.ALL.markdown());
+    }
+}

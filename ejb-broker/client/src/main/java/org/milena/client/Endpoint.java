@@ -18,17 +18,22 @@ public record Endpoint(int nodeId, String host, int port) {
      * @throws IllegalArgumentException naming what is wrong
      */
     public static List<Endpoint> parse(String bootstrapServers) {
+        return parse("bootstrapServers", bootstrapServers);
+    }
+
+    /** @param property the name under which the value was set, for the error */
+    public static List<Endpoint> parse(String property, String bootstrapServers) {
         List<Endpoint> endpoints = new ArrayList<>();
         for (String part : bootstrapServers.split(",")) {
             String address = part.strip();
             if (!address.isEmpty()) {
-                endpoints.add(parseOne(address));
+                endpoints.add(parseOne(property, address));
             }
         }
         return endpoints;
     }
 
-    private static Endpoint parseOne(String address) {
+    private static Endpoint parseOne(String property, String address) {
         int colon = address.lastIndexOf(':');
         try {
             int port = Integer.parseInt(address.substring(colon + 1));
@@ -39,7 +44,7 @@ public record Endpoint(int nodeId, String host, int port) {
         } catch (NumberFormatException e) {
             // said below
         }
-        throw new IllegalArgumentException("bootstrapServers: \"" + address + "\" is not host:port");
+        throw new IllegalArgumentException(property + ": \"" + address + "\" is not host:port");
     }
 
     @Override

@@ -7,11 +7,12 @@ import jakarta.inject.Named;
 import jakarta.servlet.ServletContext;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.milena.broker.api.BrokerStatus;
 import org.milena.broker.api.BrokerStatus.Check;
 import org.milena.broker.api.BrokerStatus.Phase;
+import org.milena.broker.api.CheckNames;
+import org.milena.broker.api.HealthWarning;
 import org.milena.broker.api.Monitoring;
 import org.milena.broker.api.Monitoring.Disk;
 import org.milena.broker.api.Monitoring.Machine;
@@ -27,17 +28,13 @@ import org.milena.web.page.Texts;
 public class HealthPage {
 
     /** The checks whose names are translated; others are shown as they are. */
-    private static final Set<String> KNOWN = Set.of("metadata", "logs", "disk space", "topics", "cluster", "dead letters", "threads");
-    private static final String DISK_SPACE = "disk space";
+    private static final Set<String> KNOWN = Set.of(CheckNames.METADATA, CheckNames.LOGS, CheckNames.DISK_SPACE, CheckNames.TOPICS,
+            CheckNames.CLUSTER, CheckNames.DEAD_LETTERS, CheckNames.THREADS);
     /** The startup phases whose names are translated; others are shown as they are. */
     private static final Set<String> PHASES = Set.of("server", "configuration", "metadata", "logs", "partitions", "groups", "transactions",
             "housekeeping", "users", "listener");
     /** The checks whose details are shown only if they fail. */
-    private static final Set<String> BRIEF = Set.of("logs", "threads");
-    /** The details of the topics check that need an operator although the broker is ready, with their keys in the bundle. */
-    private static final Map<String, String> TOPIC_WARNINGS = Map.of("replication factor 1, so one disk failure loses their records", "topics.single",
-            "settings unknown, so nothing is deleted from", "topics.held", "until these are set for each of them", "topics.held.remedy",
-            "internal topics on one broker until they are replicated", "topics.internal");
+    private static final Set<String> BRIEF = Set.of(CheckNames.LOGS, CheckNames.THREADS);
 
     /**
      * The result of a check.
@@ -85,7 +82,7 @@ public class HealthPage {
     }
 
     static boolean isWarning(Check check) {
-        return check.data().keySet().stream().anyMatch(key -> key.equals(Check.WARNING) || TOPIC_WARNINGS.containsKey(key));
+        return check.data().containsKey(Check.WARNING) || !check.warnings().isEmpty();
     }
 
     /** Why the broker is not ready. The login page shows this too, without a user. */
@@ -95,21 +92,30 @@ public class HealthPage {
     }
 
     private List<String> details(String name, Check check) {
-        List<String> full = check.up() || !name.equals(DISK_SPACE) ? List.of() : monitoring.totals().disks().stream().filter(Disk::full)
+        if (!check.warnings().isEmpty()) {
+            return check.warnings().stream().map(HealthPage::describe).toList();
+        }
+        List<String> full = check.up() || !name.equals(CheckNames.DISK_SPACE) ? List.of() : monitoring.totals().disks().stream().filter(Disk::full)
                 .map(disk -> DiskAdvice.full(disk, me.isLoggedIn() ? reserve.of(me.caller()) : 0)).toList();
         return full.isEmpty() ? check.data().entrySet().stream().map(each -> each.getKey().equals(Check.WARNING)
                 ? warning(name, each.getValue()) : detail(each.getKey(), each.getValue())).sorted().toList() : full;
     }
 
     private static String warning(String check, String value) {
-        return check.equals("metadata") ? Texts.of("Health", "database.unavailable", value) : value;
+        return check.equals(CheckNames.METADATA) ? Texts.of("Health", "database.unavailable", value) : value;
+    }
+
+    static String describe(HealthWarning warning) {
+        return switch (warning.code()) {
+            case UNKNOWN_TOPIC_CONFIGS -> Texts.of("Health", "topics.held", warning.topics()) + " " + Texts.of("Health", "topics.held.remedy");
+            case REMOTE_RECORDS_MISSING -> Texts.of("Health", "topics.remote", warning.topics());
+            case SINGLE_REPLICA -> Texts.of("Health", "topics.single", warning.topics());
+            case INTERNAL_SINGLE_REPLICA -> Texts.of("Health", "topics.internal", warning.topics());
+        };
     }
 
     static String detail(String key, String value) {
-        if (TOPIC_WARNINGS.containsKey(key)) {
-            return Texts.of("Health", TOPIC_WARNINGS.get(key), value.split("\\. ", 2)[0]); // the topics, without the broker's English advice
-        }
-        return key.equals("reason") || key.equals("database") ? value : key + ": " + value;
+        return key.equals(Check.REASON) || key.equals(Check.DATABASE) ? value : key + ": " + value;
     }
 
     /** Whether all checks pass without a warning. */

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.milena.broker.api.BrokerStatus;
 import org.milena.broker.api.BrokerStatus.Check;
+import org.milena.broker.api.CheckNames;
 import org.milena.broker.api.Monitoring;
 import org.milena.broker.api.Monitoring.Disk;
 import org.milena.broker.api.Monitoring.Totals;
@@ -38,8 +39,8 @@ import org.milena.web.transactions.TransactionList;
 public class Attention {
 
     /** A full disk has its own entry, which links to the largest topics. */
-    private static final String DISK_CHECK = "disk space";
-    private static final String DATABASE_CHECK = "metadata";
+    private static final String DISK_CHECK = CheckNames.DISK_SPACE;
+    private static final String DATABASE_CHECK = CheckNames.METADATA;
     /** An open transaction is reported from this age on. */
     private static final Duration LONG = Duration.ofMinutes(1);
     /** The unfinished transactions that are examined. */

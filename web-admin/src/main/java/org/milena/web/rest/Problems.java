@@ -3,6 +3,7 @@ package org.milena.web.rest;
 import jakarta.ws.rs.WebApplicationException;
 import java.io.IOException;
 import java.util.Optional;
+import org.milena.broker.api.access.InvalidUserNameException;
 import org.milena.broker.api.operation.OperationException;
 import org.milena.web.rest.json.InvalidBodyException;
 import org.milena.web.rest.json.InvalidFieldException;
@@ -28,9 +29,9 @@ final class Problems {
         return Optional.empty();
     }
 
-    /** Names the field if the user's name was refused. Only the message distinguishes that from a refusal during a rolling upgrade. */
+    /** Names the field if the user's name was refused. */
     static Problem ofNewUser(OperationException refused) {
-        boolean isAboutName = refused.error().equals("DUPLICATE_RESOURCE") || refused.getMessage().startsWith("A user name ");
+        boolean isAboutName = refused.error().equals("DUPLICATE_RESOURCE") || refused instanceof InvalidUserNameException;
         return isAboutName ? known(refused).with("name") : known(refused);
     }
 

@@ -2,12 +2,15 @@ package org.milena.web.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.ResourceBundle;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.api.BrokerStatus.Check;
 import org.milena.broker.api.BrokerStatus.Phase;
+import org.milena.broker.api.HealthWarning;
+import org.milena.broker.api.HealthWarning.Code;
 
 class HealthPageTest {
 
@@ -19,11 +22,13 @@ class HealthPageTest {
     }
 
     @Test
-    void topicsWithOneReplicaAreAWarningInASentence() {
-        String key = "replication factor 1, so one disk failure loses their records";
-        assertThat(HealthPage.isWarning(Check.up(Map.of(key, "a.b")))).isTrue();
+    void everyWarningIsASentenceWithItsTopics() {
+        for (Code code : Code.values()) {
+            HealthWarning warning = new HealthWarning(code, "a.b, c");
+            assertThat(HealthPage.isWarning(new Check(true, Map.of(), List.of(warning)))).isTrue();
+            assertThat(HealthPage.describe(warning)).contains(" a.b, c").endsWith(".");
+        }
         assertThat(HealthPage.isWarning(Check.up(Map.of("directories", "1")))).isFalse();
-        assertThat(HealthPage.detail(key, "a.b, c. Increase it by REST")).startsWith("These topics").contains(": a.b, c. ").doesNotContain("REST");
     }
 
     @Test

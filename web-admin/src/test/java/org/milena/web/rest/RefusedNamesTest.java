@@ -8,6 +8,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.milena.broker.api.access.InvalidUserNameException;
 import org.milena.broker.api.operation.OperationException;
 import org.milena.web.rest.view.QuotaChangeInput;
 
@@ -33,7 +34,7 @@ class RefusedNamesTest {
 
     @Test
     void aRefusedUserNameIsReportedAsAField() {
-        assertThat(Problems.ofNewUser(refusal("INVALID_REQUEST", "A user name must not be *")).field()).hasValue("name");
+        assertThat(Problems.ofNewUser(new InvalidUserNameException(refusal("INVALID_REQUEST", "Any text"))).field()).hasValue("name");
         assertThat(Problems.ofNewUser(refusal("DUPLICATE_RESOURCE", "User a exists already")).field()).hasValue("name");
         assertThat(Problems.ofNewUser(refusal("INVALID_REQUEST", "Finish the rolling upgrade first")).field()).isEmpty();
     }

@@ -22,18 +22,31 @@ public final class BrokerStatus {
         }
     }
 
-    /** The answer of one check, with what an operator needs to know. */
-    public record Check(boolean up, Map<String, String> data) {
+    /**
+     * The result of one check.
+     *
+     * @param data     what an operator needs to know, in English
+     * @param warnings if not empty, the content of {@code data} as codes
+     */
+    public record Check(boolean up, Map<String, String> data, List<HealthWarning> warnings) {
 
         /** The key in {@link #data} for a problem that requires an operator's attention although the broker is ready. */
         public static final String WARNING = "warning";
+        /** The key in {@link #data} for the cause of a failure. */
+        public static final String REASON = "reason";
+        /** The key in {@link #data} for the address of the metadata database. */
+        public static final String DATABASE = "database";
+
+        public Check(boolean up, Map<String, String> data) {
+            this(up, data, List.of());
+        }
 
         public static Check up(Map<String, String> data) {
             return new Check(true, data);
         }
 
         public static Check down(String reason) {
-            return new Check(false, Map.of("reason", reason));
+            return new Check(false, Map.of(REASON, reason));
         }
     }
 

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
+import org.milena.broker.api.access.InvalidUserNameException;
 import org.milena.broker.api.access.LoginRefusedException;
 import org.milena.broker.api.access.Role;
 import org.milena.broker.api.access.User;
@@ -161,6 +162,13 @@ class UserDirectoryTest {
         users.setPassword(ADMIN, "second", "a new password");
         users.delete(ADMIN, "admin");
         assertThat(users.find("admin")).isEmpty();
+    }
+
+    @Test
+    void aRefusedNameHasItsOwnType() {
+        for (String name : List.of(" anna", "*", "_milena-sql")) {
+            assertThatThrownBy(() -> users.save(ADMIN, user(name, Role.VIEWER))).isInstanceOf(InvalidUserNameException.class);
+        }
     }
 
     @Test

@@ -13,6 +13,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.api.BrokerStatus;
+import org.milena.broker.api.HealthWarning;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.TopicOperations;
 import org.milena.broker.api.operation.TopicOperations.GrowingTopic;
@@ -90,8 +91,9 @@ class MoreReplicasTest {
             get(topics.create(ANNA, new NewTopic("bills", 1, 1, Map.of())));
             get(topics.create(ANNA, new NewTopic("pairs", 1, 2, Map.of())));
             new BrokerReport(cluster.node(1).metadata(), null, null, null, new Pulse(BrokerClock.SYSTEM), List.of()).register(status);
-            assertThat(status.readiness().get("topics")).isEqualTo(BrokerStatus.Check.up(Map.of(
-                    "replication factor 1, so one disk failure loses their records", "bills. " + SingleCopies.ADVICE)));
+            assertThat(status.readiness().get("topics")).isEqualTo(new BrokerStatus.Check(true, Map.of(
+                    "replication factor 1, so one disk failure loses their records", "bills. " + SingleCopies.ADVICE),
+                    List.of(new HealthWarning(HealthWarning.Code.SINGLE_REPLICA, "bills"))));
             cluster.world.advance(40_000);
             SimNode other = cluster.node(cluster.node(1).image().controllerId() % 3 + 1);
             other.kill();

@@ -4,6 +4,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.protocol.Errors;
+import org.milena.broker.api.access.InvalidUserNameException;
 import org.milena.broker.api.access.Role;
 import org.milena.broker.api.access.User;
 import org.milena.broker.api.operation.Caller;
@@ -21,6 +22,10 @@ final class Refusals {
 
     static OperationException invalid(String message) {
         return refused(Errors.INVALID_REQUEST, message);
+    }
+
+    static OperationException invalidUserName(String message) {
+        return new InvalidUserNameException(invalid(message));
     }
 
     static void checkAdministrator(Optional<User> user, Caller caller) {

@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.access.AccessStore.StoredUser;
+import org.milena.broker.api.access.InvalidUserNameException;
 import org.milena.broker.api.access.Role;
 import org.milena.broker.api.access.User;
 import org.milena.broker.api.operation.Caller;
@@ -93,10 +94,10 @@ final class UserChanges {
     StoredUser newUser(User user) {
         checkUserName(user.name());
         if (isMisleading(user.name()) && accounts.get(user.name()) == null) {
-            throw Refusals.invalid(MISLEADING_NAMES);
+            throw Refusals.invalidUserName(MISLEADING_NAMES);
         }
         if (ServiceLogins.isLoginName(user.name())) {
-            throw Refusals.invalid("User names that begin with _milena-connect or _milena-sql are reserved for these services");
+            throw Refusals.invalidUserName("User names that begin with _milena-connect or _milena-sql are reserved for these services");
         }
         checkRole(user.role());
         return new StoredUser(user, null, now(), Secrets.randomId(), false, null);
@@ -162,10 +163,14 @@ final class UserChanges {
 
     void checkUserName(String name) {
         if (!isUserName(name)) {
-            throw Refusals.invalid(USER_NAMES);
+            throw Refusals.invalidUserName(USER_NAMES);
         }
         if (!AccessStore.isSimpleName(name)) {
-            checkLevel("A user name with a colon or more than " + AccessStore.LONGEST_SIMPLE_NAME + " characters");
+            try {
+                checkLevel("A user name with a colon or more than " + AccessStore.LONGEST_SIMPLE_NAME + " characters");
+            } catch (OperationException e) {
+                throw new InvalidUserNameException(e);
+            }
         }
     }
 

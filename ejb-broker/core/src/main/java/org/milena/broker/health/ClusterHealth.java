@@ -4,13 +4,14 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
 import org.milena.broker.api.BrokerStatus;
+import org.milena.broker.api.CheckNames;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 
 /** The part of a broker's health that differs between a standalone broker and a member of a cluster. Thread-safe; no method blocks. */
 public interface ClusterHealth {
 
     /** The name of the readiness check that a member of a cluster adds. */
-    String CHECK = "cluster";
+    String CHECK = CheckNames.CLUSTER;
 
     /** A standalone broker has no heartbeat, and holds the only replica of every partition. */
     ClusterHealth STANDALONE = new ClusterHealth() {

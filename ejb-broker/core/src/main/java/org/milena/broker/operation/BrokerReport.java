@@ -1,5 +1,6 @@
 package org.milena.broker.operation;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,6 +11,9 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.milena.broker.api.BrokerStatus;
 import org.milena.broker.api.BrokerStatus.Check;
+import org.milena.broker.api.CheckNames;
+import org.milena.broker.api.HealthWarning;
+import org.milena.broker.api.HealthWarning.Code;
 import org.milena.broker.api.LogManagement.Directory;
 import org.milena.broker.controller.config.UnknownSettings;
 import org.milena.broker.controller.recovery.LostPartitions;
@@ -31,10 +35,10 @@ import org.milena.broker.resource.DiskSpaceGuard;
  */
 public final class BrokerReport {
 
-    private static final String LOGS = "logs";
-    private static final String DISK_SPACE = "disk space";
-    private static final String TOPICS = "topics";
-    private static final String THREADS = "threads";
+    private static final String LOGS = CheckNames.LOGS;
+    private static final String DISK_SPACE = CheckNames.DISK_SPACE;
+    private static final String TOPICS = CheckNames.TOPICS;
+    private static final String THREADS = CheckNames.THREADS;
 
     private final MetadataCache metadata;
     private final LogManager logs;
@@ -97,24 +101,29 @@ public final class BrokerReport {
     /** Neither topics that are held nor those with one copy make the broker unready; an operator must see them all the same. */
     private Check topics() {
         Map<String, String> details = new TreeMap<>();
+        List<HealthWarning> warnings = new ArrayList<>();
         String held = metadata.image().topicsByName().values().stream().filter(TopicImage::configsHeld).map(TopicImage::name).sorted()
                 .collect(Collectors.joining(", "));
         if (!held.isEmpty()) {
             details.put("settings unknown, so nothing is deleted from", held);
             details.put("until these are set for each of them", UnknownSettings.WANTED);
+            warnings.add(new HealthWarning(Code.UNKNOWN_TOPIC_CONFIGS, held));
         }
         if (metadata.image().topic(TieredHistory.METADATA_TOPIC) != null) {
             details.put("remote records are missing", TieredHistory.WARNING);
+            warnings.add(new HealthWarning(Code.REMOTE_RECORDS_MISSING, TieredHistory.METADATA_TOPIC));
         }
         List<String> single = SingleCopies.in(metadata.image());
         if (!single.isEmpty()) {
             details.put("replication factor 1, so one disk failure loses their records", SingleCopies.named(single) + ". " + SingleCopies.ADVICE);
+            warnings.add(new HealthWarning(Code.SINGLE_REPLICA, SingleCopies.named(single)));
         }
         List<String> own = SingleCopies.ofOwnTopics(metadata.image());
         if (!own.isEmpty()) {
             details.put("internal topics on one broker until they are replicated", String.join(", ", own));
+            warnings.add(new HealthWarning(Code.INTERNAL_SINGLE_REPLICA, String.join(", ", own)));
         }
-        return Check.up(details);
+        return new Check(true, details, List.copyOf(warnings));
     }
 
     public List<Directory> directories() {

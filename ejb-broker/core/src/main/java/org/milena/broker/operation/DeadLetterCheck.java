@@ -3,12 +3,13 @@ package org.milena.broker.operation;
 import java.util.List;
 import java.util.Map;
 import org.milena.broker.api.BrokerStatus.Check;
+import org.milena.broker.api.CheckNames;
 import org.milena.broker.share.SharePartitionStatistics;
 
 /** The readiness check that warns of share groups' unwritten dead letters. It never fails, and names no group, because it needs no login. */
 public final class DeadLetterCheck {
 
-    public static final String NAME = "dead letters";
+    public static final String NAME = CheckNames.DEAD_LETTERS;
 
     private DeadLetterCheck() {
     }

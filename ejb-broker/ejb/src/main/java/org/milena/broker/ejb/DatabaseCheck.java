@@ -34,7 +34,7 @@ final class DatabaseCheck implements Supplier<Check> {
     @Override
     public Check get() {
         Optional<String> failure = shared ? heartbeatFailure.get() : pingFailure();
-        return Check.up(failure.map(cause -> Map.of("database", database, Check.WARNING, cause)).orElse(Map.of("database", database)));
+        return Check.up(failure.map(cause -> Map.of(Check.DATABASE, database, Check.WARNING, cause)).orElse(Map.of(Check.DATABASE, database)));
     }
 
     private Optional<String> pingFailure() {

@@ -16,6 +16,7 @@ import java.lang.System.Logger.Level;
 import org.milena.broker.Broker;
 import org.milena.broker.access.AccessStore;
 import org.milena.broker.api.BrokerStatus;
+import org.milena.broker.api.CheckNames;
 import org.milena.broker.api.Metadata;
 import org.milena.broker.cluster.MemberStore;
 import org.milena.broker.metadata.MetadataStore;
@@ -55,13 +56,13 @@ public class MetadataBean implements Metadata {
             parts.put(AccessStore.class, new DatabaseAccessStore(database));
         }, this::stop);
         DatabaseCheck check = parts.put(DatabaseCheck.class, new DatabaseCheck(database.toString(), database.isShared(), database::ping));
-        BrokerStatus.current().addReadiness("metadata", check);
+        BrokerStatus.current().addReadiness(CheckNames.METADATA, check);
         LOG.log(Level.INFO, "Metadata in {0}", database);
     }
 
     @PreDestroy
     void stop() {
-        BrokerStatus.current().removeChecks("metadata");
+        BrokerStatus.current().removeChecks(CheckNames.METADATA);
         Database open = database;
         database = null;
         if (open != null) {

@@ -26,11 +26,7 @@ final class ServerDefaults {
     static String bootstrapServers(String own) {
         String servers = own == null ? value(BOOTSTRAP_SERVERS) : own;
         if (servers != null) {
-            try {
-                Endpoint.parse(servers);
-            } catch (IllegalArgumentException e) {
-                throw own != null ? e : new IllegalArgumentException(e.getMessage().replaceFirst("bootstrapServers", BOOTSTRAP_SERVERS), e);
-            }
+            Endpoint.parse(own == null ? BOOTSTRAP_SERVERS : "bootstrapServers", servers);
         }
         return servers;
     }

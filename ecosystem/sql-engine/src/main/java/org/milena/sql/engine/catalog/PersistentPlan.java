@@ -114,7 +114,7 @@ public final class PersistentPlan {
         try {
             Topics.await(topics.admin().createTopics(List.of(topic), new CreateTopicsOptions().validateOnly(validateOnly)).all());
         } catch (AuthorizationException e) {
-            throw new TableProblem("You may not create the topic " + topic.name() + ". It needs the right CREATE.");
+            throw TableProblem.forbidden("You may not create the topic " + topic.name() + ". It needs the right CREATE.");
         } catch (ApiException e) {
             throw e instanceof RetriableException ? e : new TableProblem("The topic " + topic.name() + " cannot be created: " + e.getMessage());
         }

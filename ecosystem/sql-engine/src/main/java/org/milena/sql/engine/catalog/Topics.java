@@ -100,7 +100,7 @@ public final class Topics implements AutoCloseable {
         try {
             return registry.latest(subject);
         } catch (RegistryFailure e) {
-            throw e.isForbidden() ? new TableProblem("You may not read the schema of subject " + subject + ".") : e;
+            throw e.isForbidden() ? TableProblem.forbidden("You may not read the schema of subject " + subject + ".") : e;
         }
     }
 
@@ -111,7 +111,7 @@ public final class Topics implements AutoCloseable {
                     .map(partition -> new TopicPartition(description.name(), partition.partition())).toList());
         } catch (TopicAuthorizationException e) {
             if (required) {
-                throw new TableProblem("You may not read the topic " + description.name() + ". It needs the right READ.");
+                throw TableProblem.forbidden("You may not read the topic " + description.name() + ". It needs the right READ.");
             }
             return RecentRecords.NONE;
         }
@@ -123,8 +123,8 @@ public final class Topics implements AutoCloseable {
             ConfigEntry policy = await(admin().describeConfigs(List.of(resource)).all()).get(resource).get(TopicConfig.CLEANUP_POLICY_CONFIG);
             return policy != null && policy.value() != null && policy.value().contains(TopicConfig.CLEANUP_POLICY_COMPACT);
         } catch (TopicAuthorizationException e) {
-            throw new TableProblem("You need the right READ or WRITE on the topic " + topic + ". Apache Kafka also requires DESCRIBE_CONFIGS, to "
-                    + "find out whether the topic is compacted.");
+            throw TableProblem.forbidden("You need the right READ or WRITE on the topic " + topic + ". Apache Kafka also requires "
+                    + "DESCRIBE_CONFIGS, to find out whether the topic is compacted.");
         }
     }
 

@@ -25,7 +25,6 @@ public final class Errors {
             Pattern.DOTALL);
     private static final Pattern SYNTAX = Pattern.compile("at line (\\d+), column (\\d+)");
     private static final Pattern EXPECTED = Pattern.compile("(?m)^\\s+\"([^\"]+)\" \\.\\.\\.");
-    private static final Pattern MISSING_RIGHT = Pattern.compile("You may not |You need the right ");
     private static final int MAX_ALTERNATIVES = 4;
 
     private record Rewrite(Pattern pattern, String replacement) {
@@ -88,7 +87,7 @@ public final class Errors {
             if (cause instanceof RegistryFailure registry) {
                 return new EngineException(registry.isForbidden() ? ErrorCode.FORBIDDEN
                         : registry.isRefusal() ? ErrorCode.INVALID_STATEMENT : ErrorCode.UNAVAILABLE, own, failure);
-            } else if (cause instanceof TableProblem && MISSING_RIGHT.matcher(cause.getMessage()).lookingAt()) {
+            } else if (cause instanceof TableProblem problem && problem.isForbidden()) {
                 return new EngineException(ErrorCode.FORBIDDEN, own, failure);
             } else if (isA(cause, "AuthorizationException") || isA(cause, "AuthenticationException")) {
                 return new EngineException(ErrorCode.FORBIDDEN, own != null ? own : "The broker refused access: " + cause.getMessage(), failure);

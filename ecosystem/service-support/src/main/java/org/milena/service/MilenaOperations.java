@@ -15,6 +15,7 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.resource.ResourceType;
+import org.milena.common.config.services.ServiceKeys;
 
 /** Translates between {@link ServiceOperations} and the maps of a Milena broker, local or remote. */
 final class MilenaOperations implements ServiceOperations {
@@ -35,13 +36,13 @@ final class MilenaOperations implements ServiceOperations {
     MilenaOperations(ServiceSettings settings, BrokerLink broker) {
         kind = settings.kind();
         this.broker = broker;
-        listener = settings.values().getString("listener");
-        registryUrl = Urls.setting(settings, "registry.url");
-        overrides = settings.withPrefix("client.");
+        listener = settings.values().getString(ServiceKeys.LISTENER);
+        registryUrl = Urls.setting(settings, ServiceKeys.REGISTRY_URL);
+        overrides = settings.withPrefix(ServiceKeys.CLIENT_PREFIX);
         // They would replace the login of every user.
         overrides.keySet().stream().filter(key -> key.startsWith("sasl.") || key.equals("security.protocol")).findFirst().ifPresent(key -> {
-            throw new ConfigException(settings.fullKey("client." + key) + " can be set only together with "
-                    + settings.fullKey("bootstrap.servers") + ", because a Milena broker provides the logins itself");
+            throw new ConfigException(settings.fullKey(ServiceKeys.CLIENT_PREFIX + key) + " can be set only together with "
+                    + settings.fullKey(ServiceKeys.BOOTSTRAP_SERVERS) + ", because a Milena broker provides the logins itself");
         });
     }
 

@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.resource.ResourceType;
+import org.milena.common.config.services.ServiceKeys;
 
 /**
  * What a service needs from the cluster besides Kafka's protocol. Implementations are thread-safe and cache no decision.
@@ -28,11 +29,11 @@ public interface ServiceOperations extends AutoCloseable {
      * @throws ConfigException if the settings contradict each other or are incomplete
      */
     static ServiceOperations of(ServiceSettings settings) {
-        boolean kafka = settings.find("bootstrap.servers").isPresent();
-        Optional<URI> remote = Urls.setting(settings, "milena.url");
+        boolean kafka = settings.find(ServiceKeys.BOOTSTRAP_SERVERS).isPresent();
+        Optional<URI> remote = Urls.setting(settings, ServiceKeys.MILENA_URL);
         if (kafka && remote.isPresent()) {
-            throw new ConfigException("Only one of " + settings.fullKey("bootstrap.servers") + " and " + settings.fullKey("milena.url")
-                    + " can be set");
+            throw new ConfigException("Only one of " + settings.fullKey(ServiceKeys.BOOTSTRAP_SERVERS) + " and "
+                    + settings.fullKey(ServiceKeys.MILENA_URL) + " can be set");
         }
         if (kafka) {
             return new KafkaOperations(settings);

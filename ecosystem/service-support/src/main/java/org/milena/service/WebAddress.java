@@ -8,11 +8,12 @@ import java.net.UnknownHostException;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.apache.kafka.common.config.ConfigException;
+import org.milena.common.config.services.ServiceKeys;
 
 /** Finds the HTTP or HTTPS address of this application server, for which Jakarta EE has no API. */
 public final class WebAddress {
 
-    private static final String ADVERTISED_URL = "advertised.url";
+    private static final String ADVERTISED_URL = ServiceKeys.ADVERTISED_URL;
     private static final Set<String> WILDCARDS = Set.of("", "0.0.0.0", "::", "[::]", "0:0:0:0:0:0:0:0");
 
     private WebAddress() {

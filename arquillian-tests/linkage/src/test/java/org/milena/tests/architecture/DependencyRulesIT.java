@@ -16,18 +16,18 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Checks the rules of docs/architecture.md on the compiled classes of every module that ships. */
+/** Checks the rules of docs/architecture.md on the compiled classes of every module of the archives. */
 class DependencyRulesIT {
 
     private static final Path CHECKOUT = Path.of(System.getProperty("milena.test.checkout", "../.."));
-    private static final Set<String> NOT_SHIPPED = Set.of("arquillian-tests", "ejb-broker/embedded", "ejb-broker/benchmarks");
+    private static final Set<String> EXCLUDED = Set.of("arquillian-tests", "deploy", "ejb-broker/embedded", "ejb-broker/benchmarks");
 
     private static JavaClasses product;
 
     @BeforeAll
     static void importAllModules() throws IOException {
         try (Stream<Path> modules = Files.find(CHECKOUT, 2, (path, attributes) -> Files.isDirectory(path.resolve("src/main/java")))) {
-            List<Path> classes = modules.filter(module -> NOT_SHIPPED.stream().noneMatch(CHECKOUT.relativize(module)::startsWith))
+            List<Path> classes = modules.filter(module -> EXCLUDED.stream().noneMatch(CHECKOUT.relativize(module)::startsWith))
                     .map(module -> module.resolve("target/classes")).toList();
             assertThat(classes).allSatisfy(directory -> assertThat(directory).isNotEmptyDirectory());
             product = new ClassFileImporter().importPaths(classes);

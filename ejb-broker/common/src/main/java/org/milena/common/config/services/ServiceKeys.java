@@ -2,7 +2,6 @@ package org.milena.common.config.services;
 
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.util.Set;
 import org.apache.kafka.common.config.ConfigDef.Type;
 import org.milena.common.config.ConfigKeys;
 

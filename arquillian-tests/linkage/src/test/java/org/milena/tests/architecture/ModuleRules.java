@@ -11,7 +11,9 @@ import static org.milena.tests.architecture.Rule.named;
 import static org.milena.tests.architecture.Rule.ofMilenaOnly;
 import static org.milena.tests.architecture.Rule.only;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaCall;
+import com.tngtech.archunit.core.domain.JavaClass;
 import java.nio.channels.Selector;
 import java.util.List;
 import java.util.function.Consumer;

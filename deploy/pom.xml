@@ -11,8 +11,4 @@
     <module>distribution</module>
     <module>services</module>
   </modules>
-  <properties>
-    <!-- With "test", the archives of an earlier build are packed without being built again. -->
-    <milena.dist.phase>package</milena.dist.phase>
-  </properties>
 </project>

@@ -22,8 +22,9 @@ file_url() {
 
 # Replaces the calling subshell with the server's JVM. JAVA_OPTS and the arguments override the options before them.
 #
-# inetaddr.ttl         a broker that restarts may get a new address
-# expressions.enabled  takes values literally: a password may contain $$ or ${
+# logging.configuration  applies until standalone.xml is read. The base's copy has absolute paths, which are wrong after a move
+# inetaddr.ttl           a broker that restarts may get a new address
+# expressions.enabled    takes values literally: a password may contain $$ or ${
 exec_wildfly() {
     set -f
     collector=-XX:+UseG1GC
@@ -36,7 +37,8 @@ exec_wildfly() {
     exec $detach "$java" $modular $collector -XX:+ExitOnOutOfMemoryError \
         -Djava.awt.headless=true -Djava.net.preferIPv4Stack=true -Dsun.net.inetaddr.ttl=5 -Dsun.net.inetaddr.negative.ttl=1 \
         '-Djdk.serialFilter=maxbytes=10485760;maxdepth=128;maxarray=100000;maxrefs=300000' \
-        -Dorg.jboss.boot.log.file="$server/log/server.log" -Dlogging.configuration="$(file_url "$server/configuration/logging.properties")" \
+        -Dorg.jboss.boot.log.file="$server/log/server.log" \
+        -Dlogging.configuration="$(file_url "$JBOSS_HOME/standalone/configuration/logging.properties")" \
         -Dorg.jboss.logmanager.nocolor=true -Dlauncher.console.level="$console_level" \
         -Djboss.home.dir="$JBOSS_HOME" -Djboss.server.base.dir="$server" -Dmilena.data.dir="$base" \
         -Djboss.bind.address="$web_address" -Djboss.socket.binding.port-offset="$port_offset" -Djboss.tx.node.id="$tx_node_id" \
@@ -45,9 +47,13 @@ exec_wildfly() {
         -jar "$JBOSS_HOME/jboss-modules.jar" -mp "$JBOSS_MODULEPATH" org.jboss.as.standalone "$@"
 }
 
+# "module add" writes to JBOSS_HOME/modules, so jboss-cli gets a home whose modules are those of the base.
 jboss_cli() {
+    cli_home=$server/tmp/cli-home
+    mkdir -p "$cli_home"
+    ln -sf "$JBOSS_HOME/bin" "$JBOSS_HOME/jboss-modules.jar" "$base/modules" "$cli_home"
     # shellcheck disable=SC2046 # a list of options
-    "$java" $(module_options) -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djboss.server.base.dir="$server" \
+    env JBOSS_HOME="$cli_home" "$java" $(module_options) -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djboss.server.base.dir="$server" \
         -Dlogging.configuration="$(file_url "$JBOSS_HOME/bin/jboss-cli-logging.properties")" \
         -jar "$JBOSS_HOME/jboss-modules.jar" -mp "$JBOSS_MODULEPATH" org.jboss.as.cli "$@"
 }

@@ -10,8 +10,8 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.milena.broker.text.PropertiesFiles;
 import org.milena.common.config.ConfigValues;
+import org.milena.common.config.PropertiesFiles;
 
 /** Where settings come from, and how invalid ones are refused. */
 class ServiceSettingsTest {

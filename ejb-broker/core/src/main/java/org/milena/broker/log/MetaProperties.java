@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Properties;
 import org.apache.kafka.common.Uuid;
-import org.milena.broker.text.PropertiesFiles;
+import org.milena.common.config.PropertiesFiles;
 
 /**
  * Kafka's {@code meta.properties} (version 1): whose directory this is. A missing file is a new directory.

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.errors.KafkaStorageException;
-import org.milena.broker.text.PropertiesFiles;
+import org.milena.common.config.PropertiesFiles;
 
 /**
  * {@code milena-settings.properties} in each log directory: the dynamic settings of brokers and groups, as {@code type/name/key=value};

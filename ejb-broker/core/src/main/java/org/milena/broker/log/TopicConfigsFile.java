@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
-import org.milena.broker.text.PropertiesFiles;
+import org.milena.common.config.PropertiesFiles;
 
 /**
  * {@code milena-topic.properties} in each partition directory: the topic's configs beside its records, so that whoever finds the

@@ -22,7 +22,7 @@ import org.milena.broker.cluster.MemberStore;
 import org.milena.broker.cluster.Membership;
 import org.milena.broker.metadata.MetadataStore;
 import org.milena.broker.metadata.MetadataStore.Snapshot;
-import org.milena.broker.text.PropertiesFiles;
+import org.milena.common.config.PropertiesFiles;
 
 /**
  * Which broker of the cluster this server is. Without a {@code node.id} it takes the next free one at its first start, and keeps it in its

@@ -18,7 +18,7 @@ import org.milena.broker.config.BrokerKeys;
 import org.milena.broker.config.KeyFamilies;
 import org.milena.broker.config.KeysWithoutEffect;
 import org.milena.broker.config.UrlCredentials;
-import org.milena.broker.text.PropertiesFiles;
+import org.milena.common.config.PropertiesFiles;
 import org.milena.persistence.DatabaseSettings;
 
 /**

@@ -1,4 +1,4 @@
-package org.milena.broker.text;
+package org.milena.common.config;
 
 import java.io.IOException;
 import java.io.StringReader;
@@ -68,7 +68,8 @@ public final class PropertiesFiles {
                 return Optional.of(new String(bytes, charset));
             }
         }
-        return Utf8.decode(bytes);
+        String text = new String(bytes, StandardCharsets.UTF_8);
+        return Arrays.equals(text.getBytes(StandardCharsets.UTF_8), bytes) ? Optional.of(text) : Optional.empty();
     }
 
     private static Properties load(String text) throws IOException {

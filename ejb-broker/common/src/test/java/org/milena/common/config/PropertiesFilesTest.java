@@ -1,4 +1,4 @@
-package org.milena.broker.text;
+package org.milena.common.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

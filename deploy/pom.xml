@@ -8,6 +8,7 @@
   <name>Milena: deployment</name>
   <description>The distribution and its add-on, which only the profile dist builds.</description>
   <modules>
+    <module>setup</module>
     <module>distribution</module>
     <module>services</module>
   </modules>

@@ -25,6 +25,10 @@
           <groupId>org.milena</groupId><artifactId>milena-tools</artifactId><version>${project.version}</version><type>pom</type>
           <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
         </dependency>
+        <dependency>
+          <groupId>org.milena</groupId><artifactId>milena-setup</artifactId><version>${project.version}</version><type>pom</type>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
       </dependencies>
     </profile>
     <profile>

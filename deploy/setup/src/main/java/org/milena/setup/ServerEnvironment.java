@@ -1,0 +1,90 @@
+package org.milena.setup;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The variables and system properties with which the launcher starts the server. They override {@code milena.properties}. */
+final class ServerEnvironment {
+
+    private static final String WEB_ADDRESS = "MILENA_WEB_ADDRESS";
+    private static final String DEFAULT_WEB_ADDRESS = "127.0.0.1";
+
+    private final Path file;
+    private final Map<String, String> inFile = new HashMap<>();
+    private final Map<String, String> variables = new HashMap<>();
+    private final Map<String, String> systemProperties = new HashMap<>();
+
+    ServerEnvironment(Path file, Map<String, String> environment) {
+        this.file = file;
+        InputFiles.text(file).lines().forEach(line -> putAssignment(inFile, line));
+        variables.putAll(inFile);
+        variables.putAll(environment);
+        Stream.of(variables.getOrDefault("JAVA_OPTS", "").split("\\s+")).filter(option -> option.startsWith("-D"))
+                .forEach(option -> putAssignment(systemProperties, option.substring(2)));
+    }
+
+    private static void putAssignment(Map<String, String> map, String assignment) {
+        String[] parts = assignment.split("=", 2);
+        if (parts.length == 2) {
+            map.put(parts[0], parts[1]);
+        }
+    }
+
+    Optional<String> systemProperty(String name) {
+        return Optional.ofNullable(systemProperties.get(name));
+    }
+
+    /** A config of the broker, from a system property or a variable. */
+    Optional<String> config(String key) {
+        return systemProperty(key).or(() -> Optional.ofNullable(variables.get(variable(key)))).filter(value -> !value.isEmpty());
+    }
+
+    private static String variable(String key) {
+        return key.replace('.', '_').toUpperCase(Locale.ROOT);
+    }
+
+    void requireUnset(String key) {
+        if (config(key).isPresent()) {
+            throw new SetupException((systemProperties.containsKey(key) ? "-D" + key + " in JAVA_OPTS" : "The variable " + variable(key))
+                    + " would override the secure configuration. Move its value to milena.properties.");
+        }
+    }
+
+    /** Resolves an attribute of WildFly's configuration, such as <code>${jboss.https.port:8443}</code>. */
+    String resolve(String value) {
+        Matcher expression = Pattern.compile("\\$\\{([\\w.-]+):([^{}]*)}").matcher(value);
+        if (!expression.matches()) {
+            return value;
+        }
+        String name = expression.group(1);
+        String variable = name.equals("jboss.socket.binding.port-offset") ? "MILENA_PORT_OFFSET" : variable(name.replaceFirst("^env\\.", ""));
+        return systemProperty(name).orElse(variables.getOrDefault(variable, expression.group(2)));
+    }
+
+    Host webAddress() {
+        return Host.parse(systemProperty("jboss.bind.address").orElse(variables.getOrDefault(WEB_ADDRESS, DEFAULT_WEB_ADDRESS)));
+    }
+
+    void setWebAddress(Host address, FileChanges changes) {
+        if (address.equals(webAddress())) {
+            return;
+        }
+        if (systemProperties.containsKey("jboss.bind.address")
+                || !webAddress().equals(Host.parse(inFile.getOrDefault(WEB_ADDRESS, DEFAULT_WEB_ADDRESS)))) {
+            throw new SetupException("HTTPS must listen on " + address + ", but the variable " + WEB_ADDRESS + " or -Djboss.bind.address selects "
+                    + webAddress() + ". Unset it, or confirm it with --bind.");
+        }
+        String text = new String(InputFiles.bytes(file), ISO_8859_1);
+        String line = WEB_ADDRESS + "=" + address;
+        Matcher current = Pattern.compile("(?m)^" + WEB_ADDRESS + "=.*").matcher(text);
+        changes.put(file, (current.find() ? current.replaceAll(line) : text + "\n" + line + "\n").getBytes(ISO_8859_1));
+    }
+}

@@ -30,13 +30,13 @@ import org.milena.testing.process.ExternalProcess;
 import org.milena.tests.broker.Cluster;
 import org.milena.tests.broker.Nodes;
 
-/** Three WildFly servers under load go from open to TLS, logins and enforced ACLs, by the commands in docs/operate/security/README.md. */
+/** Three WildFly servers under load go from open to TLS, logins and enforced ACLs, following docs/operate/security/running-cluster.md. */
 @Tag("long")
 @NeedsMachine
 @ExtendWith(SoftAssertionsExtension.class)
 class SecuringClusterTest {
 
-    private static final Path PAGE = Path.of("../../docs/operate/security/README.md");
+    private static final Path PAGE = Path.of("../../docs/operate/security/running-cluster.md");
     private static final List<Integer> IDS = List.of(1, 2, 3);
 
     private final Path dir = Path.of(System.getProperty("milena.test.target", "target"), "securing-" + System.currentTimeMillis()).toAbsolutePath();

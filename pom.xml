@@ -61,17 +61,20 @@
     <version.microprofile.health>4.0.1</version.microprofile.health>
     <version.aircompressor>2.0.3</version.aircompressor>
     <version.kafka>4.4.0</version.kafka>
-    <version.netty>4.2.20.Final</version.netty>
+    <version.netty>4.2.21.Final</version.netty>
     <version.infinispan>16.0.15</version.infinispan>
-    <version.prometheus>1.4.1</version.prometheus>
+    <version.prometheus>1.10.0</version.prometheus>
     <version.hibernate>6.6.56.Final</version.hibernate>
     <version.h2>2.4.240</version.h2>
     <version.flyway>11.14.1</version.flyway>
-    <version.postgresql>42.7.8</version.postgresql>
+    <version.postgresql>42.7.15</version.postgresql>
     <version.omnifaces>4.7.1</version.omnifaces>
     <version.nimbus.oidc>11.39</version.nimbus.oidc>
     <version.cel>0.15.0</version.cel>
-    <version.avro>1.12.1</version.avro>
+    <version.avro>1.12.2</version.avro>
+    <!-- The minor version that Kafka Connect is built with. -->
+    <version.jackson>2.21.9</version.jackson>
+    <version.jose4j>0.9.7</version.jose4j>
     <version.slf4j>2.0.17</version.slf4j>
     <version.junit>5.13.4</version.junit>
     <version.assertj>3.27.6</version.assertj>
@@ -93,13 +96,15 @@
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${version.junit}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.jboss.arquillian</groupId><artifactId>arquillian-bom</artifactId><version>${version.arquillian}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>${version.netty}</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>${version.jackson}</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-bom</artifactId><version>${version.slf4j}</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-bom</artifactId><version>${version.prometheus}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>jakarta.platform</groupId><artifactId>jakarta.jakartaee-api</artifactId><version>${version.jakartaee}</version><scope>provided</scope></dependency>
       <dependency><groupId>org.eclipse.microprofile.config</groupId><artifactId>microprofile-config-api</artifactId><version>${version.microprofile.config}</version><scope>provided</scope></dependency>
       <dependency><groupId>org.eclipse.microprofile.health</groupId><artifactId>microprofile-health-api</artifactId><version>${version.microprofile.health}</version><scope>provided</scope></dependency>
       <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${version.kafka}</version></dependency>
       <dependency><groupId>io.airlift</groupId><artifactId>aircompressor</artifactId><version>${version.aircompressor}</version></dependency>
-      <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-core</artifactId><version>${version.prometheus}</version></dependency>
-      <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId><version>${version.prometheus}</version></dependency>
+      <dependency><groupId>org.bitbucket.b_c</groupId><artifactId>jose4j</artifactId><version>${version.jose4j}</version></dependency>
       <dependency><groupId>org.hibernate.orm</groupId><artifactId>hibernate-core</artifactId><version>${version.hibernate}</version></dependency>
       <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>${version.h2}</version></dependency>
       <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>${version.postgresql}</version></dependency>
@@ -129,8 +134,6 @@
         <groupId>org.apache.avro</groupId><artifactId>avro</artifactId><version>${version.avro}</version>
         <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
       </dependency>
-      <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${version.slf4j}</version></dependency>
-      <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><version>${version.slf4j}</version></dependency>
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${version.assertj}</version><scope>test</scope></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><version>${version.archunit}</version><scope>test</scope></dependency>
       <dependency><groupId>com.puppycrawl.tools</groupId><artifactId>checkstyle</artifactId><version>${version.checkstyle}</version><scope>test</scope></dependency>

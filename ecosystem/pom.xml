@@ -15,6 +15,5 @@
   </modules>
   <properties>
     <version.flink>2.2.1</version.flink>
-    <version.jackson>2.21.2</version.jackson>
   </properties>
 </project>

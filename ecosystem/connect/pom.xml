@@ -8,6 +8,7 @@
   <name>Milena: Kafka Connect</name>
   <properties>
     <milena.first-tier-only>true</milena.first-tier-only>
+    <version.kafka.previous>4.3.1</version.kafka.previous>
     <version.jetty>12.0.39</version.jetty>
     <version.jersey>3.1.10</version.jersey>
   </properties>
@@ -16,7 +17,7 @@
     <dependency><groupId>org.eclipse.microprofile.config</groupId><artifactId>microprofile-config-api</artifactId></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-service-support</artifactId></dependency>
     <dependency><groupId>org.apache.avro</groupId><artifactId>avro</artifactId></dependency>
-    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${version.jackson}</version></dependency>
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId><artifactId>connect-api</artifactId><version>${version.kafka}</version>
@@ -43,20 +44,20 @@
     <dependency><groupId>org.apache.maven</groupId><artifactId>maven-artifact</artifactId><version>3.9.16</version></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>connect-json</artifactId><version>${version.kafka}</version></dependency>
     <dependency>
-      <groupId>org.apache.kafka</groupId><artifactId>connect-mirror</artifactId><version>4.3.1</version>
+      <groupId>org.apache.kafka</groupId><artifactId>connect-mirror</artifactId><version>${version.kafka.previous}</version>
       <exclusions>
         <exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion>
       </exclusions>
     </dependency>
     <dependency>
-      <groupId>org.apache.kafka</groupId><artifactId>connect-mirror-client</artifactId><version>4.3.1</version>
+      <groupId>org.apache.kafka</groupId><artifactId>connect-mirror-client</artifactId><version>${version.kafka.previous}</version>
       <exclusions>
         <exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion>
       </exclusions>
     </dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency>
-      <groupId>org.apache.kafka</groupId><artifactId>connect-file</artifactId><version>4.3.1</version><scope>test</scope>
+      <groupId>org.apache.kafka</groupId><artifactId>connect-file</artifactId><version>${version.kafka.previous}</version><scope>test</scope>
       <exclusions>
         <exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion>
       </exclusions>
@@ -91,7 +92,7 @@
             <configuration>
               <artifactItems>
                 <artifactItem>
-                  <groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>4.3.1</version><overWrite>true</overWrite>
+                  <groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${version.kafka.previous}</version><overWrite>true</overWrite>
                 </artifactItem>
               </artifactItems>
               <includes>org/apache/kafka/common/utils/*.class</includes>

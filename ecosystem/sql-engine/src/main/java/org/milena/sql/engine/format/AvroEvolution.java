@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import org.apache.avro.AvroRuntimeException;
 import org.apache.avro.Schema;
 import org.apache.avro.SchemaCompatibility;
+import org.apache.avro.generic.GenericData;
 import org.apache.avro.generic.GenericDatumReader;
 import org.apache.avro.generic.GenericDatumWriter;
 import org.apache.avro.io.DecoderFactory;
@@ -35,8 +36,10 @@ final class AvroEvolution {
         Schema to = AvroTypes.withoutNull(SchemaModels.avro(reader));
         boolean records = from.getType() == Schema.Type.RECORD && to.getType() == Schema.Type.RECORD;
         this.sameType = !records || SchemaCompatibility.schemaNameEquals(to, from);
+        // The fast reader loads the classes that a schema names in java-class, and throws a SecurityException unless they are trusted.
+        GenericData data = new GenericData().setFastReaderEnabled(false);
         this.resolving = records && reader.problemsReading(writer).isEmpty()
-                ? new GenericDatumReader<>(SchemaModels.avro(writer), SchemaModels.avro(reader)) : null;
+                ? new GenericDatumReader<>(SchemaModels.avro(writer), SchemaModels.avro(reader), data) : null;
         this.rewriting = new GenericDatumWriter<>(SchemaModels.avro(reader));
     }
 

@@ -47,7 +47,15 @@
           <!-- Netty's BOM gives BoringSSL's libraries the runtime scope, even when only the tests' broker needs them. -->
           <packagingExcludes>WEB-INF/lib/netty-*.jar</packagingExcludes>
           <webResources>
-            <resource><directory>../sql-engine/target/lib</directory><targetPath>WEB-INF/engine</targetPath></resource>
+            <resource>
+              <directory>../sql-engine/target/lib</directory><targetPath>WEB-INF/engine</targetPath>
+              <!-- EngineJars takes these from WEB-INF/lib. -->
+              <excludes>
+                <exclude>jackson-annotations.jar</exclude><exclude>jackson-core.jar</exclude><exclude>jackson-databind.jar</exclude>
+                <exclude>kafka-clients.jar</exclude><exclude>lz4-java.jar</exclude><exclude>snappy-java.jar</exclude><exclude>zstd-jni.jar</exclude>
+                <exclude>milena-common.jar</exclude><exclude>slf4j-api.jar</exclude><exclude>slf4j-jdk14.jar</exclude>
+              </excludes>
+            </resource>
             <resource>
               <directory>../sql-engine/target</directory><targetPath>WEB-INF/engine</targetPath>
               <includes><include>milena-sql-engine-${project.version}.jar</include></includes>

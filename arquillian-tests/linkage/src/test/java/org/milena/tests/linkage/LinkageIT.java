@@ -28,7 +28,7 @@ class LinkageIT {
         "rar,     true,  .*,                    jca-connector/rar/target/milena-connector.rar",
         "connect, true,  .*,                    " + CONNECT,
         "sql,     true,  (?!WEB-INF/engine/).*, ecosystem/sql/target/milena-sql.war",
-        "engine,  false, WEB-INF/engine/.*,     ecosystem/sql/target/milena-sql.war",
+        "engine,  false, WEB-INF/(engine|lib)/(?!milena-service-support).*, ecosystem/sql/target/milena-sql.war",
         "tool,    false, .*,                    ejb-broker/tools/target/milena-transactions.jar"})
     void everyReferenceResolves(String name, boolean deployed, String entries, String file) throws IOException {
         List<String> unresolved = unresolved(name, deployed, entries, file);

@@ -265,6 +265,87 @@
 
   <profiles>
     <profile>
+      <!-- Sets milena.commit, unless the command line does, and writes it and the version into the manifest. -->
+      <id>version-and-commit</id>
+      <activation><file><exists>${basedir}/src/main</exists></file></activation>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <artifactId>maven-jar-plugin</artifactId>
+              <configuration>
+                <!-- The plugin does not notice that only the commit has changed. -->
+                <forceCreation>true</forceCreation>
+                <archive>
+                  <manifest><addDefaultImplementationEntries>true</addDefaultImplementationEntries></manifest>
+                  <manifestEntries><Implementation-Build>${milena.commit}</Implementation-Build></manifestEntries>
+                </archive>
+              </configuration>
+            </plugin>
+            <plugin>
+              <artifactId>maven-ejb-plugin</artifactId>
+              <configuration>
+                <archive>
+                  <manifest><addDefaultImplementationEntries>true</addDefaultImplementationEntries></manifest>
+                  <manifestEntries><Implementation-Build>${milena.commit}</Implementation-Build></manifestEntries>
+                </archive>
+              </configuration>
+            </plugin>
+            <plugin>
+              <artifactId>maven-war-plugin</artifactId>
+              <configuration>
+                <archive>
+                  <manifest><addDefaultImplementationEntries>true</addDefaultImplementationEntries></manifest>
+                  <manifestEntries><Implementation-Build>${milena.commit}</Implementation-Build></manifestEntries>
+                </archive>
+              </configuration>
+            </plugin>
+            <plugin>
+              <artifactId>maven-rar-plugin</artifactId>
+              <configuration>
+                <archive>
+                  <manifest><addDefaultImplementationEntries>true</addDefaultImplementationEntries></manifest>
+                  <manifestEntries><Implementation-Build>${milena.commit}</Implementation-Build></manifestEntries>
+                </archive>
+              </configuration>
+            </plugin>
+            <plugin>
+              <artifactId>maven-ear-plugin</artifactId>
+              <configuration>
+                <archive>
+                  <manifest><addDefaultImplementationEntries>true</addDefaultImplementationEntries></manifest>
+                  <manifestEntries><Implementation-Build>${milena.commit}</Implementation-Build></manifestEntries>
+                </archive>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+        <plugins>
+          <plugin>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>find-commit</id>
+                <phase>prepare-package</phase>
+                <goals><goal>run</goal></goals>
+                <configuration>
+                  <exportAntProperties>true</exportAntProperties>
+                  <target>
+                    <!-- With an explicit directory, git does not report the commit of a repository around unpacked sources. -->
+                    <exec executable="git" dir="${maven.multiModuleProjectDirectory}" failifexecutionfails="false"
+                          outputproperty="git.output" errorproperty="git.error" resultproperty="git.status">
+                      <arg line="--git-dir=.git describe --always --dirty --abbrev=8 --exclude=*"/>
+                    </exec>
+                    <condition property="milena.commit" value="${git.output}" else="unknown"><equals arg1="${git.status}" arg2="0"/></condition>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!--
         The README's start command builds no test modules, because product modules depend on them only in their profile test-modules.
         Test modules still resolve each other's test jars, so empty ones are built.

@@ -11,12 +11,4 @@
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId></dependency>
   </dependencies>
-  <build>
-    <plugins>
-      <plugin><!-- the console shows the version -->
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration><archive><manifest><addDefaultImplementationEntries>true</addDefaultImplementationEntries></manifest></archive></configuration>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -1,9 +1,13 @@
 package org.milena.service;
 
 import jakarta.servlet.ServletContext;
+import java.lang.System.Logger.Level;
+import org.milena.common.Build;
 
 /** Connects a service's WAR to its application server. */
 public final class ServiceDeployment {
+
+    private static final System.Logger LOG = System.getLogger(ServiceDeployment.class.getName());
 
     private ServiceDeployment() {
     }
@@ -14,6 +18,7 @@ public final class ServiceDeployment {
      * @param listener is notified only by a broker in this application server, once the service has registered
      */
     public static ServiceOperations open(ServletContext war, ServiceSettings settings, BrokerListener listener) {
+        LOG.log(Level.INFO, "Starting the service at {0}, version {1}", war.getContextPath(), Build.description());
         CertificateProbe probe = new CertificateProbe(war.getContextPath());
         war.addListener(probe);
         LocalTls.use(probe);

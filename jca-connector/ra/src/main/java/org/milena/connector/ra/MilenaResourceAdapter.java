@@ -7,10 +7,12 @@ import jakarta.resource.spi.BootstrapContext;
 import jakarta.resource.spi.ResourceAdapter;
 import jakarta.resource.spi.ResourceAdapterInternalException;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
+import java.lang.System.Logger.Level;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import javax.transaction.xa.XAResource;
+import org.milena.common.Build;
 
 /** The resource adapter as the server sees it: gives clients and message-driven beans threads, and ends what is left at its end. */
 public class MilenaResourceAdapter extends ConnectionProperties implements ResourceAdapter {
@@ -32,6 +34,7 @@ public class MilenaResourceAdapter extends ConnectionProperties implements Resou
 
     @Override
     public void start(BootstrapContext context) {
+        System.getLogger(MilenaResourceAdapter.class.getName()).log(Level.INFO, "Starting Milena''s connector {0}", Build.description());
         threads.reopen();
         ResourceManagers.serverIsWildFly(Narayana.nodeIdentifier(context));
         AutomaticRecovery recovery = new AutomaticRecovery(PayaraSetting.of(context), threads);

@@ -1,11 +1,14 @@
 package org.milena.broker.ejb;
 
+import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.lang.System.Logger.Level;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.concurrent.ConcurrentHashMap;
+import org.milena.common.Build;
 
 /** The plain objects that the beans hand to each other while they start, each put here by the bean that owns it. */
 @ApplicationScoped
@@ -14,6 +17,12 @@ public class Parts {
     private final Map<Class<?>, Object> parts = new ConcurrentHashMap<>();
     private final Deque<Runnable> undo = new ArrayDeque<>();
     private boolean failed;
+
+    /** Runs before any part has started, so the log of a failed start also has the version. */
+    @PostConstruct
+    void logVersion() {
+        System.getLogger("org.milena.broker").log(Level.INFO, "Starting Milena {0}", Build.description());
+    }
 
     <T> T put(Class<T> type, T part) {
         parts.put(type, part);

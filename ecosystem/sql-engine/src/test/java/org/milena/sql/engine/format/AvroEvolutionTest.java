@@ -1,0 +1,33 @@
+package org.milena.sql.engine.format;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.milena.records.schema.InvalidSchemaException;
+import org.milena.records.schema.ParsedSchema;
+import org.milena.records.schema.SchemaType;
+import org.milena.records.schema.Schemas;
+
+/** Reading an older version of a table's schema. */
+class AvroEvolutionTest {
+
+    private static final String FIELDS = """
+            {"name": "link", "type": {"type": "string", "java-class": "java.net.URI"}},
+            {"name": "titles", "type": {"type": "map", "values": "string", "java-key-class": "java.util.Locale"}}""";
+
+    @Test
+    void ignoresTheJavaClassesThatASchemaNames() throws Exception {
+        ParsedSchema writer = schema(FIELDS);
+        ParsedSchema reader = schema(FIELDS + ", {\"name\": \"state\", \"type\": \"string\", \"default\": \"new\"}");
+        byte[] data = writer.encode("{\"link\": \"a/b\", \"titles\": {\"de_CH\": \"Seite\"}}", null);
+
+        assertThat(new AvroEvolution(writer, reader).decode(data, 0))
+                .isEqualTo(Map.of("link", "a/b", "titles", Map.of("de_CH", "Seite"), "state", "new"));
+    }
+
+    private static ParsedSchema schema(String fields) throws InvalidSchemaException {
+        return Schemas.parseStored(SchemaType.AVRO, "{\"type\": \"record\", \"name\": \"Page\", \"fields\": [" + fields + "]}", List.of());
+    }
+}

@@ -24,6 +24,54 @@
         <groupId>org.codehaus.mojo</groupId><artifactId>flatten-maven-plugin</artifactId>
         <configuration><flattenMode>bom</flattenMode><pomElements><properties>remove</properties></pomElements></configuration>
       </plugin>
+      <plugin>
+        <!-- Releases 0.1 to 0.3 were installed as 0.1.0-SNAPSHOT. These POMs redirect those coordinates to the current version. -->
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>write-relocations</id>
+            <phase>package</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <target>
+                <macrodef name="relocate">
+                  <attribute name="artifact"/>
+                  <sequential>
+                    <copy file="src/build/relocation.xml" tofile="target/@{artifact}.pom" overwrite="true">
+                      <filterset><filter token="artifact" value="@{artifact}"/><filter token="version" value="${project.version}"/></filterset>
+                    </copy>
+                  </sequential>
+                </macrodef>
+                <relocate artifact="milena-bom"/>
+                <relocate artifact="milena-connector-api"/>
+                <relocate artifact="milena-connector"/>
+                <relocate artifact="milena-ear"/>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-install-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>relocate-bom</id><phase>install</phase><goals><goal>install-file</goal></goals>
+            <configuration><file>target/milena-bom.pom</file><pomFile>target/milena-bom.pom</pomFile></configuration>
+          </execution>
+          <execution>
+            <id>relocate-connector-api</id><phase>install</phase><goals><goal>install-file</goal></goals>
+            <configuration><file>target/milena-connector-api.pom</file><pomFile>target/milena-connector-api.pom</pomFile></configuration>
+          </execution>
+          <execution>
+            <id>relocate-connector</id><phase>install</phase><goals><goal>install-file</goal></goals>
+            <configuration><file>target/milena-connector.pom</file><pomFile>target/milena-connector.pom</pomFile></configuration>
+          </execution>
+          <execution>
+            <id>relocate-ear</id><phase>install</phase><goals><goal>install-file</goal></goals>
+            <configuration><file>target/milena-ear.pom</file><pomFile>target/milena-ear.pom</pomFile></configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 </project>

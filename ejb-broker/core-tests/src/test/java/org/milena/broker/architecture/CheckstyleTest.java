@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.milena.testing.AddedSources;
 
 /** Runs Checkstyle on the sources of all modules that were added since the first release; older files are left as they stand. */
 class CheckstyleTest {

@@ -1,6 +1,6 @@
-package org.milena.broker.architecture;
+package org.milena.testing;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -16,24 +16,24 @@ import java.util.stream.Stream;
  * The Java sources that were added since a release, as git's history tells. An old file that was moved counts as old. Each commit is asked for
  * what it moved, because a file that was changed by one commit and moved by another may resemble nothing in the release any more.
  */
-final class AddedSources {
+public final class AddedSources {
 
     private static final String[] CHANGES = {"--name-status", "--find-renames", "-l0"};
 
     private final Path root;
 
     /** @param root of a checkout */
-    AddedSources(Path root) {
+    public AddedSources(Path root) {
         this.root = root;
     }
 
     /** False without git, and in a clone whose history is cut off after the release. */
-    boolean canBeToldSince(String release) throws IOException, InterruptedException {
+    public boolean canBeToldSince(String release) throws IOException, InterruptedException {
         return git("merge-base", "--is-ancestor", release, "HEAD").exitCode == 0;
     }
 
     /** Those that are still there, also when they are not committed yet. */
-    List<Path> since(String release) throws IOException, InterruptedException {
+    public List<Path> since(String release) throws IOException, InterruptedException {
         Set<String> added = new TreeSet<>();
         follow(changes("log", "--reverse", "--first-parent", "-m", "--format=", release + "..HEAD"), added);
         follow(changes("diff", "HEAD"), added);
@@ -81,7 +81,7 @@ final class AddedSources {
     private record Answer(int exitCode, String output) {
 
         Stream<String> lines() {
-            assertThat(exitCode).as("git's exit code").isZero();
+            assertEquals(0, exitCode, "git's exit code");
             return output.lines();
         }
     }

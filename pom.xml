@@ -8,6 +8,9 @@
   <packaging>pom</packaging>
   <name>Milena</name>
   <description>A Kafka-compatible event log that lives inside a Jakarta EE server.</description>
+  <licenses>
+    <license><name>Apache-2.0</name><url>https://www.apache.org/licenses/LICENSE-2.0.txt</url></license>
+  </licenses>
 
   <modules>
     <module>persistence</module>
@@ -80,6 +83,8 @@
     <version.assertj>3.27.6</version.assertj>
     <version.archunit>1.4.1</version.archunit>
     <version.checkstyle>12.3.0</version.checkstyle>
+    <version.cyclonedx>12.2.0</version.cyclonedx>
+    <version.spotbugs>4.10.5</version.spotbugs>
     <version.jmh>1.37</version.jmh>
     <version.playwright>1.64.0</version.playwright>
     <version.axe>4.11.3</version.axe>
@@ -337,6 +342,51 @@
                       <arg line="--git-dir=.git describe --always --dirty --abbrev=8 --exclude=*"/>
                     </exec>
                     <condition property="milena.commit" value="${git.output}" else="unknown"><equals arg1="${git.status}" arg2="0"/></condition>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Generates the licence files and the SBOM of a shipped archive: see docs/reference/licences.md. -->
+      <id>shipped-archive</id>
+      <activation><file><exists>${basedir}/src/build/archive.properties</exists></file></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <dependencies>
+              <dependency><groupId>org.cyclonedx</groupId><artifactId>cyclonedx-core-java</artifactId><version>${version.cyclonedx}</version></dependency>
+            </dependencies>
+            <executions>
+              <execution>
+                <id>describe-archive</id>
+                <phase>prepare-package</phase>
+                <goals><goal>run</goal></goals>
+                <configuration>
+                  <target>
+                    <property name="checkout" location="${maven.multiModuleProjectDirectory}"/>
+                    <property name="repository" location="${settings.localRepository}"/>
+                    <property name="exploded" location="${project.build.directory}/${project.build.finalName}"/>
+                    <property file="src/build/archive.properties"/>
+                    <property name="archive.root" location="${exploded}"/>
+                    <!-- The archive would otherwise keep the jars of an earlier build, such as those of the previous release. -->
+                    <delete quiet="true" includeemptydirs="true">
+                      <fileset dir="${exploded}" includes="**/*.jar"/>
+                      <fileset dir="${archive.root}/META-INF/licenses"/>
+                      <fileset dir="target" includes="lib/*.jar legal/**"/>
+                    </delete>
+                    <mkdir dir="target/packaging"/>
+                    <javac srcdir="${checkout}/deploy/packaging" destdir="target/packaging" classpathref="maven.plugin.classpath"
+                           includeantruntime="false" encoding="UTF-8" release="${maven.compiler.release}">
+                      <compilerarg value="-proc:none"/>
+                    </javac>
+                    <taskdef name="describe-archive" classname="DescribeArchive" classpath="target/packaging"/>
+                    <describe-archive/>
+                    <copy todir="${archive.root}/META-INF" overwrite="true"><fileset dir="target/legal"/></copy>
                   </target>
                 </configuration>
               </execution>

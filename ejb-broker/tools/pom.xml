@@ -33,7 +33,7 @@
               <artifactSet>
                 <!-- of no use to who sends no records -->
                 <excludes><exclude>at.yawk.lz4:*</exclude><exclude>org.xerial.snappy:*</exclude><exclude>com.github.luben:*</exclude>
-                  <exclude>io.airlift:*</exclude></excludes>
+                  <exclude>io.airlift:*</exclude><exclude>io.netty:*</exclude></excludes>
               </artifactSet>
               <transformers>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">

@@ -1,0 +1,156 @@
+package org.milena.tests.linkage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.jar.Attributes;
+import java.util.jar.JarFile;
+import java.util.regex.Pattern;
+import java.util.zip.ZipFile;
+import org.cyclonedx.Version;
+import org.cyclonedx.exception.ParseException;
+import org.cyclonedx.model.Bom;
+import org.cyclonedx.model.Component;
+import org.cyclonedx.parsers.JsonParser;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The SBOM, licence files and manifest of each shipped archive describe what it really contains. */
+class LegalFilesIT {
+
+    private static final Path CHECKOUT = Path.of("../..");
+    private static final Path REPOSITORY = Path.of(System.getProperty("localRepository", System.getProperty("user.home") + "/.m2/repository"));
+    private static final String SBOM = "sbom.cdx.json";
+
+    /** The archives, with the classes of libraries that each one changes or adds. Its NOTICE must name them. */
+    enum Shipped {
+        EAR("ear/target/milena.ear"),
+        RAR("jca-connector/rar/target/milena-connector.rar", "LoggerFactory"),
+        CONNECT("ecosystem/connect/target/milena-connect.war", "AppInfoParser", "DeadLetterQueueReporter", "RestServer", "LocalRestClient"),
+        SQL("ecosystem/sql/target/milena-sql.war"),
+        TOOLS("ejb-broker/tools/target/milena-transactions.jar");
+
+        private final Path file;
+        private final List<String> changed;
+
+        Shipped(String file, String... changed) {
+            this.file = CHECKOUT.resolve(file);
+            this.changed = List.of(changed);
+        }
+
+        String text(String name) throws IOException {
+            try (ZipFile zip = new ZipFile(file.toFile())) {
+                assertThat(zip.getEntry("META-INF/" + name)).as("META-INF/%s of %s", name, file).isNotNull();
+                return new String(zip.getInputStream(zip.getEntry("META-INF/" + name)).readAllBytes(), StandardCharsets.UTF_8);
+            }
+        }
+
+        Bom sbom() throws IOException, ParseException {
+            return new JsonParser().parse(text(SBOM).getBytes(StandardCharsets.UTF_8));
+        }
+
+        List<Component> thirdParty() throws IOException, ParseException {
+            return sbom().getComponents().stream().filter(component -> !component.getGroup().equals("org.milena")).toList();
+        }
+    }
+
+    @TempDir
+    private Path scratch;
+
+    @ParameterizedTest
+    @EnumSource
+    void sbomIsValid(Shipped archive) throws IOException {
+        assertThat(new JsonParser().validate(archive.text(SBOM).getBytes(StandardCharsets.UTF_8), Version.VERSION_16)).isEmpty();
+    }
+
+    /** File names do not prove versions, and a shaded jar has none, so the classes are also compared with those of the listed artifacts. */
+    @ParameterizedTest
+    @EnumSource
+    void sbomListsExactlyTheContents(Shipped archive) throws Exception {
+        Contents contents = Contents.of(archive.file, scratch);
+        if (!archive.file.toString().endsWith(".jar")) {
+            List<String> packaged = new ArrayList<>(contents.jars());
+            if (archive == Shipped.CONNECT) {
+                packaged.add("kafka-clients"); // The previous version, of which the WAR has some classes.
+            }
+            assertThat(contents.jars()).doesNotHaveDuplicates();
+            assertThat(archive.sbom().getComponents()).map(component -> component.getName() + classifier(component, "-"))
+                    .containsExactlyInAnyOrderElementsOf(packaged);
+        }
+        Set<String> unexplained = new HashSet<>(contents.classes());
+        for (Component library : archive.thirdParty()) {
+            Path jar = REPOSITORY.resolve(library.getGroup().replace('.', '/')).resolve(library.getName()).resolve(library.getVersion())
+                    .resolve(library.getName() + "-" + library.getVersion() + classifier(library, "-") + ".jar");
+            Set<String> classes = Contents.of(jar, scratch).classes();
+            assertThat(classes.isEmpty() || !Collections.disjoint(contents.classes(), classes)).as("%s is packaged", library.getPurl()).isTrue();
+            unexplained.removeAll(classes);
+        }
+        assertThat(unexplained.stream().map(name -> name.replaceAll(".*/|[$.].*", "")).distinct().filter(name -> !name.equals("package-info")))
+                .as("classes of no listed library").containsExactlyInAnyOrderElementsOf(archive.changed);
+        assertThat(archive.changed).as("changes that NOTICE declares").allMatch(archive.text("NOTICE")::contains);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void everyLibraryHasItsLicence(Shipped archive) throws Exception {
+        String list = archive.text("THIRD-PARTY.txt");
+        assertThat(matches("(?m)^(\\S+)\n +Licence: ", list)).containsExactlyInAnyOrderElementsOf(archive.thirdParty().stream()
+                .map(library -> library.getGroup() + ":" + library.getName() + ":" + library.getVersion() + classifier(library, ":")).toList());
+        for (String licence : Set.copyOf(matches("(?:Licence:| AND) (\\S+)", list))) {
+            assertThat(archive.text("licenses/" + licence + ".txt")).containsIgnoringCase("warrant");
+        }
+        String notice = archive.text("NOTICE");
+        for (String file : matches("File: (\\S+)", list)) {
+            String text = archive.text(file).strip();
+            if (file.contains("NOTICE")) {
+                assertThat(notice).contains(text);
+            }
+        }
+        assertThat(notice).startsWith(Files.readString(CHECKOUT.resolve("NOTICE")));
+        assertThat(archive.text("LICENSE")).isEqualTo(Files.readString(CHECKOUT.resolve("LICENSE")));
+    }
+
+    @Test
+    void earHasHibernatesLicenceAndKafkasNotice() throws IOException {
+        assertThat(Shipped.EAR.text("THIRD-PARTY.txt")).containsPattern("hibernate-core:.*\n +Licence: LGPL-2.1-or-later\n +Source code: https:");
+        assertThat(Shipped.EAR.text("licenses/LGPL-2.1-or-later.txt")).contains("GNU LESSER GENERAL PUBLIC LICENSE", "END OF TERMS AND CONDITIONS");
+        assertThat(Shipped.EAR.text("NOTICE")).contains("Apache Kafka");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void manifestHasVersionAndCommit(Shipped archive) throws Exception {
+        Component subject = archive.sbom().getMetadata().getComponent();
+        try (JarFile jar = new JarFile(archive.file.toFile())) {
+            Attributes manifest = jar.getManifest().getMainAttributes();
+            assertThat(manifest.getValue("Implementation-Version")).isEqualTo(subject.getVersion());
+            String commit = manifest.getValue("Implementation-Build");
+            assertThat(commit).matches(Files.exists(CHECKOUT.resolve(".git")) ? "\\p{XDigit}{8,}(-dirty)?" : "\\w+");
+            assertThat(subject.getDescription()).contains("(commit " + commit + ")");
+        }
+    }
+
+    @Test
+    void adapterDescriptorHasTheVersion() throws Exception {
+        assertThat(matches("<resourceadapter-version>(.*)<", Shipped.RAR.text("ra.xml")))
+                .containsExactly(Shipped.RAR.sbom().getMetadata().getComponent().getVersion());
+    }
+
+    private static String classifier(Component component, String separator) {
+        return matches("classifier=([^&]+)", component.getPurl()).stream().map(name -> separator + name).findFirst().orElse("");
+    }
+
+    private static List<String> matches(String pattern, String text) {
+        return Pattern.compile(pattern).matcher(text).results().map(match -> match.group(1)).toList();
+    }
+}

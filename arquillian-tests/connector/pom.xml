@@ -46,6 +46,8 @@
     <dependency><groupId>org.jboss.byteman</groupId><artifactId>byteman-submit</artifactId><version>${version.byteman}</version><scope>test</scope></dependency>
     <!-- Avro and the Jackson that it needs, for an application -->
     <dependency><groupId>org.milena</groupId><artifactId>milena-records</artifactId><scope>test</scope></dependency>
+    <!-- AvroBeansIT deploys the last Avro that has no list of trusted classes. -->
+    <dependency><groupId>org.apache.avro</groupId><artifactId>avro</artifactId><version>1.12.1</version><scope>test</scope></dependency>
     <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-test-support</artifactId></dependency>

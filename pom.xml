@@ -44,6 +44,8 @@
     <skipTests>${milena.second-tier-only}</skipTests>
     <!-- A subdirectory of surefire-reports and failsafe-reports, so that one tier does not overwrite another's reports. -->
     <milena.reports>.</milena.reports>
+    <!-- The profile second-tier changes it, to check the libraries of the shipped archives. -->
+    <milena.enforcer.phase>none</milena.enforcer.phase>
     <!-- The profile built changes these three. -->
     <milena.test.compile.skip>false</milena.test.compile.skip>
     <milena.it.phase>integration-test</milena.it.phase>
@@ -210,6 +212,7 @@
         <plugin><artifactId>maven-ejb-plugin</artifactId><version>3.2.1</version><configuration><ejbVersion>3.2</ejbVersion></configuration></plugin>
         <plugin><artifactId>maven-ear-plugin</artifactId><version>3.3.0</version></plugin>
         <plugin><artifactId>maven-antrun-plugin</artifactId><version>3.1.0</version></plugin>
+        <plugin><artifactId>maven-enforcer-plugin</artifactId><version>3.6.3</version></plugin>
         <plugin><artifactId>maven-rar-plugin</artifactId><version>3.0.0</version></plugin>
         <plugin><artifactId>maven-dependency-plugin</artifactId><version>3.9.0</version></plugin>
         <plugin><artifactId>maven-install-plugin</artifactId><version>3.1.4</version></plugin>
@@ -351,11 +354,69 @@
       </build>
     </profile>
     <profile>
-      <!-- Generates the licence files and the SBOM of a shipped archive: see docs/reference/licences.md. -->
+      <!-- Generates the licence files and the SBOM of a shipped archive, and checks its libraries: see docs/reference/licences.md. -->
       <id>shipped-archive</id>
       <activation><file><exists>${basedir}/src/build/archive.properties</exists></file></activation>
       <build>
         <plugins>
+          <plugin>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>check-libraries</id>
+                <phase>${milena.enforcer.phase}</phase>
+                <goals><goal>enforce</goal></goals>
+                <configuration>
+                  <rules>
+                    <bannedDependencies>
+                      <message>The libraries of a family have one version, that of its BOM.</message>
+                      <excludes>
+                        <exclude>com.fasterxml.jackson.*</exclude>
+                        <exclude>io.netty</exclude>
+                        <exclude>io.prometheus</exclude>
+                        <exclude>org.slf4j</exclude>
+                      </excludes>
+                      <includes>
+                        <include>com.fasterxml.jackson.*:*:[${version.jackson}]</include>
+                        <include>com.fasterxml.jackson.core:jackson-annotations</include>
+                        <include>io.netty:*:[${version.netty}]</include>
+                        <include>io.netty:netty-tcnative-*</include>
+                        <include>io.prometheus:*:[${version.prometheus}]</include>
+                        <include>org.slf4j:*:[${version.slf4j}]</include>
+                      </includes>
+                    </bannedDependencies>
+                    <bannedDependencies>
+                      <message>No archive contains Kafka's broker, Confluent's libraries, a second LZ4 or a logging back end.</message>
+                      <excludes>
+                        <exclude>org.apache.kafka</exclude>
+                        <exclude>org.scala-lang</exclude>
+                        <exclude>io.confluent</exclude>
+                        <exclude>org.lz4</exclude>
+                        <exclude>log4j</exclude>
+                        <exclude>org.apache.logging.log4j</exclude>
+                        <exclude>ch.qos.*</exclude>
+                      </excludes>
+                      <includes>
+                        <include>org.apache.kafka:kafka-clients:[${version.kafka}]</include>
+                        <include>org.apache.kafka:connect-*</include>
+                        <include>*:*:*:*:test</include>
+                      </includes>
+                    </bannedDependencies>
+                    <dependencyConvergence>
+                      <includes>
+                        <include>com.fasterxml.jackson.core</include>
+                        <include>com.google.protobuf</include>
+                        <include>io.netty</include>
+                        <include>org.apache.flink</include>
+                        <include>org.eclipse.jetty</include>
+                        <include>org.infinispan</include>
+                      </includes>
+                    </dependencyConvergence>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <artifactId>maven-antrun-plugin</artifactId>
             <dependencies>
@@ -430,7 +491,28 @@
         <excludedGroups>long</excludedGroups>
         <skipTests>${milena.first-tier-only}</skipTests>
         <milena.reports>second-tier</milena.reports>
+        <milena.enforcer.phase>validate</milena.enforcer.phase>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>check-build</id>
+                <goals><goal>enforce</goal></goals>
+                <configuration>
+                  <rules>
+                    <requireJavaVersion><version>[${maven.compiler.release},)</version></requireJavaVersion>
+                    <requireMavenVersion><version>[3.8.1,)</version></requireMavenVersion>
+                    <banDuplicatePomDependencyVersions/>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <id>long</id>

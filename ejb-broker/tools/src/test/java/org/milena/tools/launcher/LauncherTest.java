@@ -1,0 +1,153 @@
+package org.milena.tools.launcher;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.milena.testing.Wait;
+import org.milena.testing.process.ExternalProcess;
+
+/** The distribution's {@code bin/milena}, with a script in place of the JVM. That script ends when its base is deleted. */
+class LauncherTest {
+
+    private static final Path SOURCES = Path.of("../../deploy/distribution/src/main/dist");
+
+    private final Map<String, String> environment = new HashMap<>();
+    private Path directory;
+    private Path base;
+    private Path home;
+
+    @BeforeEach
+    void prepare(@TempDir Path temporary) throws IOException {
+        directory = temporary.toRealPath();
+        base = directory.resolve("my $base");
+        Path java = write(directory.resolve("a jre/bin/java"), Files.readString(Path.of("src/test/resources/launcher/java")));
+        assertThat(java.toFile().setExecutable(true)).isTrue();
+        environment.putAll(Map.of("MILENA_BASE", base.toString(), "JAVA_HOME", directory.resolve("a jre").toString(), "JAVA_OPTS", ""));
+        install("old version");
+    }
+
+    @Test
+    void anUpgradeKeepsTheNodeIdAndTheConfigurationAndNeedsTheAddOn() throws IOException {
+        write(home.resolve("archives/milena-sql.war"), "");
+        milena(0, "start");
+        String nodeId = Files.readString(base.resolve("wildfly/tx-node-id")).strip();
+        assertThat(milena(0, "start")).contains("already running");
+        assertThat(milena(1, "run")).contains("Stop it first");
+        Path configuration = write(base.resolve("wildfly/configuration/standalone.xml"), "a data source");
+
+        install("new version");
+        milena(0, "stop");
+        assertThat(milena(1, "start")).contains("milena-sql.war", "add-on");
+        environment.put("MILENA_SERVICES", "none");
+        milena(0, "start");
+        assertThat(base.resolve("deployments/milena.ear").toRealPath()).startsWith(home);
+        assertThat(base.resolve("deployments/milena-sql.war")).doesNotExist();
+        assertThat(configuration).hasContent("a data source");
+        assertThat(recorded("arguments")).contains("-Djboss.tx.node.id=" + nodeId, "-Dmilena.data.dir=" + base, "-Djboss.bind.address=127.0.0.1");
+
+        milena(0, "stop");
+        Files.delete(base.resolve("wildfly/tx-node-id"));
+        assertThat(milena(1, "start")).contains("tx-node-id is missing");
+    }
+
+    @Test
+    void aStalePidFileNeitherStopsAnotherProcessNorPreventsAStart() throws IOException {
+        try (ExternalProcess other = ExternalProcess.start(List.of("cat"), Map.of())) {
+            write(base.resolve("milena.pid"), other.pid() + "\n");
+            milena(3, "status");
+            milena(0, "stop");
+            assertThat(other.isAlive()).isTrue();
+            assertThat(milena(0, "start")).contains("is running as process");
+        }
+    }
+
+    @Test
+    void aStartFailsWithTheCauseUnlessOnlyAnApplicationHasFailed() {
+        environment.put("OUTCOME", "exit");
+        assertThat(milena(1, "start")).contains("Invalid maximum heap size");
+        environment.putAll(Map.of("OUTCOME", "failed", "LOGGED", "an unknown key"));
+        assertThat(milena(1, "start")).contains("an unknown key");
+        milena(3, "status");
+        environment.putAll(Map.of("OUTCOME", "deployed", "LOGGED", "MSC000001: Failed to start service org.wildfly.undertow.listener.default"));
+        assertThat(milena(1, "run")).contains("undertow.listener").doesNotContain("an unknown key");
+        environment.put("LOGGED", "MSC000001: Failed to start service jboss.deployment.unit.shop.war");
+        assertThat(milena(0, "start")).contains("shop.war");
+    }
+
+    @Test
+    void runTakesVariablesLiterallyAndEndsOnSigterm() throws IOException {
+        write(base.resolve("server.env"), "SECRET=old\nSECRET=$(id) 'a\\b=\r\nMILENA_PORT_OFFSET=1\nJAVA_OPTS=-Xmx2g *");
+        environment.put("MILENA_PORT_OFFSET", "100");
+        try (ExternalProcess run = launch("run")) {
+            Wait.until("the boot", () -> Files.exists(base.resolve("wildfly/tmp/startup-marker")) && Files.exists(base.resolve("milena.pid")));
+            run.terminate();
+            run.awaitSuccess(Wait.TIMEOUT);
+        }
+        milena(3, "status");
+        assertThat(recorded("environment")).contains("SECRET=$(id) 'a\\b=").noneMatch(line -> line.startsWith("MILENA_BASE="));
+        assertThat(recorded("arguments")).contains("-Xmx2g", "*", "-Djboss.socket.binding.port-offset=100");
+        assertThat(recorded("milena.properties")).contains("listeners=PLAINTEXT://127.0.0.1:9192");
+    }
+
+    @Test
+    void invalidSettingsAreNamed() {
+        assertRefused("MILENA_BASE", home.resolve("new/data").toString(), "inside the installation");
+        assertRefused("MILENA_DATA_DIR", directory.toString(), "Set MILENA_BASE instead");
+        assertRefused("MILENA_PORT_OFFSET", "ten", "must be a number");
+        assertRefused("MILENA_SERVICES", "connect,sql", "must be connect");
+        assertRefused("JAVA_HOME", directory.toString(), "was not found");
+        assertRefused("VERSION", "1.8.0", "older than Java 17");
+    }
+
+    private void assertRefused(String variable, String value, String message) {
+        String before = environment.put(variable, value);
+        assertThat(milena(1, "start")).contains(message);
+        environment.compute(variable, (name, refused) -> before);
+    }
+
+    private void install(String name) throws IOException {
+        home = directory.resolve(name);
+        try (Stream<Path> files = Files.walk(SOURCES)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, home.resolve(SOURCES.relativize(file)));
+            }
+        }
+        for (String file : List.of("archives/milena.ear", "archives/milena-connector.rar", "wildfly/standalone/configuration/standalone.xml")) {
+            write(home.resolve(file), "");
+        }
+        write(home.resolve("wildfly/bin/common.sh"), "setDefaultModularJvmOptions() { :; }");
+        Files.deleteIfExists(directory.resolve("milena"));
+        Files.createSymbolicLink(directory.resolve("milena"), Path.of(name, "bin", "milena"));
+    }
+
+    private ExternalProcess launch(String command) {
+        return ExternalProcess.start(List.of("sh", directory.resolve("milena").toString(), command), environment);
+    }
+
+    private String milena(int expectedStatus, String command) {
+        try (ExternalProcess process = launch(command)) {
+            int status = process.awaitExit(Wait.TIMEOUT);
+            String output = process.out() + " " + process.err();
+            assertThat(status).as(output).isEqualTo(expectedStatus);
+            return output;
+        }
+    }
+
+    private List<String> recorded(String file) throws IOException {
+        return Files.readAllLines(base.resolve(file));
+    }
+
+    private static Path write(Path file, String content) throws IOException {
+        Files.createDirectories(file.getParent());
+        return Files.writeString(file, content);
+    }
+}

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -15,10 +13,7 @@ import java.util.stream.LongStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.broker.testing.TopicContents;
 import org.milena.connector.OutboundRecord;
 import org.milena.connector.RecordMetadata;
 import org.milena.testing.Wait;
@@ -62,19 +58,7 @@ class ProducerTest {
 
     /** All records of a topic, which must be so many; those of a commit may be shown a moment after it has returned (KIP-98). */
     static List<ConsumerRecord<String, String>> read(EmbeddedBroker from, String topic, int count, String... properties) {
-        List<ConsumerRecord<String, String>> all = new ArrayList<>();
-        try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(from.properties(properties), new StringDeserializer(), new StringDeserializer())) {
-            List<TopicPartition> partitions = consumer.partitionsFor(topic).stream().map(p -> new TopicPartition(topic, p.partition())).toList();
-            consumer.assign(partitions);
-            consumer.seekToBeginning(partitions);
-            Wait.forValue(count + " records and the log end", () -> {
-                consumer.poll(Duration.ofMillis(100)).forEach(all::add);
-                return all.size();
-            }, size -> size >= count
-                    && consumer.endOffsets(partitions).entrySet().stream().allMatch(end -> consumer.position(end.getKey()) >= end.getValue()));
-        }
-        assertThat(all).hasSize(count);
-        return all;
+        return TopicContents.of(from.properties(properties), topic).exactly(count);
     }
 
     @ParameterizedTest

@@ -32,6 +32,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.broker.testing.TopicContents;
+import org.milena.testing.Seeds;
 import org.milena.testing.Wait;
 
 /** The newest Java client's transactions against the whole broker: transaction version 2. */
@@ -75,20 +77,7 @@ class TransactionsTest {
 
     /** All that a new consumer reads of the topic, up to the end it may see. */
     private List<String> read(String isolation) {
-        broker.awaitMarkers();
-        var properties = broker.properties("isolation.level", isolation, "enable.auto.commit", "false");
-        try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(properties, new StringDeserializer(), new StringDeserializer())) {
-            List<TopicPartition> partitions = List.of(new TopicPartition("out", 0), new TopicPartition("out", 1), new TopicPartition("out", 2));
-            consumer.assign(partitions);
-            consumer.seekToBeginning(partitions);
-            Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
-            List<String> values = new ArrayList<>();
-            Wait.until("the end offsets " + ends, () -> {
-                consumer.poll(Duration.ofMillis(100)).forEach(record -> values.add(record.value()));
-                return partitions.stream().allMatch(p -> consumer.position(p) >= ends.get(p));
-            });
-            return values;
-        }
+        return TopicContents.of(broker.properties("isolation.level", isolation), "out").values();
     }
 
     private TransactionDescription describe(String id) throws Exception {
@@ -119,10 +108,11 @@ class TransactionsTest {
 
     @Test
     void manyTransactionsOneAfterTheOther() {
+        broker.delayMarkers(1);
         List<String> committed = new ArrayList<>();
         try (KafkaProducer<String, String> producer = producer("t")) {
             producer.initTransactions();
-            for (int i = 0; i < 200; i++) {
+            for (int i = 0; i < (Seeds.isLongRun() ? 200 : 40); i++) {
                 producer.beginTransaction();
                 send(producer, "v" + i, "w" + i, "u" + i);
                 if (i % 5 == 0) {
@@ -184,6 +174,7 @@ class TransactionsTest {
     }
 
     private OffsetAndMetadata committed() throws Exception {
+        broker.awaitMarkers();
         return admin.listConsumerGroupOffsets("g").partitionsToOffsetAndMetadata().get(30, TimeUnit.SECONDS).get(IN);
     }
 

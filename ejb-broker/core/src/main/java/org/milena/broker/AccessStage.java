@@ -25,7 +25,7 @@ record AccessStage(AccessControl control) {
                 partition -> logStartOffset(partitions.replicas(), partition));
         AccessControl control = context.resources().add(new AccessControl(store, context.config().get(), context.clock(),
                 context.threads().factory("access"), former, consolePath, partitions.topics().securityLevel(),
-                partitions.topics().levelGate(LevelGate.RELEASE_0_4)));
+                partitions.topics().levelGate(LevelGate.RELEASE_0_4), context.environment().platform().passwordIterations()));
         enforceAcls(context, control.authorizer());
         context.observe((before, after) -> protectReservedNames(control.authorizer(), before, after));
         control.start();

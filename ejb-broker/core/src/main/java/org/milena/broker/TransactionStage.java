@@ -35,7 +35,8 @@ record TransactionStage(TransactionCoordinator coordinator, TransactionAdmission
                 new OffsetMarkerFlushes(replicas, OffsetsTopic.NAME, groups.coordinator()::endTransaction, logs.network().timer()));
         Topology.TransactionRouting routing = partitions.topology().routeTransactions(ownMarkers, durability);
         TransactionCoordinator coordinator = new TransactionCoordinator(CoordinatorConfig.ofTransactions(context.config()), context.metadata()::image,
-                new CoordinatorPartitions(replicas, TransactionTopic.NAME, AppendOrigin.TRANSACTION_STATE), routing.markers(), routing.durability(),
+                new CoordinatorPartitions(replicas, TransactionTopic.NAME, AppendOrigin.TRANSACTION_STATE),
+                context.environment().platform().intercept(routing.markers(), logs.network().timer()), routing.durability(),
                 partitions.producerIds()::next, groups.threads(), logs.network().timer(), context.clock(), routing.coordinators());
         hooks.connect(coordinator);
         context.resources().add(coordinator::shutdown);

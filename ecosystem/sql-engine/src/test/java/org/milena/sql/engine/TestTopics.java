@@ -7,14 +7,12 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.metadata.InMemoryMetadataStore;
+import org.milena.broker.testing.TopicContents;
 import org.milena.sql.engine.protocol.Json;
 import org.milena.sql.engine.protocol.Session;
 import org.milena.testing.Wait;
@@ -63,17 +61,8 @@ public final class TestTopics implements AutoCloseable {
     /** Returns the member {@code id} of each committed record. */
     public List<Integer> committedIds(String topic) throws Exception {
         List<Integer> ids = new ArrayList<>();
-        try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(broker.properties("isolation.level", "read_committed"),
-                new StringDeserializer(), new StringDeserializer())) {
-            List<TopicPartition> partitions = consumer.partitionsFor(topic).stream().map(p -> new TopicPartition(topic, p.partition())).toList();
-            consumer.assign(partitions);
-            consumer.seekToBeginning(partitions);
-            Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
-            while (partitions.stream().anyMatch(partition -> consumer.position(partition) < ends.get(partition))) {
-                for (var record : consumer.poll(Duration.ofMillis(50))) {
-                    ids.add(Json.MAPPER.readTree(record.value()).get("id").asInt());
-                }
-            }
+        for (String value : TopicContents.committed(broker, topic).values()) {
+            ids.add(Json.MAPPER.readTree(value).get("id").asInt());
         }
         return ids;
     }

@@ -10,6 +10,7 @@ import org.milena.broker.api.operation.Caller;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.controller.context.RegisteredBrokers;
 import org.milena.broker.handler.audit.FormerState;
+import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.time.BrokerClock;
 
 /** Two brokers share users: each finds out what the other has changed, and reads them only then. */
@@ -24,7 +25,8 @@ class ChangesOfOthersTest {
 
     private AccessControl open() {
         return new AccessControl(store, BrokerConfig.of(Map.of("milena.data.dir", dir.toString())), BrokerClock.SYSTEM, Thread::new,
-                FormerState.UNKNOWN, "/milena/", new RegisteredBrokers(0), new RegisteredBrokers(0));
+                FormerState.UNKNOWN, "/milena/", new RegisteredBrokers(0), new RegisteredBrokers(0),
+                EmbeddedBroker.PASSWORD_ITERATIONS);
     }
 
     @Test

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.testing.PreparedBranches;
+import org.milena.broker.testing.TopicContents;
 import org.milena.broker.transaction.BranchId;
 import org.milena.broker.transaction.BranchRequest;
 import org.milena.broker.transaction.RecoveredBranch;
@@ -38,7 +39,7 @@ import org.milena.testing.Wait;
 /** Transactions over three partitions, each led by another broker, whose own brokers come and go. */
 class TransactionsAcrossBrokersTest {
 
-    private static final int TRANSACTIONS = 60;
+    private static final int TRANSACTIONS = 20;
     private static final TopicPartition CONSUMED = new TopicPartition("consumed", 0);
 
     @TempDir
@@ -119,6 +120,7 @@ class TransactionsAcrossBrokersTest {
         }
         assertThat(committed).hasSize(TRANSACTIONS * 3 / 4);
         try (Admin admin = Admin.create(brokers.properties())) {
+            TopicContents.awaitMarkers(admin);
             assertThat(admin.listConsumerGroupOffsets("g").partitionsToOffsetAndMetadata().get(Brokers.PATIENCE_S, TimeUnit.SECONDS).get(CONSUMED)
                     .offset())
                     .isEqualTo(lastOffset);

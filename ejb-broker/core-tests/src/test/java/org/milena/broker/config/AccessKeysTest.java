@@ -18,6 +18,7 @@ import org.milena.broker.api.access.Role;
 import org.milena.broker.controller.context.RegisteredBrokers;
 import org.milena.broker.handler.audit.AuditedChange;
 import org.milena.broker.handler.audit.FormerState;
+import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.time.BrokerClock;
 
 /** Keys about users of the console, and about its audit. */
@@ -32,7 +33,8 @@ class AccessKeysTest {
         Map<String, String> all = new java.util.HashMap<>(settings);
         all.put("milena.data.dir", dir.toString());
         AccessControl access = new AccessControl(store, BrokerConfig.of(all), BrokerClock.SYSTEM, Thread::new, FormerState.UNKNOWN, "/milena/",
-                new RegisteredBrokers(0), new RegisteredBrokers(0));
+                new RegisteredBrokers(0), new RegisteredBrokers(0),
+                EmbeddedBroker.PASSWORD_ITERATIONS);
         access.start();
         return access;
     }

@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -43,7 +42,7 @@ import org.milena.broker.log.PartitionLog;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.network.WireClient;
 import org.milena.broker.testing.EmbeddedBroker;
-import org.milena.broker.time.BrokerClock;
+import org.milena.broker.testing.SkippingClock;
 
 /**
  * A whole broker whose time a test may put forward, and whose background work waits to be told: what a key changes is then seen at once.
@@ -56,7 +55,7 @@ final class LiveBroker implements AutoCloseable {
 
     private final Path dir;
     private final InMemoryMetadataStore store;
-    private final AtomicLong ahead = new AtomicLong();
+    private final SkippingClock clock = new SkippingClock();
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
     private final CountDownLatch flushersMayRun;
     private final EmbeddedBroker embedded;
@@ -70,7 +69,7 @@ final class LiveBroker implements AutoCloseable {
         Map<String, String> all = new HashMap<>(Map.of("log.retention.check.interval.ms", NEVER, "log.cleaner.backoff.ms", NEVER,
                 "log.flush.offset.checkpoint.interval.ms", NEVER));
         all.putAll(settings);
-        embedded = EmbeddedBroker.start(dir, store, all, this::thread, clock());
+        embedded = EmbeddedBroker.start(dir, store, all, this::thread, clock);
         admin = Admin.create(embedded.properties());
         try {
             wire = new WireClient(embedded.port());
@@ -121,26 +120,12 @@ final class LiveBroker implements AutoCloseable {
         return thread;
     }
 
-    private BrokerClock clock() {
-        return new BrokerClock() {
-            @Override
-            public long millis() {
-                return System.currentTimeMillis() + ahead.get();
-            }
-
-            @Override
-            public long nanoTime() {
-                return System.nanoTime() + ahead.get() * 1_000_000;
-            }
-        };
-    }
-
     long now() {
-        return System.currentTimeMillis() + ahead.get();
+        return clock.millis();
     }
 
     void advance(long milliseconds) {
-        ahead.addAndGet(milliseconds);
+        clock.skip(milliseconds);
     }
 
     EmbeddedBroker embedded() {

@@ -32,6 +32,9 @@ import org.milena.broker.time.BrokerClock;
 /** Users, permissions and the audit of one broker, with the threads that wait for the database and hash passwords. */
 public final class AccessControl implements AutoCloseable {
 
+    /** The PBKDF2 iterations for a password that a person chose. */
+    public static final int PASSWORD_ITERATIONS = Passwords.CHOSEN_ITERATIONS;
+
     static final String ADMIN_PASSWORD = "milena.admin.password";
     static final String RETENTION = "milena.audit.retention.ms";
     static final String MOST_ENTRIES = "milena.audit.max.entries";
@@ -71,7 +74,7 @@ public final class AccessControl implements AutoCloseable {
      * @throws org.apache.kafka.common.config.ConfigException names key, value and what is allowed
      */
     public AccessControl(AccessStore store, BrokerConfig config, BrokerClock clock, ThreadFactory threads, FormerState former, String consolePath,
-                         SecurityLevel level, LevelGate release04) {
+                         SecurityLevel level, LevelGate release04, int passwordIterations) {
         this.store = store;
         this.config = config;
         this.clock = clock;
@@ -86,7 +89,7 @@ public final class AccessControl implements AutoCloseable {
         authorizer = new AclAuthorizer(new RoleAuthorizer(this::userOf, this::version), AuthorizerKeys.policy(config, AclSet.EMPTY), clock);
         trail = new StoredAudit(store, authorizer, thread);
         audit = new AuditLog(former, trail::add);
-        Passwords passwords = new Passwords();
+        Passwords passwords = new Passwords(passwordIterations);
         users = new UserDirectory(store, clock, audit, company, passwords, level, release04, credentialChanges, administrator::changed);
         mechanisms = new PasswordMechanisms(store, users, passwords, hashing);
     }

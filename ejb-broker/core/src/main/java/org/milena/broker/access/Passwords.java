@@ -15,14 +15,10 @@ final class Passwords {
     static final int GENERATED_ITERATIONS = 4096;
     static final int SALT_BYTES = 16;
     /** OWASP's recommendation for PBKDF2 with SHA-512. */
-    private static final int CHOSEN_ITERATIONS = 210_000;
+    static final int CHOSEN_ITERATIONS = 210_000;
 
     private final byte[] quickKey = Secrets.randomBytes(32);
     private final int chosenIterations;
-
-    Passwords() {
-        this(CHOSEN_ITERATIONS);
-    }
 
     Passwords(int chosenIterations) {
         this.chosenIterations = chosenIterations;

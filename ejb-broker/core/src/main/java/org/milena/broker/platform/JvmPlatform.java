@@ -13,7 +13,7 @@ import org.milena.broker.resource.FileDescriptors;
 import org.milena.broker.time.BrokerClock;
 
 /** Real threads, sockets and direct memory. */
-public final class JvmPlatform implements Platform {
+public class JvmPlatform implements Platform {
 
     private final ThreadFactory factory;
     private final Threads threads;

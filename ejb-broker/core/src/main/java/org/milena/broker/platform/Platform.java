@@ -3,11 +3,14 @@ package org.milena.broker.platform;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
+import org.milena.broker.access.AccessControl;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.log.Disk;
 import org.milena.broker.log.LastStop;
 import org.milena.broker.resource.FileDescriptors;
 import org.milena.broker.time.BrokerClock;
+import org.milena.broker.time.Timer;
+import org.milena.broker.transaction.TransactionMarkers;
 
 /** The machine that a broker runs on. The composition root reaches threads, time, disks and sockets only through this interface. */
 public interface Platform {
@@ -29,4 +32,14 @@ public interface Platform {
 
     /** Creates the segment cache and adds it to {@code resources}. */
     Caching openCache(Supplier<BrokerConfig> config, Resources resources);
+
+    /** Called once, with the transaction coordinator's marker writer. Tests return one that delays the markers. */
+    default TransactionMarkers intercept(TransactionMarkers markers, Timer timer) {
+        return markers;
+    }
+
+    /** The PBKDF2 iterations for a password that a person chose. Tests use fewer. */
+    default int passwordIterations() {
+        return AccessControl.PASSWORD_ITERATIONS;
+    }
 }

@@ -23,6 +23,7 @@ import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.controller.context.RegisteredBrokers;
 import org.milena.broker.handler.audit.AuditedChange;
 import org.milena.broker.handler.audit.FormerState;
+import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.time.BrokerClock;
 import org.milena.persistence.Database;
 import org.milena.persistence.DatabaseSettings;
@@ -74,7 +75,8 @@ class AuditInputTest {
             DatabaseAccessStore store = new DatabaseAccessStore(database);
             store.save(new StoredUser(new User("admin", Role.ADMINISTRATOR, List.of(), List.of(), false), null, Instant.EPOCH));
             try (AccessControl access = new AccessControl(store, BrokerConfig.of(Map.of("milena.data.dir", directory.toString())),
-                BrokerClock.SYSTEM, Thread::new, FormerState.UNKNOWN, "/milena/", new RegisteredBrokers(0), new RegisteredBrokers(0))) {
+                BrokerClock.SYSTEM, Thread::new, FormerState.UNKNOWN, "/milena/", new RegisteredBrokers(0), new RegisteredBrokers(0),
+                EmbeddedBroker.PASSWORD_ITERATIONS)) {
                 access.start();
                 List.of("Köln", "서울", "Zürich").forEach(name -> access.audit().record(ADMIN, "CreateUser", name, null, null, "done"));
                 assertThat(access.trail().search(ADMIN, search(""))).extracting(Entry::subject).containsExactly("Zürich", "\\uc11c\\uc6b8", "Köln");

@@ -22,6 +22,7 @@ import org.milena.broker.controller.context.RegisteredBrokers;
 import org.milena.broker.handler.audit.FormerState;
 import org.milena.broker.metadata.MetadataStore.TopicRow;
 import org.milena.broker.metadata.SharedStoreContract;
+import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.testing.Logged;
 import org.milena.broker.time.BrokerClock;
 import org.milena.persistence.Database;
@@ -103,7 +104,8 @@ class PostgreSqlSharedStoreTest extends SharedStoreContract {
     private static AccessControl accessControl(Path directory, int database) throws IOException {
         return new AccessControl(new DatabaseAccessStore(DATABASES.get(database)),
                 BrokerConfig.of(Map.of("milena.data.dir", Files.createDirectories(directory).toString())), BrokerClock.SYSTEM, Thread::new,
-                FormerState.UNKNOWN, "/milena/", new RegisteredBrokers(0), new RegisteredBrokers(0));
+                FormerState.UNKNOWN, "/milena/", new RegisteredBrokers(0), new RegisteredBrokers(0),
+                EmbeddedBroker.PASSWORD_ITERATIONS);
     }
 
     @Test

@@ -12,11 +12,11 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.milena.broker.log.Disk;
-import org.milena.broker.log.NioDisk;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.broker.testing.UnsyncedDisk;
 import org.milena.testing.Ports;
 import org.milena.testing.Wait;
 
@@ -40,7 +40,7 @@ public final class Brokers implements AutoCloseable {
     }
 
     Brokers(Path dir, IntFunction<Map<String, String>> settings) {
-        this(dir, settings, new NioDisk());
+        this(dir, settings, new UnsyncedDisk());
     }
 
     public Brokers(Path dir, IntFunction<Map<String, String>> settings, Disk disk) {
@@ -79,12 +79,7 @@ public final class Brokers implements AutoCloseable {
     }
 
     public Properties properties(String... more) {
-        Properties properties = new Properties();
-        properties.put("bootstrap.servers", all().stream().map(EmbeddedBroker::bootstrap).collect(Collectors.joining(",")));
-        for (int i = 0; i < more.length; i += 2) {
-            properties.put(more[i], more[i + 1]);
-        }
-        return properties;
+        return EmbeddedBroker.clientProperties(all().stream().map(EmbeddedBroker::bootstrap).collect(Collectors.joining(",")), more);
     }
 
     /** One partition for each broker, which leads it. */

@@ -48,6 +48,7 @@ public final class ForkedBroker implements AutoCloseable {
             settings.put(args[i].substring(0, at), args[i].substring(at + 1));
         }
         EmbeddedBroker broker = EmbeddedBroker.start(dir.resolve("data"), new FileMetadataStore(dir.resolve("metadata")), settings);
+        broker.delayMarkers(10); // its tests run hundreds of consecutive transactions
         while (System.in.read() >= 0) {
             // until the test closes it
         }

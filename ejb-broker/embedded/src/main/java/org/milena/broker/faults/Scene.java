@@ -46,14 +46,7 @@ public final class Scene {
     }
 
     static Properties properties(String bootstrap, String... more) {
-        Properties properties = new Properties();
-        properties.put("bootstrap.servers", bootstrap);
-        properties.put("reconnect.backoff.max.ms", "200");
-        properties.put("retry.backoff.max.ms", "200");
-        for (int i = 0; i < more.length; i += 2) {
-            properties.put(more[i], more[i + 1]);
-        }
-        return properties;
+        return EmbeddedBroker.clientProperties(bootstrap, more);
     }
 
     static void createTopic(int port, String topic, int partitions, Map<String, String> configs) throws Exception {

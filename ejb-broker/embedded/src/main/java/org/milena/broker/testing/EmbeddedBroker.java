@@ -3,17 +3,12 @@ package org.milena.broker.testing;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.Collection;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.BiFunction;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.ListTransactionsOptions;
-import org.apache.kafka.clients.admin.TransactionState;
 import org.milena.broker.Broker;
 import org.milena.broker.BrokerEnvironment;
 import org.milena.broker.access.InMemoryAccessStore;
@@ -21,23 +16,29 @@ import org.milena.broker.cluster.MemberStore;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.Endpoint;
 import org.milena.broker.log.Disk;
-import org.milena.broker.log.NioDisk;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.metadata.MetadataStore;
-import org.milena.broker.platform.JvmPlatform;
 import org.milena.broker.time.BrokerClock;
-import org.milena.testing.Wait;
 
 /**
  * The whole broker in this JVM, on plain threads, a free port and metadata in memory: everything but the server around it.
  * Keep the store to start again on the same data.
+ *
+ * <p>Transaction markers are written {@value #MARKER_DELAY_MS} ms late: read with {@link TopicContents}, or call {@link #awaitMarkers} first.
  */
 public final class EmbeddedBroker implements AutoCloseable {
 
-    private final Broker broker;
+    /** Long enough that a consumer which reads right after a commit misses the records. */
+    public static final long MARKER_DELAY_MS = 100;
+    /** Differs from the 4096 of generated passwords, so that tests can tell the two apart. */
+    public static final int PASSWORD_ITERATIONS = 4100;
 
-    private EmbeddedBroker(Broker broker) {
+    private final Broker broker;
+    private final TestPlatform platform;
+
+    private EmbeddedBroker(Broker broker, TestPlatform platform) {
         this.broker = broker;
+        this.platform = platform;
     }
 
     public static EmbeddedBroker start(Path dataDir) {
@@ -46,7 +47,7 @@ public final class EmbeddedBroker implements AutoCloseable {
 
     /** @param settings Kafka's keys; {@code listeners} is a free port of the loopback address unless given */
     public static EmbeddedBroker start(Path dataDir, MetadataStore store, Map<String, String> settings) {
-        return start(dataDir, store, settings, new NioDisk());
+        return start(dataDir, store, settings, new UnsyncedDisk());
     }
 
     /** @param disk under all log directories: one that stalls, fails or is full */
@@ -56,12 +57,12 @@ public final class EmbeddedBroker implements AutoCloseable {
 
     /** On threads and at a time of the test's choosing. */
     public static EmbeddedBroker start(Path dataDir, MetadataStore store, Map<String, String> settings, ThreadFactory threads, BrokerClock clock) {
-        return start(dataDir, store, settings, threads, clock, new NioDisk());
+        return start(dataDir, store, settings, threads, clock, new UnsyncedDisk());
     }
 
     /** Beside others: each with a handle of its own on one store, and a {@code node.id}. */
     public static EmbeddedBroker startMember(Path dataDir, InMemoryMetadataStore store, Map<String, String> settings) {
-        return startMember(dataDir, store, settings, new NioDisk());
+        return startMember(dataDir, store, settings, new UnsyncedDisk());
     }
 
     public static EmbeddedBroker startMember(Path dataDir, InMemoryMetadataStore store, Map<String, String> settings, Disk disk) {
@@ -75,24 +76,25 @@ public final class EmbeddedBroker implements AutoCloseable {
 
     private static EmbeddedBroker start(Path dataDir, MetadataStore store, Map<String, String> settings, ThreadFactory threads, BrokerClock clock,
                                         Disk disk, MemberStore members) {
-        return start(dataDir, store, settings, new JvmPlatform(threads, clock, disk), members, InMemoryAccessStore.withAdministrator("anna"));
+        return start(dataDir, store, settings, new TestPlatform(threads, clock, disk), members, InMemoryAccessStore.withAdministrator("anna"));
     }
 
     /** Keeps the users and the service logins across a restart with the same {@code users}. */
     public static EmbeddedBroker startWithUsers(Path dataDir, MetadataStore store, Map<String, String> settings, InMemoryAccessStore users) {
-        return start(dataDir, store, settings, new JvmPlatform(Thread::new, BrokerClock.SYSTEM, new NioDisk()), null, users);
+        return start(dataDir, store, settings, new TestPlatform(Thread::new, BrokerClock.SYSTEM, new UnsyncedDisk()), null, users);
     }
 
     /** The brokers that share {@code users} accept the same users and service logins. */
     public static EmbeddedBroker startMemberWithUsers(Path dataDir, InMemoryMetadataStore store, Map<String, String> settings,
                                                       InMemoryAccessStore users) {
-        return start(dataDir, store, settings, new JvmPlatform(Thread::new, BrokerClock.SYSTEM, new NioDisk()), store, users);
+        return start(dataDir, store, settings, new TestPlatform(Thread::new, BrokerClock.SYSTEM, new UnsyncedDisk()), store, users);
     }
 
-    private static EmbeddedBroker start(Path dataDir, MetadataStore store, Map<String, String> settings, JvmPlatform platform, MemberStore members,
+    private static EmbeddedBroker start(Path dataDir, MetadataStore store, Map<String, String> settings, TestPlatform platform, MemberStore members,
                                         InMemoryAccessStore users) {
         Map<String, String> all = new HashMap<>(Map.of("milena.data.dir", dataDir.toString(), "listeners", "PLAINTEXT://127.0.0.1:0",
-                "group.initial.rebalance.delay.ms", "0", "offsets.topic.num.partitions", "5", "transaction.state.log.num.partitions", "5"));
+                "group.initial.rebalance.delay.ms", "0", "offsets.topic.num.partitions", "5", "transaction.state.log.num.partitions", "5",
+                "group.consumer.assignment.interval.ms", "0"));
         all.putAll(settings);
         Broker broker = new Broker(new BrokerEnvironment(BrokerConfig.of(all), platform, () -> store,
                 () -> Optional.ofNullable(members), null));
@@ -102,7 +104,7 @@ public final class EmbeddedBroker implements AutoCloseable {
             broker.close();
             throw e;
         }
-        return new EmbeddedBroker(broker);
+        return new EmbeddedBroker(broker, platform);
     }
 
     /** Does what the singleton beans do in an application server. The only user is the administrator {@code anna}. */
@@ -150,8 +152,14 @@ public final class EmbeddedBroker implements AutoCloseable {
 
     /** Client properties with the bootstrap address and whatever else is given, as key, value, key, value. */
     public Properties properties(String... more) {
+        return clientProperties(bootstrap(), more);
+    }
+
+    /** Shortens the waits of Kafka's clients: a consumer's close, for example, waits for its last fetch. */
+    public static Properties clientProperties(String bootstrapServers, String... more) {
         Properties properties = new Properties();
-        properties.put("bootstrap.servers", bootstrap());
+        properties.putAll(Map.of("bootstrap.servers", bootstrapServers, "fetch.max.wait.ms", "50", "retry.backoff.ms", "20",
+                "retry.backoff.max.ms", "200", "reconnect.backoff.max.ms", "200"));
         for (int i = 0; i < more.length; i += 2) {
             properties.put(more[i], more[i + 1]);
         }
@@ -160,11 +168,12 @@ public final class EmbeddedBroker implements AutoCloseable {
 
     /** Waits until {@code read_committed} consumers see the outcome of every ended transaction: markers follow the response to a commit. */
     public void awaitMarkers() {
-        ListTransactionsOptions ending = new ListTransactionsOptions()
-                .filterStates(List.of(TransactionState.PREPARE_COMMIT, TransactionState.PREPARE_ABORT));
-        try (Admin admin = Admin.create(properties())) {
-            Wait.forValue("the markers of all ended transactions", () -> admin.listTransactions(ending).all().get(), Collection::isEmpty);
-        }
+        TopicContents.awaitMarkers(properties());
+    }
+
+    /** Changes the delay of later transaction markers. A test with hundreds of consecutive transactions shortens it. */
+    public void delayMarkers(long delayMs) {
+        platform.delayMarkers(delayMs);
     }
 
     @Override

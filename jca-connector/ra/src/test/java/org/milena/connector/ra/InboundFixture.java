@@ -1,10 +1,6 @@
 package org.milena.connector.ra;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
@@ -12,15 +8,13 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.milena.broker.testing.EmbeddedBroker;
-import org.milena.testing.Wait;
+import org.milena.broker.testing.TopicContents;
 
 /** A resource adapter that feeds a bean from a broker; the bean is deployed with {@link #deploy}. */
 final class InboundFixture implements AutoCloseable {
@@ -104,19 +98,7 @@ final class InboundFixture implements AutoCloseable {
 
     /** So many records of the topic's first partition, as a {@code read_committed} consumer sees them. */
     static List<ConsumerRecord<String, String>> read(EmbeddedBroker broker, String topic, int count) {
-        List<ConsumerRecord<String, String>> all = new ArrayList<>();
-        try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(broker.properties("isolation.level", "read_committed"),
-                new StringDeserializer(), new StringDeserializer())) {
-            TopicPartition partition = new TopicPartition(topic, 0);
-            consumer.assign(List.of(partition));
-            consumer.seekToBeginning(List.of(partition));
-            Wait.forValue(count + " records and the log end", () -> {
-                consumer.poll(Duration.ofMillis(50)).forEach(all::add);
-                return all.size();
-            }, size -> size >= count && consumer.position(partition) >= consumer.endOffsets(List.of(partition)).get(partition));
-        }
-        assertThat(all).hasSize(count);
-        return all;
+        return TopicContents.committed(broker, topic).partition(0).exactly(count);
     }
 
     static String header(ConsumerRecord<String, String> record, String name) {

@@ -26,6 +26,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.broker.testing.TopicContents;
 import org.milena.records.content.RegisteredSchema;
 import org.milena.records.schema.InvalidPayloadException;
 import org.milena.records.schema.SchemaModels;
@@ -120,6 +121,7 @@ public final class TestTopics implements AutoCloseable {
 
     /** Returns the committed records, in order within each partition. */
     public List<ConsumerRecord<byte[], byte[]>> read(String topic) {
+        TopicContents.awaitMarkers(admin);
         List<TopicPartition> partitions = Wait.forValue("the partitions of " + topic, () -> consumer.partitionsFor(topic), all -> !all.isEmpty())
                 .stream().map(info -> new TopicPartition(topic, info.partition())).toList();
         consumer.assign(partitions);

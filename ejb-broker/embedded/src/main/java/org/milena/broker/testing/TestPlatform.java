@@ -1,0 +1,32 @@
+package org.milena.broker.testing;
+
+import java.util.concurrent.ThreadFactory;
+import org.milena.broker.log.Disk;
+import org.milena.broker.platform.JvmPlatform;
+import org.milena.broker.time.BrokerClock;
+import org.milena.broker.time.Timer;
+import org.milena.broker.transaction.TransactionMarkers;
+
+/** The platform of an {@link EmbeddedBroker}: transaction markers are late, and passwords are cheap to hash. */
+final class TestPlatform extends JvmPlatform {
+
+    private volatile long markerDelayMs = EmbeddedBroker.MARKER_DELAY_MS;
+
+    TestPlatform(ThreadFactory threads, BrokerClock clock, Disk disk) {
+        super(threads, clock, disk);
+    }
+
+    void delayMarkers(long delayMs) {
+        markerDelayMs = delayMs;
+    }
+
+    @Override
+    public TransactionMarkers intercept(TransactionMarkers markers, Timer timer) {
+        return new DelayedMarkers(markers, timer, () -> markerDelayMs);
+    }
+
+    @Override
+    public int passwordIterations() {
+        return EmbeddedBroker.PASSWORD_ITERATIONS;
+    }
+}

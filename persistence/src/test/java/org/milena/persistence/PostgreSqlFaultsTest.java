@@ -25,17 +25,16 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.milena.persistence.testing.PostgreSql;
-import org.milena.testing.NeedsMachine;
 import org.milena.testing.SecondTier;
 import org.milena.testing.Wait;
 
 /** A real PostgreSQL that fails over, becomes read-only or goes silent. The timeout only ends a test whose call has no deadline. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @SecondTier
-@NeedsMachine
 class PostgreSqlFaultsTest {
 
-    private static final Deadlines SHORT = new Deadlines(150, 60_000, 700, 60_000);
+    /** Every healthy call has as much time as a heartbeat in production. */
+    private static final Deadlines SHORT = new Deadlines(3_000, 60_000, 3_000, 60_000);
     private static final int BROKER = 1;
 
     private static PostgreSql server;
@@ -136,7 +135,7 @@ class PostgreSqlFaultsTest {
             relay.silenceNewConnections(true);
             relay.silenceOpenConnections();
             assertThatThrownBy(() -> database.beat(BROKER, 1)).isInstanceOf(DatabaseException.class).hasCauseInstanceOf(SQLTimeoutException.class);
-            assertThat(warnings.messages()).anyMatch(message -> message.contains("did not respond to") && message.contains("within 150 ms"));
+            assertThat(warnings.messages()).anyMatch(message -> message.contains("did not respond to") && message.contains("within 3000 ms"));
             relay.silenceNewConnections(false);
             assertThat(portWrittenTo(database)).isEqualTo(server.port());
         }
@@ -144,9 +143,9 @@ class PostgreSqlFaultsTest {
 
     @Test
     void aConnectionThatGoesSilentDuringTheHeartbeatIsReplaced() throws Exception {
-        try (Database database = open(Source.SERVER_POOL, new Deadlines(700, 60_000, 60_000, 60_000))) {
+        try (Database database = open(Source.SERVER_POOL, new Deadlines(3_000, 60_000, 60_000, 60_000))) {
             relay.silenceAfter("beaten");
-            assertThatThrownBy(() -> database.beat(BROKER, 1)).hasMessageContaining("within 700 ms");
+            assertThatThrownBy(() -> database.beat(BROKER, 1)).hasMessageContaining("within 3000 ms");
             assertThat(portWrittenTo(database)).isEqualTo(server.port());
         }
     }
@@ -173,7 +172,7 @@ class PostgreSqlFaultsTest {
                 relay.silenceOpenConnections();
                 return entities.createNativeQuery("update milena_member set rack = :rack")
                     .setParameter("rack", "ö".repeat(10_000_000)).executeUpdate();
-            })).hasMessageContaining("No response to a statement within 700 ms");
+            })).hasMessageContaining("No response to a statement within 3000 ms");
         }
     }
 
@@ -203,8 +202,8 @@ class PostgreSqlFaultsTest {
     void aResultThatKeepsArrivingIsNotCutOff() throws Exception {
         try (Database database = open(Source.URL, SHORT)) {
             List<?> rows = database.read(entities -> entities
-                .createNativeQuery("select repeat('ö', 10000) || pg_sleep(0.05) from generate_series(1, 20)").getResultList());
-            assertThat(rows).hasSize(20);
+                .createNativeQuery("select repeat('ö', 10000) || pg_sleep(0.05) from generate_series(1, 70)").getResultList());
+            assertThat(rows).hasSize(70);
         }
     }
 
@@ -214,7 +213,7 @@ class PostgreSqlFaultsTest {
             create schema slow;
             create sequence slow.statements;
             create function slow.once() returns event_trigger language plpgsql as
-                $$ begin if nextval('slow.statements') = 1 then perform pg_sleep(0.9); end if; end $$;
+                $$ begin if nextval('slow.statements') = 1 then perform pg_sleep(3.3); end if; end $$;
             create event trigger slow on ddl_command_end execute function slow.once()""");
         DatabaseSettings empty = settings(server.url() + "?currentSchema=slow");
         try (Database database = Database.openOn(new Connections(empty), empty, SHORT, Thread::new)) {

@@ -47,6 +47,7 @@ class TransactionsAsKafkaTest {
         long seed = Seeds.one();
         Path kafkasLogs;
         try (KafkaPeer kafka = new KafkaPeer(directory.resolve("kafka")); EmbeddedBroker ours = EmbeddedBroker.start(directory.resolve("ours"))) {
+            ours.delayMarkers(0);
             kafka.start();
             kafkasLogs = kafka.logDirectory();
             createTopic(kafka.bootstrap());

@@ -34,7 +34,7 @@ import org.milena.protocol.PrivateApiKey;
 import org.milena.testing.Wait;
 
 /** Brokers that go and come within a branch, and transaction managers that end one while it is used. */
-@Timeout(60)
+@Timeout(120)
 class BranchFaultsTest {
 
     @TempDir

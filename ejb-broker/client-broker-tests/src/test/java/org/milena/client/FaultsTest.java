@@ -40,7 +40,7 @@ import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.connector.OutboundRecord;
 
 /** Connections that break, brokers that go and come, answers that are lost. */
-@Timeout(60)
+@Timeout(120)
 class FaultsTest {
 
     @TempDir

@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.broker.testing.SkippingClock;
 import org.milena.connector.OutboundRecord;
 import org.milena.connector.RecordHeader;
 import org.milena.testing.Wait;
@@ -35,6 +36,8 @@ import org.milena.testing.Wait;
 /** A member of consumer groups against a real broker. */
 @Timeout(120)
 class GroupConsumerTest {
+
+    private static final SkippingClock CLOCK = new SkippingClock();
 
     @TempDir
     static Path dir;
@@ -44,8 +47,8 @@ class GroupConsumerTest {
     @BeforeAll
     static void start() {
         broker = EmbeddedBroker.start(dir, new InMemoryMetadataStore(), Map.of("group.consumer.min.session.timeout.ms", "500",
-                "group.consumer.session.timeout.ms", "1500", "group.consumer.min.heartbeat.interval.ms", "50",
-                "group.consumer.heartbeat.interval.ms", "100", "auto.create.topics.enable", "false"));
+                "group.consumer.min.heartbeat.interval.ms", "50",
+                "group.consumer.heartbeat.interval.ms", "100", "auto.create.topics.enable", "false"), Thread::new, CLOCK);
     }
 
     @AfterAll
@@ -131,10 +134,7 @@ class GroupConsumerTest {
     void aMemberOfAServerThatWasKilledMakesWayForItsSuccessor(String instance) throws Exception {
         String topic = "killed" + instance;
         topic(topic, 4);
-        try (Admin admin = Admin.create(broker.properties())) {
-            admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, "g-" + topic), List.of(new AlterConfigOp(
-                    new ConfigEntry("consumer.session.timeout.ms", "60000"), AlterConfigOp.OpType.SET)))).all().get();
-        }
+        setSessionTimeout("g-" + topic, 60_000);
         ServerProcess first = new ServerProcess("s", "1");
         Member killed = new Member(broker, Way.SOCKET, of(first, instance, topic));
         try (Member sibling = new Member(broker, Way.SOCKET, of(first, instance.isEmpty() ? "" : "sibling", topic));
@@ -253,10 +253,15 @@ class GroupConsumerTest {
     @Test
     void aMemberThatWasSilentForTooLongIsExpelledItsCommitsAreRefusedAndItJoinsAgain() throws Exception {
         topic("silent", 1);
+        setSessionTimeout("g-silent", 2_000);
         send("silent", 0, 0, 5);
         try (Member sleeper = member(Way.SOCKET, "g-silent", "silent")) {
             PartitionFeed before = sleeper.feed("silent-0");
             sleeper.silent = true;
+            try (Admin admin = Admin.create(broker.properties())) {
+                Wait.until("the expulsion", () -> admin.describeConsumerGroups(List.of("g-silent")).all().get().get("g-silent").members().isEmpty());
+            }
+            setSessionTimeout("g-silent", 60_000);
             try (Member other = member(Way.SOCKET, "g-silent", "silent")) {
                 other.feed("silent-0").commit(GroupOffset.at(2), 5_000);
                 assertThatThrownBy(() -> before.commit(GroupOffset.at(5), 5_000))
@@ -296,6 +301,7 @@ class GroupConsumerTest {
         try (Member member = new Member(broker, Way.SOCKET, with("g-fruit", null, List.of(), "fruit-.*", "earliest"))) {
             assertThat(member.awaitPartitions(1)).containsExactly("fruit-apple-0");
             topic("fruit-pear", 2);
+            CLOCK.skip(10_001); // the least time between two resolutions of a pattern
             assertThat(member.awaitPartitions(3)).contains("fruit-pear-0", "fruit-pear-1");
         }
     }
@@ -342,6 +348,13 @@ class GroupConsumerTest {
         }
         try (Member member = member(Way.SOCKET, "g-gone", "gone")) {
             assertThat(values(member.take("gone-0", 4))).isEqualTo(expected(6, 10));
+        }
+    }
+
+    private static void setSessionTimeout(String group, int timeoutMs) throws Exception {
+        try (Admin admin = Admin.create(broker.properties())) {
+            admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, group), List.of(new AlterConfigOp(
+                    new ConfigEntry("consumer.session.timeout.ms", String.valueOf(timeoutMs)), AlterConfigOp.OpType.SET)))).all().get();
         }
     }
 }

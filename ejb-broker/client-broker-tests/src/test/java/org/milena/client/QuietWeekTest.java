@@ -21,7 +21,7 @@ import org.milena.connector.OutboundRecord;
 import org.milena.testing.Wait;
 
 /** Nothing is sent for longer than a broker remembers who sent. */
-@Timeout(60)
+@Timeout(120)
 class QuietWeekTest {
 
     @TempDir

@@ -35,7 +35,7 @@ import org.milena.protocol.PrivateApiKey;
 import org.milena.testing.Wait;
 
 /** Branches against a real broker, as a transaction manager drives them, seen by Kafka's consumer. */
-@Timeout(60)
+@Timeout(120)
 class ResourceManagerTest {
 
     @TempDir

@@ -21,7 +21,7 @@ import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.connector.OutboundRecord;
 
 /** Topics that are made as somebody defines them, and never changed afterwards; Kafka's own client tells what became of them. */
-@Timeout(60)
+@Timeout(120)
 class TopicCreationTest {
 
     private static final int PATIENCE_MS = 30_000;

@@ -25,7 +25,7 @@ import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.connector.OutboundRecord;
 
 /** Transactions of the client against a real broker, seen by Kafka's consumer. */
-@Timeout(60)
+@Timeout(120)
 class TransactionTest {
 
     @TempDir

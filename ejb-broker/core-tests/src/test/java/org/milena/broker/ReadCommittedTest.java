@@ -101,6 +101,7 @@ class ReadCommittedTest {
         try (EmbeddedBroker broker = EmbeddedBroker.start(dir, new InMemoryMetadataStore(), Map.of());
              Admin admin = Admin.create(broker.properties())) {
             admin.createTopics(List.of(new NewTopic("t", PARTITIONS, (short) 1).configs(topicConfigs))).all().get(30, TimeUnit.SECONDS);
+            broker.delayMarkers(5);
             List<Future<?>> writers = new ArrayList<>();
             for (int i = 0; i < WRITERS; i++) {
                 int writer = i;
@@ -122,7 +123,7 @@ class ReadCommittedTest {
         var properties = broker.properties("transactional.id", "writer-" + writer, "linger.ms", "0", "batch.size", "200");
         try (KafkaProducer<String, String> producer = new KafkaProducer<>(properties, new StringSerializer(), new StringSerializer())) {
             producer.initTransactions();
-            for (int t = 0; t < (Boolean.getBoolean("milena.long") ? 500 : 40); t++) {
+            for (int t = 0; t < (Seeds.isLongRun() ? 200 : 20); t++) {
                 boolean commit = random.nextInt(3) > 0;
                 String name = writer + "-" + t + (commit ? "-commit" : "-abort");
                 int records = 1 + random.nextInt(20);

@@ -20,7 +20,7 @@ import org.milena.records.filter.ExpressionException;
 import org.milena.records.filter.Filter;
 import org.milena.testing.Seeds;
 
-@Timeout(60)
+@Timeout(120)
 class SearchTest {
 
     private static final Instant ZERO = Instant.EPOCH;

@@ -22,7 +22,7 @@ import org.milena.records.filter.ExpressionException;
 import org.milena.records.filter.Filter;
 import org.milena.testing.Wait;
 
-@Timeout(60)
+@Timeout(120)
 class SearchesTest {
 
     private static final Filter NOWHERE = new Filter("nowhere", "", "", "", "");

@@ -43,7 +43,8 @@ class ConnectSecurityTest {
         secrets = Files.createDirectory(dir.resolve("secrets"));
         broker = EmbeddedBroker.start(dir.resolve("broker"));
         cluster = new SecuredWorker(broker, dir, Map.of("allowed.directories", secrets.toString(), "worker.offset.flush.interval.ms", "100",
-                "worker.heartbeat.interval.ms", "200", "worker.task.shutdown.graceful.timeout.ms", "2000"));
+                "worker.heartbeat.interval.ms", "200", "worker.task.shutdown.graceful.timeout.ms", "2000",
+                "worker.producer.metadata.max.age.ms", "1000")); // wakes the producer of a failed task, whose close otherwise takes 30 s
         admin = cluster.login("root", Role.ADMINISTRATOR);
         leader = cluster.start();
         follower = cluster.start();

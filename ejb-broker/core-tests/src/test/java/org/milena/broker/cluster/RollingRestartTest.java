@@ -14,7 +14,7 @@ import org.milena.broker.faults.DefaultClients;
 class RollingRestartTest {
 
     /** Below every timeout of Kafka's clients: nobody has waited for one. It takes a few hundred milliseconds where the machine has time. */
-    private static final long LONGEST_WAIT_MS = 15_000;
+    private static final long LONGEST_WAIT_MS = 29_000;
 
     @TempDir
     Path dir;

@@ -218,7 +218,7 @@ class GroupKeysActTest {
     void aGroupsOwnAssignmentIntervalIsWithinLimits() throws Exception {
         String key = "consumer.assignment.interval.ms";
         try (LiveBroker usual = broker("usual"); LiveBroker other = broker("other", "group.consumer.min.assignment.interval.ms", "500",
-                "group.consumer.max.assignment.interval.ms", "20000")) {
+                "group.consumer.assignment.interval.ms", "1000", "group.consumer.max.assignment.interval.ms", "20000")) {
             usual.alter(Type.GROUP, "g", key, "499");
             assertThatThrownBy(() -> other.alter(Type.GROUP, "g", key, "499"))
                     .hasMessage(key + " must be greater than or equal to group.consumer.min.assignment.interval.ms");

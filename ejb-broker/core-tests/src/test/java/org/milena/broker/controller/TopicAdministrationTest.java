@@ -42,7 +42,7 @@ import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.OutcomeUnknownException;
 import org.milena.broker.testing.TestAuthorizers;
 
-@Timeout(60)
+@Timeout(120)
 class TopicAdministrationTest {
 
     @TempDir

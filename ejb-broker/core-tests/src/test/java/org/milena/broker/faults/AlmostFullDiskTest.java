@@ -63,9 +63,13 @@ class AlmostFullDiskTest {
     }
 
     private EmbeddedBroker start() {
-        Map<String, String> settings = new HashMap<>(Scene.SHORT_SESSIONS);
+        return start("60000");
+    }
+
+    private EmbeddedBroker start(String commitTimeoutMs) {
+        Map<String, String> settings = new HashMap<>(Scene.FREQUENT_HEARTBEATS);
         settings.putAll(Map.of("log.dirs", disk.root().resolve("logs").toString(), "offsets.topic.num.partitions", "1",
-                "milena.log.dir.min.free", Long.toString((long) MIN_MB * SmallDisk.MEGABYTE), "offsets.commit.timeout.ms", "500",
+                "milena.log.dir.min.free", Long.toString((long) MIN_MB * SmallDisk.MEGABYTE), "offsets.commit.timeout.ms", commitTimeoutMs,
                 "log.retention.check.interval.ms", "200", "log.segment.delete.delay.ms", "0"));
         return EmbeddedBroker.start(dir.resolve("data"), new InMemoryMetadataStore(), settings);
     }
@@ -151,7 +155,7 @@ class AlmostFullDiskTest {
     @ParameterizedTest
     @ValueSource(strings = {"classic", "consumer"})
     void belowAQuarterGroupsKeepTheirMembersAndCommitsComeThroughLater(String protocol) throws Exception {
-        try (EmbeddedBroker broker = start(); var producer = Scene.producer(broker.port());
+        try (EmbeddedBroker broker = start("500"); var producer = Scene.producer(broker.port());
              Logged logged = new Logged("org.milena.broker.coordinator.ShardRunner")) {
             int port = broker.port();
             Scene.createTopic(port, "t", 2, Map.of());
@@ -166,13 +170,13 @@ class AlmostFullDiskTest {
                 Wait.until("nobody may write", () -> !offsetsWritable(broker));
                 logged.messages().clear();
                 GroupMember owner = one.assigned().contains(T) ? one : two;
-                long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(4); // two sessions
-                owner.commit(Map.of(T, new OffsetAndMetadata(1)));
-                while (System.nanoTime() < until) {
+                for (int attempt = 0; attempt < 2; attempt++) {
                     int done = owner.commitsDone();
+                    owner.commit(Map.of(T, new OffsetAndMetadata(1)));
                     Wait.until("the commit is answered", () -> owner.commitsDone() > done);
                     assertThat(owner.commitError()).isInstanceOf(org.apache.kafka.clients.consumer.RetriableCommitFailedException.class);
-                    owner.commit(Map.of(T, new OffsetAndMetadata(1)));
+                    one.awaitHeartbeats();
+                    two.awaitHeartbeats();
                 }
                 assertThat(logged.messages()).as("loads and failures of the coordinator").isEmpty();
                 disk.free();

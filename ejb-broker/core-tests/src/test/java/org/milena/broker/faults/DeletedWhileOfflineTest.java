@@ -38,7 +38,7 @@ class DeletedWhileOfflineTest {
 
     private void fail(EmbeddedBroker broker, TopicPartition inIt) {
         disk.fail(dir.resolve("b"), "Input/output error");
-        try (var producer = Scene.producer(broker.port(), "delivery.timeout.ms", "3000", "request.timeout.ms", "2000", "linger.ms", "0")) {
+        try (var producer = Scene.producer(broker.port(), "retries", "0", "enable.idempotence", "false", "linger.ms", "0")) {
             assertThatThrownBy(() -> Scene.get(Scene.send(producer, inIt, "refused"))).isNotNull();
         }
     }

@@ -45,7 +45,7 @@ class FullDiskTest {
     private final InMemoryMetadataStore store = new InMemoryMetadataStore();
 
     private EmbeddedBroker start(SmallDisk disk, Map<String, String> more) {
-        Map<String, String> settings = new HashMap<>(Scene.SHORT_SESSIONS);
+        Map<String, String> settings = new HashMap<>(Scene.FREQUENT_HEARTBEATS);
         settings.putAll(Map.of("log.dirs", disk.root().resolve("logs") + "," + dir.resolve("large"), "milena.log.dir.min.free", "0",
                 "offsets.topic.num.partitions", "2"));
         settings.putAll(more);
@@ -55,7 +55,7 @@ class FullDiskTest {
     /** Sends 40 MB; returns what was acknowledged. */
     private static Set<String> overfill(EmbeddedBroker broker, TopicPartition full) throws Exception {
         Set<String> acknowledged = new HashSet<>();
-        try (var producer = Scene.producer(broker.port(), "delivery.timeout.ms", "3000", "request.timeout.ms", "2000", "linger.ms", "0")) {
+        try (var producer = Scene.producer(broker.port(), "retries", "0", "enable.idempotence", "false", "linger.ms", "0")) {
             List<Future<RecordMetadata>> sent = new ArrayList<>();
             for (int i = 0; i < 80; i++) {
                 sent.add(Scene.send(producer, full, i + ":" + "x".repeat(SmallDisk.MEGABYTE / 2)));

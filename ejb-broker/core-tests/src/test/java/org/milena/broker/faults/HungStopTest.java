@@ -1,7 +1,6 @@
 package org.milena.broker.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -33,12 +32,11 @@ class HungStopTest {
 
     @Test
     void theStopEndsAndTheOtherDirectoryIsClosedCleanly() throws Exception {
-        assumeTrue(Scene.LONG, "takes two minutes of waiting");
         InMemoryMetadataStore store = new InMemoryMetadataStore();
         EmbeddedBroker broker = start(store);
         Scene.createTopic(broker.port(), "t", 4, Map.of());
         List<TopicPartition> places = Scene.onePerDirectory(broker, "t", 4, List.of(dir.resolve("a"), dir.resolve("b")));
-        var producer = Scene.producer(broker.port(), "max.block.ms", "1000", "delivery.timeout.ms", "3000", "request.timeout.ms", "2000", "linger.ms", "0");
+        var producer = Scene.producer(broker.port(), "linger.ms", "0");
         Scene.get(Scene.send(producer, places.get(0), "acknowledged"));
         Scene.get(Scene.send(producer, places.get(1), "acknowledged"));
         disk.stall(dir.resolve("b"));

@@ -34,7 +34,7 @@ class IdleConnectionsTest {
     Path dir;
 
     private EmbeddedBroker start(Map<String, String> more) {
-        Map<String, String> settings = new HashMap<>(Scene.SHORT_SESSIONS);
+        Map<String, String> settings = new HashMap<>(Scene.FREQUENT_HEARTBEATS);
         settings.put("milena.log.dir.min.free", "0");
         settings.putAll(more);
         return EmbeddedBroker.start(dir, new InMemoryMetadataStore(), settings);

@@ -36,14 +36,16 @@ import org.milena.broker.api.operation.TopicOperations.Topic;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.operation.BrokerReport;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.testing.LongRun;
 import org.milena.testing.SecondTier;
 import org.milena.testing.Wait;
 
-/** A log directory whose writes block for longer than any session: nothing but its own partitions may notice. */
+/** A log directory whose writes block: nothing but its own partitions may notice. */
 @SecondTier
 class StalledDirectoryTest {
 
-    private static final long STALL_MS = Scene.LONG ? 30_000 : 5_000;
+    /** Shorter than the request timeout of the clients. */
+    private static final long LONG_STALL_MS = 20_000;
 
     @TempDir
     Path dir;
@@ -51,20 +53,33 @@ class StalledDirectoryTest {
     private final FaultyDisk disk = new FaultyDisk();
 
     /** @param commitTimeoutMs how long a commit waits for the disk, and with it the heartbeats behind it: answers keep their order */
-    private EmbeddedBroker start(String commitTimeoutMs) {
-        Map<String, String> settings = new HashMap<>(Scene.SHORT_SESSIONS);
+    private EmbeddedBroker start(String commitTimeoutMs, String sessionMs) {
+        Map<String, String> settings = new HashMap<>(Scene.FREQUENT_HEARTBEATS);
         settings.putAll(Map.of("log.dirs", dir.resolve("a") + "," + dir.resolve("b"), "offsets.topic.num.partitions", "1",
-                "milena.log.dir.min.free", "0", "offsets.commit.timeout.ms", commitTimeoutMs));
+                "milena.log.dir.min.free", "0", "offsets.commit.timeout.ms", commitTimeoutMs,
+                "group.consumer.min.session.timeout.ms", sessionMs, "group.consumer.session.timeout.ms", sessionMs));
         return EmbeddedBroker.start(dir, new InMemoryMetadataStore(), settings, disk);
     }
 
     @ParameterizedTest
-    @CsvSource({"classic,false,500", "consumer,false,500", "classic,true,500", "consumer,true,500", "classic,true,60000", "consumer,true,60000"})
+    @CsvSource({"classic,false,60000", "consumer,false,60000", "classic,true,500", "consumer,true,500"})
     void aStalledDirectoryHoldsUpOnlyItsOwnPartitions(String protocol, boolean withTheOffsets, String commitTimeoutMs) throws Exception {
-        try (EmbeddedBroker broker = start(commitTimeoutMs)) {
+        stall(protocol, withTheOffsets, commitTimeoutMs, 0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"classic", "consumer"})
+    @LongRun
+    void noSessionExpiresWhileHeartbeatsWaitBehindACommit(String protocol) throws Exception {
+        stall(protocol, true, "60000", LONG_STALL_MS);
+    }
+
+    private void stall(String protocol, boolean withTheOffsets, String commitTimeoutMs, long stallMs) throws Exception {
+        String sessionMs = String.valueOf(stallMs == 0 ? 45_000 : stallMs * 3 / 4);
+        try (EmbeddedBroker broker = start(commitTimeoutMs, sessionMs)) {
             int port = broker.port();
             Scene.createTopic(port, "t", 4, Map.of());
-            try (GroupMember one = Scene.member(port, protocol); GroupMember two = Scene.member(port, protocol)) {
+            try (GroupMember one = member(port, protocol, sessionMs); GroupMember two = member(port, protocol, sessionMs)) {
                 Wait.until("both members have two partitions", () -> one.assigned().size() == 2 && two.assigned().size() == 2);
                 Path offsets = broker.broker().replicas().partition("__consumer_offsets", 0).log().directory().path();
                 Path other = offsets.endsWith("a") ? dir.resolve("b") : dir.resolve("a");
@@ -72,7 +87,7 @@ class StalledDirectoryTest {
                 Wait.until("the group is stable", () -> group(port).groupState() == GroupState.STABLE);
                 int taken = one.taken() + two.taken();
                 Set<String> members = members(port);
-                stallAndWatch(broker, withTheOffsets ? offsets : other, places.get(0), places.get(1), List.of(one, two), withTheOffsets);
+                stallAndWatch(broker, withTheOffsets ? offsets : other, places.get(0), places.get(1), List.of(one, two), withTheOffsets, stallMs);
                 assertThat(members(port)).as("members of the group").isEqualTo(members);
                 assertThat(one.taken() + two.taken()).as("partitions taken from a member").isEqualTo(taken);
             }
@@ -86,7 +101,8 @@ class StalledDirectoryTest {
     @ParameterizedTest
     @ValueSource(strings = {"a", "b"})
     void aConsumerReadsOnWhileTheReadsOfAnotherDirectoryHang(String stalling) throws Exception {
-        try (EmbeddedBroker broker = start("500"); var producer = Scene.producer(broker.port()); var consumer = Scene.consumer(broker.port())) {
+        try (EmbeddedBroker broker = start("500", "45000"); var producer = Scene.producer(broker.port());
+             var consumer = Scene.consumer(broker.port())) {
             Scene.createTopic(broker.port(), "t", 4, Map.of());
             Path stalled = dir.resolve(stalling);
             List<TopicPartition> places = Scene.onePerDirectory(broker, "t", 4, List.of(stalled, dir.resolve(stalling.equals("a") ? "b" : "a")));
@@ -113,14 +129,14 @@ class StalledDirectoryTest {
     }
 
     private void stallAndWatch(EmbeddedBroker broker, Path stalling, TopicPartition healthy, TopicPartition stalled, List<GroupMember> members,
-                               boolean withTheOffsets) throws Exception {
+                               boolean withTheOffsets, long stallMs) throws Exception {
         int port = broker.port();
         try (var toHealthy = Scene.producer(port); var toStalled = Scene.producer(port); Admin admin = Admin.create(Scene.properties(port))) {
             assertThat(Scene.get(Scene.send(toHealthy, healthy, "before")).offset()).isZero();
             assertThat(Scene.get(Scene.send(toStalled, stalled, "before")).offset()).isZero();
             Wait.until("the first records are consumed", () -> has(members, healthy, 0) && has(members, stalled, 0));
             disk.stall(stalling);
-            long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(STALL_MS);
+            long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(stallMs);
             Future<RecordMetadata> waiting = Scene.send(toStalled, stalled, "waits");
             Wait.until("the disk holds a thread", () -> disk.held() > 0);
             GroupMember owner = members.stream().filter(m -> m.assigned().contains(healthy)).findFirst().orElseThrow();
@@ -128,14 +144,17 @@ class StalledDirectoryTest {
             int commits = owner.commitsDone();
             owner.commit(Map.of(healthy, new OffsetAndMetadata(1)));
             long next = 1;
-            while (System.nanoTime() < until) {
+            while (next <= 10 || System.nanoTime() < until) {
                 assertThat(Scene.get(Scene.send(toHealthy, healthy, "meanwhile")).offset()).isEqualTo(next);
                 long offset = next++;
                 Wait.until("record " + offset + " of the other directory is consumed meanwhile", () -> has(members, healthy, offset));
-                assertThat(admin.describeTopics(List.of("t")).allTopicNames().get(10, TimeUnit.SECONDS).get("t").partitions())
+                assertThat(admin.describeTopics(List.of("t")).allTopicNames().get(Scene.PATIENCE_S, TimeUnit.SECONDS).get("t").partitions())
                         .allSatisfy(p -> assertThat(p.leader()).isNotNull());
             }
             assertHealthAndConsoleAnswer(broker, 2);
+            if (stallMs == 0) {
+                members.forEach(GroupMember::awaitHeartbeats);
+            }
             assertThat(waiting.isDone()).isFalse();
             if (!withTheOffsets) {
                 Wait.until("the commit is acknowledged meanwhile", () -> owner.commitsDone() > commits);
@@ -196,5 +215,10 @@ class StalledDirectoryTest {
 
     private static boolean has(List<GroupMember> members, TopicPartition partition, long offset) {
         return members.stream().anyMatch(m -> m.has(partition, offset));
+    }
+
+    private static GroupMember member(int port, String protocol, String sessionMs) {
+        return protocol.equals("consumer") ? Scene.member(port, protocol)
+                : new GroupMember(port, "t", "group.id", "g", "session.timeout.ms", sessionMs, "heartbeat.interval.ms", "100");
     }
 }

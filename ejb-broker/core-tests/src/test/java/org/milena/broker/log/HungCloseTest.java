@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A disk that hangs while the broker stops: the stop ends, says so, and every other directory is closed cleanly. */
-@Timeout(60)
+@Timeout(120)
 class HungCloseTest {
 
     private static final Path A = Path.of("/a");

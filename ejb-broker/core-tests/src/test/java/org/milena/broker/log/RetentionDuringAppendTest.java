@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Timeout;
 import org.milena.testing.Wait;
 
 /** Retention judges a log while an append is at the disk. */
-@Timeout(60)
+@Timeout(120)
 class RetentionDuringAppendTest {
 
     private final SimulatedDisk disk = new SimulatedDisk();

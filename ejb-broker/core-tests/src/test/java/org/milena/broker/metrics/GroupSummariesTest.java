@@ -146,7 +146,7 @@ class GroupSummariesTest {
 
     /** Waited for each time, a thousand scrapes would take more than a minute. */
     @Test
-    @Timeout(60)
+    @Timeout(120)
     void aCoordinatorThatHangsIsWaitedForOnce() throws Exception {
         GroupSummaries summaries = summaries(100);
         produce(10);

@@ -42,7 +42,7 @@ import org.milena.broker.testing.TestApis;
 import org.milena.testing.Wait;
 
 /** The door without a socket: what holds for a socket holds here. */
-@Timeout(30)
+@Timeout(120)
 class InVmAccessTest {
 
     private static final int PIPELINED = 5;

@@ -12,8 +12,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.Metric;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.WakeupException;
+import org.milena.testing.Wait;
 
 /** A member of a consumer group on a thread of its own: polls without end, and notes what it got and what happened to its assignment. */
 final class GroupMember implements AutoCloseable {
@@ -69,6 +71,14 @@ final class GroupMember implements AutoCloseable {
 
     void commit(Map<TopicPartition, OffsetAndMetadata> commit) {
         toCommit.set(commit);
+    }
+
+    /** Waits until the broker has responded to three more heartbeats. */
+    void awaitHeartbeats() {
+        Metric responses = consumer.metrics().values().stream().filter(metric -> metric.metricName().name().equals("heartbeat-total"))
+                .findAny().orElseThrow();
+        double before = (double) responses.metricValue();
+        Wait.until("responses to heartbeats", () -> (double) responses.metricValue() >= before + 3);
     }
 
     int commitsDone() {

@@ -29,7 +29,10 @@ public final class Scene {
     static final long PATIENCE_S = 120;
 
     static final int SESSION_MS = 2000;
-    /** Broker settings under which members of {@link #member} live. */
+    /** Broker configs for {@link #member}. Sessions keep their default length, which a busy machine does not exceed. */
+    static final Map<String, String> FREQUENT_HEARTBEATS = Map.of("group.consumer.min.heartbeat.interval.ms", "100",
+            "group.consumer.heartbeat.interval.ms", "100");
+    /** Broker configs for a load that tolerates the loss of members. */
     static final Map<String, String> SHORT_SESSIONS = Map.of("group.min.session.timeout.ms", "1000",
             "group.consumer.min.session.timeout.ms", "1000", "group.consumer.session.timeout.ms", String.valueOf(SESSION_MS),
             "group.consumer.min.heartbeat.interval.ms", "100", "group.consumer.heartbeat.interval.ms", "300");
@@ -75,11 +78,10 @@ public final class Scene {
         return new KafkaConsumer<>(properties, new ByteArrayDeserializer(), new ByteArrayDeserializer());
     }
 
-    /** A member of group "g" that reads topic "t" and must be heard of every {@link #SESSION_MS}. */
+    /** A member of group "g" that reads topic "t". */
     static GroupMember member(int port, String protocol) {
         return protocol.equals("consumer") ? new GroupMember(port, "t", "group.id", "g", "group.protocol", "consumer")
-                : new GroupMember(port, "t", "group.id", "g", "group.protocol", "classic",
-                        "session.timeout.ms", String.valueOf(SESSION_MS), "heartbeat.interval.ms", "300");
+                : new GroupMember(port, "t", "group.id", "g", "group.protocol", "classic", "heartbeat.interval.ms", "100");
     }
 
     static Future<RecordMetadata> send(KafkaProducer<byte[], byte[]> producer, TopicPartition partition, String value) {

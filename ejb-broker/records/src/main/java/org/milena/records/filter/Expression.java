@@ -32,6 +32,7 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.milena.broker.api.operation.RecordOperations.Header;
 import org.milena.broker.api.operation.RecordOperations.StoredRecord;
 import org.milena.records.content.Content;
@@ -69,11 +70,13 @@ final class Expression {
     private final Filter filter;
     private final ContentReader reader;
     private final BooleanSupplier cancelled;
-    /** Of the evaluation in progress, by {@link System#nanoTime}. */
+    private final LongSupplier nanoTime;
+    /** Of the evaluation in progress, by {@link #nanoTime}. */
     private long deadline;
 
     /** @param cancelled asked while the expression runs, which ends when it is true */
-    Expression(Filter filter, ContentReader reader, BooleanSupplier cancelled) throws ExpressionException {
+    Expression(Filter filter, ContentReader reader, BooleanSupplier cancelled, LongSupplier nanoTime) throws ExpressionException {
+        this.nanoTime = nanoTime;
         this.reader = reader;
         this.cancelled = cancelled;
         this.filter = filter;
@@ -100,7 +103,7 @@ final class Expression {
 
     /** @throws ExpressionException it can't be said of this record, which may lack a field */
     boolean matches(int partition, StoredRecord stored) throws ExpressionException {
-        deadline = System.nanoTime() + MAX_NANOS;
+        deadline = nanoTime.getAsLong() + MAX_NANOS;
         try {
             Map<String, Optional<Object>> variables = new HashMap<>();
             CelVariableResolver resolver = name ->
@@ -118,7 +121,7 @@ final class Expression {
     }
 
     private void checkpoint() {
-        if (cancelled.getAsBoolean() || System.nanoTime() - deadline > 0) {
+        if (cancelled.getAsBoolean() || nanoTime.getAsLong() - deadline > 0) {
             throw new CancellationException("the evaluation exceeded the limit of 1 s");
         }
     }

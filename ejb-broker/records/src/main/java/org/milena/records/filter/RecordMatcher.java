@@ -5,6 +5,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.milena.broker.api.operation.RecordOperations.Header;
@@ -41,6 +42,11 @@ public final class RecordMatcher {
      * @throws ExpressionException if the filter's expression is invalid
      */
     public RecordMatcher(Filter filter, ContentReader reader, BooleanSupplier cancelled) throws ExpressionException {
+        this(filter, reader, cancelled, System::nanoTime);
+    }
+
+    /** @param nanoTime the clock for the time limit of an expression */
+    public RecordMatcher(Filter filter, ContentReader reader, BooleanSupplier cancelled, LongSupplier nanoTime) throws ExpressionException {
         this.filter = filter;
         this.reader = reader;
         this.key = search(filter.key());
@@ -50,7 +56,7 @@ public final class RecordMatcher {
         Matcher named = NAMED_HEADER.matcher(filter.header());
         this.headerName = named.matches() ? TextSearch.fold(named.group(1).strip()) : null;
         this.headerValue = headerName == null ? null : search(named.group(2).strip());
-        this.expression = filter.expression().isEmpty() ? null : new Expression(filter, reader, cancelled);
+        this.expression = filter.expression().isEmpty() ? null : new Expression(filter, reader, cancelled, nanoTime);
     }
 
     private static TextSearch search(String text) {

@@ -9,6 +9,7 @@ import static org.milena.records.Records.record;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,6 +19,7 @@ import org.milena.records.content.ContentReader;
 
 class RecordMatcherTest {
 
+    private static final LongSupplier STOPPED_CLOCK = () -> 0;
     private static final StoredRecord ORDER = record(17, Instant.parse("2026-12-24T06:00:00Z"), "order-42", """
             {"id":42,"amount":12.5,"customer":{"name":"Kim","email":null},"tags":["new","gift"]}""", header("trace", "abc-1"), header("retry", "3"));
 
@@ -142,9 +144,18 @@ class RecordMatcherTest {
     void aCancelledSearchEndsAMatchInProgress() throws ExpressionException {
         AtomicInteger checkpoints = new AtomicInteger();
         RecordMatcher matcher = new RecordMatcher(new Filter("", "", "", "", "key.matches('[äö]+ü')"), reader,
-                () -> checkpoints.incrementAndGet() > 20);
+                () -> checkpoints.incrementAndGet() > 20, STOPPED_CLOCK);
         assertThat(matcher.matches(0, record(1, "äü", null))).isTrue();
         assertThat(matcher.matches(0, record(2, "ä".repeat(20_000) + "ü", null))).isFalse();
+    }
+
+    @Test
+    void anEvaluationEndsAtItsTimeLimit() throws ExpressionException {
+        AtomicInteger seconds = new AtomicInteger();
+        RecordMatcher matcher = new RecordMatcher(new Filter("", "", "", "", "value.id == 42"), reader, () -> false,
+                () -> seconds.addAndGet(2) * 1_000_000_000L);
+        assertThat(matcher.matches(0, ORDER)).isFalse();
+        assertThat(firstFailure(matcher)).contains("exceeded the limit of 1 s");
     }
 
     @Test
@@ -174,6 +185,6 @@ class RecordMatcherTest {
     }
 
     private RecordMatcher matcher(String expression) throws ExpressionException {
-        return new RecordMatcher(new Filter("", "", "", "", expression), reader, () -> false);
+        return new RecordMatcher(new Filter("", "", "", "", expression), reader, () -> false, STOPPED_CLOCK);
     }
 }

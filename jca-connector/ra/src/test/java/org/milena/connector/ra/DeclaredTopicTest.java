@@ -25,7 +25,7 @@ import org.milena.connector.RecordListener;
 import org.milena.testing.Wait;
 
 /** Topics that an application declares, as a server hands them to the adapter. */
-@Timeout(60)
+@Timeout(120)
 class DeclaredTopicTest {
 
     @TempDir

@@ -56,7 +56,6 @@ class FailedDeliveryTest {
     @BeforeAll
     static void start(@TempDir Path dir) {
         Map<String, String> config = QueueFixture.brokerConfig();
-        config.put("group.consumer.session.timeout.ms", "45000"); // a member that times out adds a delivery
         config.put("log.retention.ms", "-1");
         broker = EmbeddedBroker.start(dir, new InMemoryMetadataStore(), config);
     }

@@ -7,6 +7,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupOptions;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -19,8 +20,8 @@ import org.milena.broker.testing.TopicContents;
 /** A resource adapter that feeds a bean from a broker; the bean is deployed with {@link #deploy}. */
 final class InboundFixture implements AutoCloseable {
 
-    /** Short timers, so that a dead member or an expired transaction is noticed soon. */
-    static final Map<String, String> BROKER = Map.of("group.consumer.min.session.timeout.ms", "500", "group.consumer.session.timeout.ms", "1000",
+    /** Frequent heartbeats and checks for expired transactions. Sessions keep their default length, which a busy machine does not exceed. */
+    static final Map<String, String> BROKER = Map.of("group.consumer.min.session.timeout.ms", "500",
             "group.consumer.min.heartbeat.interval.ms", "50", "group.consumer.heartbeat.interval.ms", "100", "num.partitions", "1",
             "transaction.abort.timed.out.transaction.cleanup.interval.ms", "100");
 
@@ -68,8 +69,11 @@ final class InboundFixture implements AutoCloseable {
     }
 
     /** As if the server died: nothing is finished, nothing told to the broker. Threads that are in a bean stay there. */
-    void crash() {
+    void crash() throws Exception {
         adapter.clients().close();
+        try (Admin admin = Admin.create(broker.properties())) { // instead of waiting for the session timeout
+            admin.removeMembersFromConsumerGroup(spec.getGroupId(), new RemoveMembersFromConsumerGroupOptions()).all().get();
+        }
     }
 
     @Override
@@ -85,7 +89,8 @@ final class InboundFixture implements AutoCloseable {
     }
 
     static void send(EmbeddedBroker broker, String topic, int partition, String... values) throws Exception {
-        try (KafkaProducer<String, String> producer = new KafkaProducer<>(broker.properties(), new StringSerializer(), new StringSerializer())) {
+        try (KafkaProducer<String, String> producer = new KafkaProducer<>(broker.properties("linger.ms", "0"), new StringSerializer(),
+                new StringSerializer())) {
             for (String value : values) {
                 producer.send(new ProducerRecord<>(topic, partition, "k", value)).get();
             }
@@ -108,6 +113,7 @@ final class InboundFixture implements AutoCloseable {
     /** The group's offset and its metadata, or null. */
     static OffsetAndMetadata committed(EmbeddedBroker broker, String topic, int partition) {
         try (Admin admin = Admin.create(broker.properties())) {
+            TopicContents.awaitMarkers(admin);
             return admin.listConsumerGroupOffsets("g-" + topic).partitionsToOffsetAndMetadata().get().get(new TopicPartition(topic, partition));
         } catch (Exception e) {
             throw new AssertionError(e);

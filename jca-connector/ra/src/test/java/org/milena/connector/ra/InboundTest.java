@@ -151,13 +151,17 @@ class InboundTest {
         InboundFixture.topic(broker, topic, 2);
         InboundFixture.send(broker, topic, 0, "bad", "after");
         try (InboundFixture server = fixture(topic)) {
-            server.spec.setRedeliveryBackoffMs("1000000");
-            server.spec.setRedeliveryBackoffMaxMs("1500");
-            Bean bean = new Bean().fail("bad", 2);
+            server.spec.setDeliveryCountLimit("0");
+            Bean bean = new Bean().fail("bad", Integer.MAX_VALUE);
             server.deploy(bean, transacted);
-            Wait.until("delivery bad#1", () -> bean.seen.contains("bad#1"));
-            InboundFixture.send(broker, topic, 1, "other"); // while the first partition waits
-            bean.await("bad#1", "other#1", "bad#2", "bad#3", "after#1");
+            Wait.until("delivery bad#2", () -> bean.seen.contains("bad#2"));
+            InboundFixture.send(broker, topic, 1, "other");
+            Wait.until("delivery other#1", () -> bean.seen.contains("other#1"));
+            assertThat(bean.seen).doesNotContain("after#1");
+            bean.fail("bad", 0);
+            Wait.until("delivery after#1", () -> bean.seen.contains("after#1"));
+            assertThat(bean.seen).filteredOn(delivery -> !delivery.equals("other#1")).startsWith("bad#1", "bad#2", "bad#3").endsWith("after#1")
+                    .doesNotHaveDuplicates();
         }
     }
 
@@ -362,6 +366,7 @@ class InboundTest {
     void aPatternThatMatchesDeadLetterTopicsDoesNotBringABeanItsOwnDeadLetters() throws Exception {
         String letters = "pat-a.DLT";
         InboundFixture.topic(broker, "pat-a", 1);
+        InboundFixture.topic(broker, letters, 1); // a pattern finds a later topic only after ten seconds
         InboundFixture.send(broker, "pat-a", 0, "bad");
         try (InboundFixture server = fixture(letters); Admin admin = Admin.create(broker.properties())) {
             server.spec.setTopics(null);

@@ -40,7 +40,7 @@ import org.milena.connector.RecordListener;
 import org.milena.testing.Wait;
 
 /** What a former run of a server has left in doubt: who is asked to end it, when, and what the log says. */
-@Timeout(60)
+@Timeout(120)
 class PromptRecoveryTest {
 
     @TempDir

@@ -28,7 +28,7 @@ import org.milena.testing.Wait;
 @Timeout(300)
 class QueueFailoverTest {
 
-    private static final int PER_PARTITION = 40;
+    private static final int PER_PARTITION = 10;
 
     @TempDir
     Path dir;

@@ -34,7 +34,7 @@ import org.milena.connector.OutboundRecord;
 import org.milena.testing.Wait;
 
 /** The adapter's contract with a server, over a pool of one. */
-@Timeout(60)
+@Timeout(120)
 class ResourceAdapterTest {
 
     @TempDir

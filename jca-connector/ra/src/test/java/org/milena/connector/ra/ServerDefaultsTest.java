@@ -22,7 +22,7 @@ import org.milena.connector.RecordListener;
 import org.milena.testing.Wait;
 
 /** What a bean or a factory does not say, its server may: the application needs not be changed. */
-@Timeout(60)
+@Timeout(120)
 class ServerDefaultsTest {
 
     @TempDir

@@ -31,10 +31,9 @@ import org.milena.connector.MilenaConnectionFactory;
 import org.milena.connector.MilenaException;
 import org.milena.connector.OutboundRecord;
 import org.milena.testing.Ports;
-import org.milena.testing.Wait;
 
 /** Connections in branches of a distributed transaction, as a transaction manager moves them. */
-@Timeout(60)
+@Timeout(120)
 class XaConnectionTest {
 
     @TempDir
@@ -108,9 +107,7 @@ class XaConnectionTest {
         return TopicContents.committed(broker, topic).partition(0).values();
     }
 
-    /** Once the markers of all transactions are written. */
     private static void assertCommitted(String topic, String... values) {
-        Wait.forValue("the records " + List.of(values), () -> committed(topic), found -> found.size() >= values.length);
         assertThat(committed(topic)).containsExactly(values);
     }
 

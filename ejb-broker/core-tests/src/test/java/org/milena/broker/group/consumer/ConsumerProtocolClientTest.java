@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.broker.testing.SkippingClock;
 import org.milena.testing.Wait;
 
 /** The real Java client with {@code group.protocol=consumer} against the whole broker. */
@@ -50,10 +51,12 @@ class ConsumerProtocolClientTest {
     private Admin admin;
     private final List<Consumer<String, String>> open = new ArrayList<>();
 
+    private final SkippingClock clock = new SkippingClock();
+
     @BeforeEach
     void start() {
         broker = EmbeddedBroker.start(data, new InMemoryMetadataStore(), Map.of("group.consumer.heartbeat.interval.ms", "300",
-                "group.consumer.min.heartbeat.interval.ms", "100"));
+                "group.consumer.min.heartbeat.interval.ms", "100"), Thread::new, clock);
         admin = Admin.create(broker.properties());
     }
 
@@ -175,6 +178,7 @@ class ConsumerProtocolClientTest {
         a.subscribe(new SubscriptionPattern("log-.*"));
         pollUntil("all of both topics", values, () -> shared(3, a) && values.size() == 30, a);
         topic("log-c", 1);
+        clock.skip(10_001); // the least time between two resolutions of a pattern
         pollUntil("a topic created later", values, () -> shared(4, a), a);
 
         var bad = consumer("bad", "consumer");

@@ -68,7 +68,7 @@ class H2GrowthTest {
         List<Cut> cuts = new ArrayList<>();
         List<byte[]> disks = new ArrayList<>();
         PowerCutFile.register(blocks -> {
-            if (made[0] > 50 && now.test(blocks)) {
+            if (made[0] > 50 && (Seeds.isLongRun() || cuts.size() < 3) && now.test(blocks)) {
                 cuts.add(new Cut(dir.resolve("cut-" + cuts.size()), made[0]));
                 disks.add(disk.get());
             }

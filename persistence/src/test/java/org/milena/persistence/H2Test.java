@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.milena.testing.CheapJvm;
+import org.milena.testing.SecondTier;
 
 class H2Test extends DatabaseContract {
 
@@ -38,6 +39,7 @@ class H2Test extends DatabaseContract {
     }
 
     @Test
+    @SecondTier
     void whatWasCommittedSurvivesAHaltedProcess() throws Exception {
         Process process = crash(300);
         assertThat(process.waitFor(120, TimeUnit.SECONDS)).isTrue();
@@ -115,6 +117,7 @@ class H2Test extends DatabaseContract {
     }
 
     @Test
+    @SecondTier
     void aSecondBrokerOnTheSameFileIsToldSo() throws Exception {
         try (Database database = Database.open(settings())) {
             database.ping();
@@ -171,6 +174,7 @@ class H2Test extends DatabaseContract {
 
     /** H2 commits each statement of a migration by itself. */
     @Test
+    @SecondTier
     void whereverAFirstStartIsKilledTheNextOneHasTheWholeSchema() throws Exception {
         CountingFile.register();
         List<?> whole;

@@ -13,8 +13,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.milena.persistence.testing.PgBouncer;
 import org.milena.persistence.testing.PostgreSql;
+import org.milena.testing.SecondTier;
 
 /** PostgreSQL behind a pooler that gives each transaction to whichever session is free, the first of a new database included. */
+@SecondTier
 class PgBouncerTest extends DatabaseContract {
 
     private static PostgreSql server;

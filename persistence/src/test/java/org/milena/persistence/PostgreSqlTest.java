@@ -14,7 +14,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.persistence.testing.PostgreSql;
+import org.milena.testing.SecondTier;
 
+@SecondTier
 class PostgreSqlTest extends DatabaseContract {
 
     private static PostgreSql server;

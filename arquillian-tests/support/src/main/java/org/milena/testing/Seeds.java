@@ -6,7 +6,7 @@ import java.util.stream.LongStream;
 
 /**
  * The seeds of randomized tests. They are fixed by default, so that CI tests the same cases in every run, and fresh with {@code -Plong}.
- * {@code -Dseed=N} overrides both. Every seed that is handed out is printed.
+ * {@code -Dseed=N} overrides both, and {@code -Dseeds=N} sets their number. Every seed that is handed out is printed.
  */
 public final class Seeds {
     private static final long FIXED = 1;
@@ -32,7 +32,7 @@ public final class Seeds {
 
     /** The seeds of a test that runs {@code count} times, or {@code longCount} times in a long run, or once with {@code -Dseed=N}. */
     public static LongStream many(int count, int longCount) {
-        int runs = System.getProperty("seed") != null ? 1 : isLongRun() ? longCount : count;
+        int runs = System.getProperty("seed") != null ? 1 : Integer.getInteger("seeds", isLongRun() ? longCount : count);
         long first = first();
         System.out.println("Testing " + runs + " consecutive seeds from " + first + "; repeat one with -Dseed=N");
         return LongStream.range(0, runs).map(run -> first + run);

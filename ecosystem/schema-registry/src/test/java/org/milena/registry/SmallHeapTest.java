@@ -22,9 +22,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.registry.rest.Response;
 import org.milena.testing.CheapJvm;
+import org.milena.testing.SecondTier;
 import org.milena.testing.Wait;
 
 /** Concurrent work on large schemas gets the right results in a JVM with a small heap. */
+@SecondTier
 class SmallHeapTest {
 
     private static final int THREADS = 12;

@@ -9,9 +9,11 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.Test;
+import org.milena.testing.SecondTier;
 import org.milena.testing.Wait;
 
 /** Two servers: one runs the queries, and the other takes over only if it has their checkpoints. */
+@SecondTier
 class FailoverTest extends ServiceTestBase {
 
     private static final String COPY = "INSERT INTO copy SELECT * FROM orders";

@@ -16,13 +16,15 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.api.access.Role;
 import org.milena.service.ServiceStatus;
+import org.milena.testing.LongRun;
+import org.milena.testing.SecondTier;
 import org.milena.testing.Wait;
 
 /** The life of persistent queries on one server. */
+@SecondTier
 class PersistentQueriesTest extends ServiceTestBase {
 
     private static final String COPY = "INSERT INTO shop.copy SELECT * FROM shop.orders";
@@ -206,7 +208,7 @@ class PersistentQueriesTest extends ServiceTestBase {
     }
 
     @Test
-    @Tag("long")
+    @LongRun
     void queriesResumeWhenTheBrokerIsBackOnAnotherPort() throws Exception {
         TestServer server = server();
         server.run(ADMIN, COPY).expect(201);

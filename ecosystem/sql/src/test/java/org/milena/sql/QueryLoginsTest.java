@@ -10,9 +10,11 @@ import org.junit.jupiter.api.Test;
 import org.milena.broker.cluster.ClusterView;
 import org.milena.broker.cluster.LevelGate;
 import org.milena.broker.controller.context.RegisteredBrokers;
+import org.milena.testing.SecondTier;
 import org.milena.testing.Wait;
 
 /** The lifetime of the logins that the engine receives. */
+@SecondTier
 class QueryLoginsTest extends ServiceTestBase {
 
     private boolean accepts(JsonNode request) {

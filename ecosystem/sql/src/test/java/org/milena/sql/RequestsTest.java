@@ -16,8 +16,10 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.api.access.Role;
 import org.milena.sql.rest.Response;
+import org.milena.testing.SecondTier;
 
 /** Interactive queries, tables, look-ups and invalid requests. */
+@SecondTier
 class RequestsTest extends ServiceTestBase {
 
     private static final String NDJSON = "application/x-ndjson";

@@ -13,8 +13,10 @@ import org.milena.broker.api.security.Acl;
 import org.milena.service.Caller;
 import org.milena.sql.rest.Request;
 import org.milena.sql.rest.Response;
+import org.milena.testing.SecondTier;
 
 /** Every route needs a right on the service, which is evaluated for the client's address. */
+@SecondTier
 class RouteRightsTest extends ServiceTestBase {
 
     private static final String OFFICE = "192.0.2.1";

@@ -12,8 +12,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.cluster.Brokers;
 import org.milena.protocol.PrivateApiKey;
+import org.milena.testing.SecondTier;
 
 /** The broker that a client has connected to first tells metadata, but can't ask the others which branches are in doubt. */
+@SecondTier
 class CutOffRelayTest {
 
     @TempDir
@@ -35,7 +37,7 @@ class CutOffRelayTest {
 
     @Test
     void theNextRecoveryAsksTheController() throws Exception {
-        try (Brokers brokers = new Brokers(dir);
+        try (Brokers brokers = Brokers.withoutSegmentCache(dir);
              SocketIo sockets = new SocketIo(Endpoint.parse(brokers.broker(3).bootstrap()), task -> new Thread(task).start());
              Cluster cluster = new Cluster(withSilentBootstrap(sockets), ClientConfig.DEFAULT)) {
             BranchRequests requests = new BranchRequests(cluster, new ServerProcess("server", "1"));

@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.connector.OutboundRecord;
+import org.milena.testing.SecondTier;
 
 /** Connections that break, brokers that go and come, answers that are lost. */
 @Timeout(120)
@@ -177,6 +178,7 @@ class FaultsTest {
 
     /** One that is silent takes all the time that a question has. */
     @Test
+    @SecondTier
     void aMemberPassesByABootstrapServerThatNeverAnswers() throws Exception {
         try (ServerSocket silent = new ServerSocket(0); EmbeddedBroker broker = start(0)) {
             try (Cluster cluster = new Cluster(Way.SOCKET.to(broker), ClientConfig.DEFAULT)) {

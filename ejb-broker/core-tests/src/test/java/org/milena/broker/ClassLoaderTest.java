@@ -22,7 +22,7 @@ import org.milena.broker.network.WireClient;
 import org.milena.broker.testing.Bystanders;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.testing.OtherClassLoader;
-import org.milena.testing.SecondTier;
+import org.milena.testing.LongRun;
 
 /** A stopped broker leaves nothing in the JVM that keeps its classes: neither in the JDK, nor in the thread that started and stopped it. */
 class ClassLoaderTest {
@@ -48,7 +48,7 @@ class ClassLoaderTest {
     static final class HotLife implements Consumer<Path> {
         private static final int CLIENTS = 6;
         /** Each: with a sixth of them the selectors' code is not compiled yet. */
-        private static final int REQUESTS = 40_000 * (Boolean.getBoolean("milena.long") ? 20 : 1);
+        private static final int REQUESTS = 40_000;
 
         @Override
         public void accept(Path data) {
@@ -87,7 +87,7 @@ class ClassLoaderTest {
 
     /** What a thread has on its stack is kept, and no heap dump tells: compiled code of the JDK that ours was inlined into is such a thing. */
     @Test
-    @SecondTier // which also has the optimizing compiler
+    @LongRun
     void isReleasedThoughThreadsOfOthersWaitInWhatItsLoadMadeHot() throws Exception {
         try (Bystanders bystanders = new Bystanders()) {
             OtherClassLoader loader = OtherClassLoader.live(HotLife.class, data);

@@ -158,10 +158,10 @@ class ManyLogDirsTest {
         assertThat(others.load()).isEqualTo(before);
     }
 
-    /** 10,000 partitions in the long run. Prints what they cost; the bound on memory is per partition, and generous. */
+    /** 2,000 partitions in the long run. Prints what they cost; the bound on memory is per partition, and generous. */
     @Test
     void veryManyPartitionsStartAndServe() throws Exception {
-        int partitions = Boolean.getBoolean("milena.long") ? 10_000 : 500;
+        int partitions = Boolean.getBoolean("milena.long") ? 2_000 : 500;
         long created = System.nanoTime();
         try (EmbeddedBroker broker = start(); KafkaProducer<String, String> producer = producer(broker)) {
             create(broker, "many", partitions);

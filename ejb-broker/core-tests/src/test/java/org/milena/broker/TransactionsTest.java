@@ -107,6 +107,18 @@ class TransactionsTest {
     }
 
     @Test
+    void aCommitReturnsBeforeItsMarkersAreWritten() throws Exception {
+        broker.delayMarkers(TimeUnit.HOURS.toMillis(1));
+        try (KafkaProducer<String, String> producer = producer("t")) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            send(producer, "v");
+            producer.commitTransaction();
+        }
+        assertThat(admin.describeTransactions(List.of("t")).description("t").get().state()).isEqualTo(TransactionState.PREPARE_COMMIT);
+    }
+
+    @Test
     void manyTransactionsOneAfterTheOther() {
         broker.delayMarkers(1);
         List<String> committed = new ArrayList<>();

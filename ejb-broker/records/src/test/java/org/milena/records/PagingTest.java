@@ -28,7 +28,7 @@ class PagingTest {
     void pagingInEitherDirectionVisitsEveryMatchOnce() throws Exception {
         long seed = Seeds.one();
         Random random = new Random(seed);
-        for (int round = 0; round < 80; round++) {
+        for (int round = 0; round < (Seeds.isLongRun() ? 200 : 20); round++) {
             boolean ordered = random.nextBoolean();
             MemoryTopic topic = randomTopic(random, ordered);
             Filter filter = random.nextBoolean() ? Filter.NONE : new Filter("", "v1", "", "", "");

@@ -5,12 +5,12 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.testing.KafkaPeer;
+import org.milena.testing.LongRun;
 
 /** The contract against Apache Kafka, which validates its assertions. Run it after changing them. */
-@Tag("long")
+@LongRun
 class ShareGroupsOnKafkaTest extends ShareGroupContract {
 
     @AutoClose

@@ -41,9 +41,11 @@ import org.milena.service.ServiceOperations;
 import org.milena.service.ServiceSettings;
 import org.milena.testing.CertificateAuthority;
 import org.milena.testing.Ports;
+import org.milena.testing.SecondTier;
 import org.milena.testing.Wait;
 
 /** Migrations from a real Apache Kafka with mutual TLS and SASL, through the REST routes of a worker that has Milena's logins. */
+@SecondTier
 class MigrationTest {
 
     private static final String ROUTES = "/milena/migrations";

@@ -15,10 +15,12 @@ import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.connect.testing.PluginJar;
 import org.milena.connect.testing.TestWorker;
 import org.milena.testing.CheapJvm;
+import org.milena.testing.SecondTier;
 import org.milena.testing.Wait;
 import org.milena.testing.process.ExternalProcess;
 
 /** Two workers form a cluster: one forwards to the other, they share the tasks, and the survivor takes over when the leader is killed. */
+@SecondTier
 class FailoverTest {
     private static final Map<String, String> SETTINGS = Map.of("worker.session.timeout.ms", "6000", "worker.heartbeat.interval.ms", "500",
         "worker.scheduled.rebalance.max.delay.ms", "0");

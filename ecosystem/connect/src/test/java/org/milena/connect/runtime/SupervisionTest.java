@@ -33,6 +33,7 @@ import org.milena.service.ServiceOperations;
 import org.milena.service.ServiceSettings;
 import org.milena.service.ServiceStatus;
 import org.milena.testing.Ports;
+import org.milena.testing.SecondTier;
 import org.milena.testing.Seeds;
 import org.milena.testing.Wait;
 
@@ -112,6 +113,7 @@ class SupervisionTest {
     }
 
     @Test
+    @SecondTier
     void waitsForTheBrokerFollowsItToAnotherPortAndStopsWithoutIt() throws Exception {
         PluginJar.installNumberSource(directory);
         AtomicReference<EmbeddedBroker> current = new AtomicReference<>();

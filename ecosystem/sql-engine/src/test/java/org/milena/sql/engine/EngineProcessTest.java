@@ -15,8 +15,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.sql.engine.protocol.Json;
 import org.milena.testing.CheapJvm;
+import org.milena.testing.SecondTier;
 
 /** The protocol on the standard streams of a real process. */
+@SecondTier
 class EngineProcessTest {
     @Test
     void survivesBadRequestsAndEndsWithItsInput(@TempDir Path directory) throws Exception {

@@ -8,6 +8,9 @@ import org.junit.jupiter.api.Test;
 import org.milena.broker.access.AccessStore.StoredUser;
 import org.milena.broker.api.access.Role;
 import org.milena.broker.api.access.User;
+import org.milena.broker.log.NioDisk;
+import org.milena.broker.platform.JvmPlatform;
+import org.milena.broker.time.BrokerClock;
 
 /** Deriving, storing and verifying passwords. */
 class PasswordsTest {
@@ -52,5 +55,10 @@ class PasswordsTest {
     @Test
     void aDamagedHashMatchesNothing() {
         assertThat(Account.of(ANNA.withPassword("damaged", null, Instant.EPOCH)).password()).isNull();
+    }
+
+    @Test
+    void aProductionBrokerUsesTheRecommendedIterations() {
+        assertThat(new JvmPlatform(Thread::new, BrokerClock.SYSTEM, new NioDisk()).passwordIterations()).isEqualTo(210_000);
     }
 }

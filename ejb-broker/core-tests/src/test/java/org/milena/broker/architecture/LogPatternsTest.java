@@ -13,8 +13,10 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.milena.testing.SecondTier;
 
 /** Every log message of every module prints what its author meant: see {@link LogPatterns} for the rules. */
+@SecondTier
 class LogPatternsTest {
 
     @Test

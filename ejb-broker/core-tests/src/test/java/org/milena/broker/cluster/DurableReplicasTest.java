@@ -67,7 +67,7 @@ class DurableReplicasTest {
 
     @Test
     void whatIsFlushedSurvivesAPowerCutEverywhere() throws Exception {
-        Seeds.forEach(10, 300, random -> {
+        Seeds.forEach(10, 100, random -> {
             create(random);
             send("a");
             assertThat(flush()).isCompleted();

@@ -25,9 +25,11 @@ import org.milena.broker.cache.SegmentCache;
 import org.milena.broker.config.Proves;
 import org.milena.broker.log.LogCache.Use;
 import org.milena.broker.log.PartitionLog;
+import org.milena.testing.SecondTier;
 import org.milena.testing.Wait;
 
 /** Three whole brokers with Infinispan between them. */
+@SecondTier
 class ReplicatedCacheTest {
 
     private static final String LIMIT = "milena.segment.cache.bytes";

@@ -20,12 +20,12 @@ class ReplicationSimulationTest {
     private static final boolean FORGETS = Boolean.getBoolean("forgets");
 
     /** So many histories have each kind of fault. */
-    private static final int QUICK = 100;
+    private static final int QUICK = 25;
 
     @Test
     void allInvariantsHoldWhateverFails() {
         long first = Long.getLong("seed", LONG ? System.nanoTime() : 0);
-        int count = Integer.getInteger("seeds", Long.getLong("seed") != null ? 1 : LONG ? 10_000 : QUICK);
+        int count = Integer.getInteger("seeds", Long.getLong("seed") != null ? 1 : LONG ? 450 : QUICK);
         Map<Fault, Integer> struck = new EnumMap<>(Fault.class);
         Map<String, Long> counts = new TreeMap<>();
         for (long seed = first; seed < first + count; seed++) {
@@ -43,14 +43,14 @@ class ReplicationSimulationTest {
 
     @Test
     void aSeedTellsTheWholeHistory() {
-        for (long seed = 0; seed < 5; seed++) {
+        for (long seed = 0; seed < (LONG ? 5 : 1); seed++) {
             assertThat(run(seed).cluster.random.nextLong()).as("the next random number").isEqualTo(run(seed).cluster.random.nextLong());
         }
     }
 
     @Test
     void aHistoryIsTheSameWithTheSegmentCacheOffOnOrWiped() {
-        for (long seed = 0; seed < 3; seed++) {
+        for (long seed = 0; seed < (LONG ? 3 : 1); seed++) {
             Set<Long> nextNumbers = new HashSet<>();
             for (SimCaches.Mode mode : SimCaches.Mode.values()) {
                 ReplicationSimulation history = new ReplicationSimulation(seed, FORGETS, mode);

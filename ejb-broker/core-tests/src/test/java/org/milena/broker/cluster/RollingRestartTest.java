@@ -9,8 +9,10 @@ import org.apache.kafka.common.ElectionType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.faults.DefaultClients;
+import org.milena.testing.SecondTier;
 
 /** Each of three brokers is restarted in turn, and clients that nobody has prepared for it go on. */
+@SecondTier
 class RollingRestartTest {
 
     /** Below every timeout of Kafka's clients: nobody has waited for one. It takes a few hundred milliseconds where the machine has time. */
@@ -21,7 +23,7 @@ class RollingRestartTest {
 
     @Test
     void clientsWithDefaultSettingsDoNotNotice() throws Exception {
-        try (Brokers brokers = new Brokers(dir)) {
+        try (Brokers brokers = Brokers.withoutSegmentCache(dir)) {
             brokers.create("orders");
             try (DefaultClients clients = new DefaultClients(brokers.properties().getProperty("bootstrap.servers"), "orders", 3);
                  Admin admin = Admin.create(brokers.properties())) {

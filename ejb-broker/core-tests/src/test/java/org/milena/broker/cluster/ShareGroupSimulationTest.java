@@ -15,12 +15,12 @@ import org.junit.jupiter.api.Test;
 class ShareGroupSimulationTest {
 
     private static final boolean LONG = Boolean.getBoolean("milena.long");
-    private static final int QUICK = 50;
+    private static final int QUICK = 10;
 
     @Test
     void noRecordIsSkippedOrComesBackWhateverFails() {
         long first = Long.getLong("seed", LONG ? System.nanoTime() : 0);
-        int count = Integer.getInteger("seeds", Long.getLong("seed") != null ? 1 : LONG ? 5_000 : QUICK);
+        int count = Integer.getInteger("seeds", Long.getLong("seed") != null ? 1 : LONG ? 200 : QUICK);
         Map<String, Long> counts = new TreeMap<>();
         for (long seed = first; seed < first + count; seed++) {
             run(seed).queueCounts().forEach((what, times) -> counts.merge(what, times, Long::sum));

@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.RecordOperations.NewRecord;
@@ -21,6 +20,7 @@ import org.milena.broker.api.operation.ReplicationStatus.Partition;
 import org.milena.broker.api.operation.ReplicationStatus.StalledFollower;
 import org.milena.broker.api.operation.TopicOperations.NewTopic;
 import org.milena.broker.operation.Operations;
+import org.milena.testing.LongRun;
 import org.milena.testing.Wait;
 
 /** A follower that makes no progress is reported to the console, with its reason. */
@@ -47,7 +47,7 @@ class StalledFollowerReportTest {
 
     /** Long, because a follower counts as stalled only after ten seconds. */
     @Test
-    @EnabledIfSystemProperty(named = "milena.long", matches = "true")
+    @LongRun
     void everyBrokerReportsAFollowerOfAnother(@TempDir Path dir) throws Exception {
         try (Brokers brokers = new Brokers(dir, id -> Map.of("replica.fetch.max.bytes", "1000"))) {
             Operations first = brokers.broker(1).broker().operations();

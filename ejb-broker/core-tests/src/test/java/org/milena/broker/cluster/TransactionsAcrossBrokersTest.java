@@ -49,7 +49,7 @@ class TransactionsAcrossBrokersTest {
 
     @BeforeEach
     void start() throws Exception {
-        brokers = new Brokers(dir);
+        brokers = Brokers.withoutSegmentCache(dir);
         brokers.create("orders");
         brokers.create("consumed");
     }

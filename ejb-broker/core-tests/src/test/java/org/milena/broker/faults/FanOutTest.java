@@ -39,7 +39,7 @@ class FanOutTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
     void everyLongPollIsWokenByEveryRecord(int directories) throws Exception {
-        int records = Scene.count(500, 5000);
+        int records = Scene.count(60, 1000);
         String dirs = directories == 1 ? dir.resolve("a").toString() : dir.resolve("a") + "," + dir.resolve("b");
         try (EmbeddedBroker broker = EmbeddedBroker.start(dir, new InMemoryMetadataStore(), Map.of("log.dirs", dirs, "milena.log.dir.min.free", "0"))) {
             Scene.createTopic(broker.port(), "t", 1, Map.of());

@@ -16,9 +16,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.testing.LongRun;
 import org.milena.testing.Wait;
 
 /** The whole broker is stopped while a disk hangs under a produce: that takes minutes at most, and the other directory is closed cleanly. */
+@LongRun
 class HungStopTest {
 
     @TempDir

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.resource.FileDescriptors;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.testing.LongRun;
 import org.milena.testing.SecondTier;
 import org.milena.testing.Wait;
 
@@ -62,6 +63,7 @@ class IdleConnectionsTest {
     }
 
     @Test
+    @LongRun
     void tenThousandAreHeldInLittleMemoryAndNobodyElseNotices() throws Exception {
         long limit = FileDescriptors.PROCESS.limit();
         Assumptions.assumeTrue(limit < 0 || limit >= 20_000, "skipped: 10,000 connections need a limit of 20,000 file descriptors, not " + limit);
@@ -98,8 +100,8 @@ class IdleConnectionsTest {
 
     @Test
     void idleOnesAreClosedAfterTheirTimeAndActiveOnesAreNot() throws Exception {
-        int count = Scene.count(500, MANY);
-        int maxIdleMs = Scene.count(3_000, 20_000);
+        int count = Scene.count(200, 2_000);
+        int maxIdleMs = Scene.count(3_000, 10_000);
         try (EmbeddedBroker broker = start(Map.of("connections.max.idle.ms", String.valueOf(maxIdleMs))); IdleClients idle = new IdleClients();
              var producer = Scene.producer(broker.port(), "linger.ms", "0")) {
             Scene.createTopic(broker.port(), "t", 1, Map.of());

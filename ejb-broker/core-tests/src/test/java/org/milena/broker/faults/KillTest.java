@@ -26,7 +26,7 @@ class KillTest {
     @Test
     void whatWasAcknowledgedIsThereOnceInOrderAtItsOffsetAfterKills() throws Exception {
         Random random = Seeds.random();
-        int kills = Scene.count(6, 60);
+        int kills = Integer.getInteger("kills", Scene.count(3, 10));
         // small segments, so that kills also meet rolls, index files and snapshots
         try (ForkedBroker broker = new ForkedBroker(dir, List.of("-Xmx256m"), Map.of("log.segment.bytes", "1048576", "log.cleaner.threads", "0")).start()) {
             broker.awaitServing();

@@ -14,11 +14,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.cluster.Brokers;
 import org.milena.broker.history.History;
 import org.milena.broker.history.Read;
-import org.milena.testing.SecondTier;
+import org.milena.testing.LongRun;
 import org.milena.testing.Seeds;
 
 /** What runs in a cluster while faults strike: each goes on when a broker stops, finds all in order, and sees what is wrong. */
-@SecondTier
+@LongRun
 class LoadsTest {
 
     private static final List<String> INTERNAL = List.of("__consumer_offsets", "__transaction_state");

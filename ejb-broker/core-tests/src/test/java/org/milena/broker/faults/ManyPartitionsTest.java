@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.testing.LongRun;
 import org.milena.testing.SecondTier;
 import org.milena.testing.Wait;
 
@@ -31,10 +32,10 @@ import org.milena.testing.Wait;
 @SecondTier
 class ManyPartitionsTest {
 
-    private static final int PARTITIONS = Scene.count(1_500, 10_000);
-    private static final int TOPICS = Scene.count(200, 10_000);
+    private static final int PARTITIONS = 10_000;
+    private static final int TOPICS = Scene.count(200, 2_000);
     private static final int PER_TOPIC = 50;
-    private static final int DESCRIPTORS = Scene.count(1_200, 6_000);
+    private static final int DESCRIPTORS = 6_000;
 
     @TempDir
     Path dir;
@@ -80,6 +81,7 @@ class ManyPartitionsTest {
 
     /** With far fewer descriptors than segment files; after a clean stop and after kill -9. */
     @Test
+    @LongRun
     void theyServeWithinTheDescriptorsThereAreAndAfterACleanStopAndAKill() throws Exception {
         Assumptions.assumeTrue(Path.of("/proc/self/fd").toFile().isDirectory(), "skipped: no /proc to count descriptors in");
         List<TopicPartition> all = new ArrayList<>();

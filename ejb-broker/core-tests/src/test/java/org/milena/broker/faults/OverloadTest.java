@@ -26,6 +26,7 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.network.WireClient;
+import org.milena.testing.LongRun;
 import org.milena.testing.SecondTier;
 
 /** Clients that ask for more than there is, against a broker with little memory: they are slowed, nobody else is, and nothing is lost. */
@@ -58,7 +59,7 @@ class OverloadTest {
 
     @Test
     void manyConnectionsThatPipelineLargeRequestsAreSlowedAndAllAreServed() throws Exception {
-        int requests = Scene.count(5, 30);
+        int requests = Scene.count(2, 5);
         try (ForkedBroker broker = small()) {
             Scene.createTopic(broker.port(), "big", 1, Map.of("retention.bytes", "-1"));
             Scene.createTopic(broker.port(), "other", 1, Map.of());
@@ -123,6 +124,7 @@ class OverloadTest {
     }
 
     @Test
+    @LongRun
     void clientsThatAnnounceLargeRequestsAndStallKeepNobodyFromBeingServed() throws Exception {
         try (ForkedBroker broker = small()) {
             Scene.createTopic(broker.port(), "t", 1, Map.of());

@@ -12,15 +12,15 @@ import java.util.Random;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.common.TopicPartition;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.cluster.Brokers;
+import org.milena.testing.LongRun;
 import org.milena.testing.Seeds;
 import org.milena.testing.Wait;
 
 /** A share group under {@link ShareLoad} skips nothing and repeats no accepted record across crashes, leader changes and reassignments. */
-@Tag("long")
+@LongRun
 class ShareFaultsTest {
 
     private static final String TOPIC = "queue";

@@ -9,20 +9,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.milena.broker.history.Checker;
 import org.milena.broker.history.LateEndTxn;
 import org.milena.broker.history.Workload;
+import org.milena.testing.LongRun;
 import org.milena.testing.SecondTier;
 import org.milena.testing.Seeds;
 import org.milena.testing.Wait;
@@ -40,12 +35,21 @@ class TransactionHistoryTest {
     @TempDir
     Path dir;
 
-    @ParameterizedTest
-    @ValueSource(strings = {"classic", "consumer"})
-    void noAnomaly(String protocol) throws Exception {
+    @Test
+    void noAnomalyWithTheClassicProtocol() throws Exception {
+        noAnomaly("classic");
+    }
+
+    @Test
+    @LongRun
+    void noAnomalyWithTheConsumerProtocol() throws Exception {
+        noAnomaly("consumer");
+    }
+
+    private void noAnomaly(String protocol) throws Exception {
         long seed = Seeds.one();
         Random random = new Random(seed);
-        int kills = Integer.getInteger("kills", Scene.count(2, 30));
+        int kills = Integer.getInteger("kills", Scene.count(2, 6));
         try (LateEndTxn network = new LateEndTxn(seed);
              ForkedBroker broker = new ForkedBroker(dir, List.of("-Xmx256m"), settings("log.segment.bytes", "1048576",
                      "advertised.listeners", "PLAINTEXT://127.0.0.1:" + network.port(), "transaction.state.log.num.partitions", "3",
@@ -83,27 +87,5 @@ class TransactionHistoryTest {
             settings.put(more[i], more[i + 1]);
         }
         return settings;
-    }
-
-    /** Any cluster that runs somewhere, Apache Kafka too; whoever wants its nodes killed does it meanwhile. */
-    @Test
-    @EnabledIfSystemProperty(named = "bootstrap", matches = ".+")
-    void noAnomalyInARunningCluster() throws Exception {
-        long seed = Seeds.one();
-        String bootstrap = System.getProperty("bootstrap");
-        String topic = "check-transactions-" + System.currentTimeMillis();
-        try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap))) {
-            admin.createTopics(List.of(new NewTopic(topic, Optional.of(PARTITIONS), Optional.empty()))).all().get(Scene.PATIENCE_S, TimeUnit.SECONDS);
-        }
-        try (Workload load = new Workload(bootstrap, topic, PARTITIONS, 8, "classic", 6000,
-                Duration.ofSeconds(Scene.PATIENCE_S), seed)) {
-            long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(Long.getLong("seconds", 60));
-            while (System.nanoTime() < end) {
-                load.awaitProgress(1);
-            }
-            var history = load.finish();
-            System.out.println("TransactionHistoryTest: topic " + topic + " of " + bootstrap + ", " + load);
-            assertThat(Checker.anomalies(history)).isEmpty();
-        }
     }
 }

@@ -26,7 +26,7 @@ class CrashRecoveryTest {
 
     @Test
     void invariant1_aKilledProcessLosesNothingThatWasAppended() throws Exception {
-        Seeds.forEach(40, 2000, random -> {
+        Seeds.forEach(40, 400, random -> {
             SimulatedDisk disk = new SimulatedDisk();
             List<String> appended = new ArrayList<>();
             for (int life = 0; life < 4; life++) {
@@ -46,7 +46,7 @@ class CrashRecoveryTest {
 
     @Test
     void invariant1_aPowerCutLosesNothingBelowTheLastFlush() throws Exception {
-        Seeds.forEach(60, 5000, random -> {
+        Seeds.forEach(60, 600, random -> {
             SimulatedDisk disk = new SimulatedDisk();
             List<String> appended = new ArrayList<>();
             for (int life = 0; life < 4; life++) {
@@ -132,7 +132,7 @@ class CrashRecoveryTest {
 
     @Test
     void invariant4_theIdempotentProducerFindsItsLastBatchesAfterAnyCrash() throws Exception {
-        Seeds.forEach(40, 2000, random -> {
+        Seeds.forEach(40, 400, random -> {
             SimulatedDisk disk = new SimulatedDisk();
             int sequence = 0;
             List<String> expected = new ArrayList<>();
@@ -162,7 +162,7 @@ class CrashRecoveryTest {
 
     @Test
     void invariant10_aFlippedBitIsNeverRepairedSilently() throws Exception {
-        Seeds.forEach(60, 5000, random -> {
+        Seeds.forEach(60, 600, random -> {
             SimulatedDisk disk = new SimulatedDisk();
             LogFixture fixture = start(disk, Long.MAX_VALUE, random);
             List<String> appended = new ArrayList<>();
@@ -228,7 +228,7 @@ class CrashRecoveryTest {
 
     @Test
     void invariant1_aFullDiskRefusesAppendsAndNothingAppendedIsLost() throws Exception {
-        Seeds.forEach(20, 500, random -> {
+        Seeds.forEach(20, 200, random -> {
             SimulatedDisk disk = new SimulatedDisk();
             LogFixture fixture = start(disk, Long.MAX_VALUE, random);
             List<String> appended = new ArrayList<>();

@@ -14,10 +14,13 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.KafkaStorageException;
 import org.apache.kafka.common.errors.NotEnoughReplicasException;
 import org.junit.jupiter.api.Test;
+import org.milena.testing.Seeds;
 
 /** Whatever finds the disk full leaves everything as it was, keeps the directory online, and works once there is space. */
 class NoSpaceTest {
 
+    /** Where the same operations repeat for each append, only a long run fills the disk at every one. */
+    private static final int STRIDE = Seeds.isLongRun() ? 1 : 5;
     private static final Path DIR = Path.of("/logs");
     private static final Map<String, Map<String, Map<String, String>>> SETTINGS = Map.of("broker", Map.of("", Map.of("retention.ms", "1")));
 
@@ -119,7 +122,7 @@ class NoSpaceTest {
     @Test
     void appendsRollsAndCheckpoints() {
         boolean refused = true;
-        for (long step = 0; refused; step++) {
+        for (long step = 0; refused; step += STRIDE) {
             refused = appendAll(step, step % 2 == 0);
         }
     }
@@ -127,7 +130,7 @@ class NoSpaceTest {
     @Test
     void abortedTransactions() {
         boolean refused = true;
-        for (long step = 0; refused; step++) {
+        for (long step = 0; refused; step += STRIDE) {
             start();
             fixture.append("first");
             tight.fullAfter(step);

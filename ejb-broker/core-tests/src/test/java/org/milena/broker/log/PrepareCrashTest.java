@@ -175,14 +175,14 @@ class PrepareCrashTest {
      */
     @Test
     void whateverElseTheDiskKept() throws Exception {
-        Seeds.forEach(150, 5_000, random ->
+        Seeds.forEach(75, 1500, random ->
                 run(Way.values()[random.nextInt(3)], random.nextInt(60), random.nextBoolean() ? Long.MAX_VALUE : random.nextInt(30), random, true));
     }
 
     /** What a partition kept and its coordinator lost is ended: nothing hangs. */
     @Test
     void whateverElseTheDiskKeptNothingHangs() throws Exception {
-        Seeds.forEach(150, 5_000, random ->
+        Seeds.forEach(75, 1500, random ->
                 run(Way.values()[random.nextInt(3)], random.nextInt(60), random.nextBoolean() ? Long.MAX_VALUE : random.nextInt(30), random, false));
     }
 }

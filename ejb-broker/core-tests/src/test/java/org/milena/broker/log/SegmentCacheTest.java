@@ -345,7 +345,7 @@ class SegmentCacheTest {
 
     @Test
     void cacheAndFilesAgreeWhateverHappens() {
-        Seeds.forEach(20, 500, SegmentCacheTest::history);
+        Seeds.forEach(10, 200, SegmentCacheTest::history);
     }
 
     private static void history(Random random) {

@@ -31,10 +31,13 @@ import org.milena.broker.replication.AppendGate;
 import org.milena.broker.replication.PartitionFollower;
 import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.testing.Serial;
+import org.milena.testing.Seeds;
 
 /** The process dies, or the power fails, at any step of the disk while a topic is made, grows or is deleted: afterwards there is all of it, or nothing. */
 class TopicCreationCrashTest {
 
+    /** A long run tries every pair of two crash points, and other runs a diagonal sample. */
+    private static final int STRIDE = Seeds.isLongRun() ? 1 : 13;
     private static final Path A = Path.of("/a");
     private static final Path B = Path.of("/b");
 
@@ -196,7 +199,7 @@ class TopicCreationCrashTest {
         int whole = 0;
         for (int step = 0; killed; step++) {
             boolean killedAgain = true;
-            for (int second = 0; killedAgain; second++) {
+            for (int second = step % STRIDE; killedAgain; second += STRIDE) {
                 Random random = new Random(0);
                 disk = new SimulatedDisk();
                 store = new InMemoryMetadataStore();

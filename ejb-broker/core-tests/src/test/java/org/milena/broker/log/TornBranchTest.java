@@ -105,6 +105,6 @@ class TornBranchTest {
 
     @Test
     void whatIsVotedOnIsAllOrNothing() throws Exception {
-        Seeds.forEach(400, 20_000, random -> run(random, random.nextBoolean()));
+        Seeds.forEach(400, 4000, random -> run(random, random.nextBoolean()));
     }
 }

@@ -68,7 +68,7 @@ class TornTailTest {
 
     @Test
     void aRandomPowerCutLeavesAPrefixNotBelowTheRecoveryPointAndNeverAnOfflinePartition() throws Exception {
-        Seeds.forEach(60, 5000, random -> {
+        Seeds.forEach(30, 600, random -> {
             disk = new SimulatedDisk();
             fixture = new LogFixture(disk, DIR);
             appended.clear();

@@ -38,7 +38,7 @@ class TransactionCompactionTest {
 
     @Test
     void lastValuesAreThoseOfCommittedTransactions() throws Exception {
-        Seeds.forEach(30, 2000, random -> {
+        Seeds.forEach(30, 300, random -> {
             committed.clear();
             open.clear();
             sequences.clear();

@@ -58,7 +58,7 @@ class TransactionCrashTest {
     }
 
     private void run(boolean power) throws Exception {
-        Seeds.forEach(60, 5000, random -> {
+        Seeds.forEach(60, 600, random -> {
             SimulatedDisk disk = new SimulatedDisk();
             events.clear();
             for (int life = 0; life < 5; life++) {

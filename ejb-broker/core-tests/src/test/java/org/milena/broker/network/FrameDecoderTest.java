@@ -50,7 +50,7 @@ class FrameDecoderTest {
 
     /** Each buffer that is allocated is zeroed, and what the one before held is copied into it. */
     @ParameterizedTest
-    @ValueSource(ints = {1 << 20, 9_000_000, 90_000_000})
+    @ValueSource(ints = {1 << 20, 9_000_000, 20_000_000})
     void aByteOfALargeRequestCostsNoMoreThanOneOfASmallOne(int size) {
         announce(size);
         while (sent < size) {

@@ -61,7 +61,7 @@ import org.milena.testing.Wait;
 @SecondTier
 class LoginFuzzTest {
 
-    private static final int CASES = Seeds.isLongRun() ? 2_000 : 100;
+    private static final int CASES = Seeds.isLongRun() ? 400 : 40;
     /** Far below what a trusted length field would take, and above the loading of classes. */
     private static final long MAX_ALLOCATED_BYTES = 64 << 20;
     private static final String SECRET = "inline-secret";

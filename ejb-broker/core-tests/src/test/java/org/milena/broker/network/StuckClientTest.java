@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.milena.broker.handler.ApiRegistry;
 import org.milena.broker.handler.fetch.FetchApi;
 import org.milena.broker.testing.TestApis;
+import org.milena.testing.SecondTier;
 import org.milena.testing.Wait;
 
 /** Whoever reads its answers gets them all, whatever else goes on. */
@@ -138,6 +139,7 @@ class StuckClientTest {
 
     /** Each holds an eighth of the memory. They are cut off together and not one after the other, and nobody small waits at all. */
     @Test
+    @SecondTier
     void veryManyThatStallDoNotKeepTheMemoryForLong() throws Exception {
         int port = start(-1);
         DescribeGroupsRequestData large = new DescribeGroupsRequestData();

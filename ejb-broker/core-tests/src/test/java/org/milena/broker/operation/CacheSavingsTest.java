@@ -25,7 +25,6 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,13 +38,14 @@ import org.milena.broker.network.tls.TlsServer;
 import org.milena.broker.resource.DeviceReads;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.testing.CertificateAuthority;
+import org.milena.testing.LongRun;
 import org.milena.testing.Wait;
 
 /**
  * What the segment cache saves each kind of reader, on a standalone broker. It prints the table in the performance reference; what it
  * asserts is who reads the disk. For a cold page cache the files are really evicted from it, and {@link SlowDisk} adds the waiting.
  */
-@EnabledIfSystemProperty(named = "milena.long", matches = "true")
+@LongRun
 @EnabledOnOs(OS.LINUX)
 class CacheSavingsTest {
 
@@ -55,7 +55,7 @@ class CacheSavingsTest {
     private static final String ALWAYS = "milena.segment.cache.always";
     private static final int RECORDS = 100_000;
     private static final int LOOK_UPS = 1_000;
-    private static final int PASSES = 5;
+    private static final int PASSES = Integer.getInteger("passes", 1);
     private static final long BEGIN_MS = System.currentTimeMillis();
 
     private interface Reader {

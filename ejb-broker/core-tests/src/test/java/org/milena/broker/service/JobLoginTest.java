@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,6 +16,7 @@ import org.milena.broker.api.access.User;
 import org.milena.broker.api.security.Acl;
 import org.milena.broker.cluster.ClusterView;
 import org.milena.broker.cluster.LevelGate;
+import org.milena.broker.cluster.Membership;
 import org.milena.broker.controller.context.RegisteredBrokers;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
@@ -33,6 +35,7 @@ class JobLoginTest {
     @Test
     void aLoginEndsWithItsJobOnEveryBrokerAndIsNotRevived() throws Exception {
         InMemoryMetadataStore store = new InMemoryMetadataStore();
+        store.raiseLevel(Membership.LEVEL, Set.of()); // the brokers would take 30 s
         InMemoryAccessStore users = InMemoryAccessStore.withAdministrator("anna");
         try (EmbeddedBroker first = EmbeddedBroker.startMemberWithUsers(dir.resolve("1"), store.forAnother(), Map.of("node.id", "1"), users);
              EmbeddedBroker second = EmbeddedBroker.startMemberWithUsers(dir.resolve("2"), store.forAnother(), Map.of("node.id", "2"), users)) {

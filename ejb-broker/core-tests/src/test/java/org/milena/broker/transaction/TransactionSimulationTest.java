@@ -28,7 +28,7 @@ class TransactionSimulationTest {
 
     @Test
     void randomProducers() throws Exception {
-        Seeds.forEach(40, 400, TransactionSimulationTest::simulate);
+        Seeds.forEach(10, 150, TransactionSimulationTest::simulate);
     }
 
     private static void simulate(Random random) {

@@ -28,6 +28,7 @@ import org.milena.broker.time.BrokerClock;
 import org.milena.persistence.Database;
 import org.milena.persistence.DatabaseSettings;
 import org.milena.persistence.testing.PostgreSql;
+import org.milena.testing.SecondTier;
 import org.postgresql.Driver;
 
 /** No text in any column keeps an audit entry, or those behind it, out of a real database. */
@@ -44,6 +45,7 @@ class AuditInputTest {
     }
 
     @Test
+    @SecondTier
     void postgreSqlStoresAnyTextInAnyEncoding() throws Exception {
         try (PostgreSql server = PostgreSql.startOrSkip()) {
             storesAnyText(DatabaseSettings.url(server.url(), server.user(), ""));

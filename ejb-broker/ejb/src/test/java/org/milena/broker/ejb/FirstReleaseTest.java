@@ -18,10 +18,12 @@ import org.milena.broker.cluster.Member;
 import org.milena.persistence.Database;
 import org.milena.persistence.DatabaseSettings;
 import org.milena.persistence.testing.PostgreSql;
+import org.milena.testing.SecondTier;
 import org.postgresql.Driver;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** The first release would make itself leader of a cluster's partitions. */
+@SecondTier
 class FirstReleaseTest {
 
     @TempDir

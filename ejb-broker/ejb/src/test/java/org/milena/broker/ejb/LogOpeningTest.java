@@ -35,10 +35,12 @@ import org.milena.broker.metadata.MetadataStore;
 import org.milena.broker.testing.Logged;
 import org.milena.persistence.Database;
 import org.milena.persistence.testing.PostgreSql;
+import org.milena.testing.SecondTier;
 import org.milena.testing.Wait;
 import org.postgresql.Driver;
 
 /** How a server becomes a broker: the beans' way, without the server around them. */
+@SecondTier
 class LogOpeningTest {
 
     private static PostgreSql postgres;

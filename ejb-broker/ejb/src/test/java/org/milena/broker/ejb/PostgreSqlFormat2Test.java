@@ -6,8 +6,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.persistence.testing.PostgreSql;
+import org.milena.testing.SecondTier;
 
 /** Opens the PostgreSQL and the data directories of a cluster of release 0.2. Broker 3 was killed; then brokers 2 and 1 shut down cleanly. */
+@SecondTier
 class PostgreSqlFormat2Test extends Format2Contract {
 
     private static PostgreSql server;

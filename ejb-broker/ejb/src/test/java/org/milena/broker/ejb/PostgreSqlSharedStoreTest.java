@@ -29,8 +29,10 @@ import org.milena.persistence.Database;
 import org.milena.persistence.DatabaseException;
 import org.milena.persistence.DatabaseSettings;
 import org.milena.persistence.testing.PostgreSql;
+import org.milena.testing.SecondTier;
 
 /** What brokers really share. */
+@SecondTier
 class PostgreSqlSharedStoreTest extends SharedStoreContract {
 
     private static PostgreSql server;

@@ -51,6 +51,11 @@ public final class Brokers implements AutoCloseable {
         Wait.until("all know each other", () -> images().stream().allMatch(image -> image.brokers().size() == 3));
     }
 
+    /** Saves the start of Infinispan, which takes several seconds of CPU time. */
+    public static Brokers withoutSegmentCache(Path dir) {
+        return new Brokers(dir, id -> Map.of("milena.segment.cache.bytes", "0"));
+    }
+
     public void start(int id) {
         Map<String, String> all = new HashMap<>(Map.of("node.id", String.valueOf(id),
                 "listeners", "PLAINTEXT://127.0.0.1:" + ports.computeIfAbsent(id, any -> Ports.reserve()),

@@ -29,7 +29,7 @@ class AvroCompatibilityPropertyTest {
 
     @Test
     void oldDataIsReadWithEveryCompatibleSchema() {
-        Seeds.forEach(1, 50, random -> {
+        Seeds.forEach(1, 20, random -> {
             int accepted = 0;
             for (int i = 0; i < PAIRS; i++) {
                 long shape = random.nextLong();

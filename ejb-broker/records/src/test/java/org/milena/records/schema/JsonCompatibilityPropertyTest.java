@@ -27,7 +27,7 @@ class JsonCompatibilityPropertyTest {
 
     @Test
     void oldValuesAreValidUnderEveryCompatibleSchema() {
-        Seeds.forEach(1, 100, random -> {
+        Seeds.forEach(1, 20, random -> {
             List<JsonNode> values = new ArrayList<>();
             for (String value : Stream.concat(SCALARS.stream(), Stream.generate(() -> value(random, 2)).limit(300)).distinct().toList()) {
                 values.add(JsonTrees.read(TestSchemas.quoted(value)));

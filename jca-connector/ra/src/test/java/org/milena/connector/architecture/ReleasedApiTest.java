@@ -2,6 +2,7 @@ package org.milena.connector.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.io.IOException;
 import java.io.InputStream;
@@ -31,11 +32,14 @@ import org.milena.connector.RecordSerializer;
 /** Applications that were compiled against a release link and run: whatever its API had is there, with the same types. */
 class ReleasedApiTest {
 
+    private static final JavaClasses API = new ClassFileImporter().withImportOption(location -> !location.contains("/connector/ra/"))
+            .importPackagesOf(MilenaConnection.class);
+
     @ParameterizedTest
     @ValueSource(strings = {"0.1", "0.2", "0.3"})
     void whatAReleaseHadIsThere(String commit) throws IOException {
         Set<String> today = new TreeSet<>();
-        new ClassFileImporter().importPackagesOf(MilenaConnection.class).stream()
+        API.stream()
                 .filter(type -> type.getPackageName().equals(MilenaConnection.class.getPackageName()))
                 .map(type -> type.reflect()).filter(type -> Modifier.isPublic(type.getModifiers())).forEach(type -> describe(type, today));
         Files.write(Files.createDirectories(Path.of("target", "release")).resolve("api.txt"), today); // the list to freeze for a new release

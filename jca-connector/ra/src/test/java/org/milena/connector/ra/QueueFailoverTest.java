@@ -41,7 +41,7 @@ class QueueFailoverTest {
         for (int id = 1; id <= 3; id++) {
             Map<String, String> config = QueueFixture.brokerConfig();
             config.putAll(Map.of("node.id", String.valueOf(id), "offsets.topic.replication.factor", "3",
-                    "transaction.state.log.replication.factor", "3"));
+                    "transaction.state.log.replication.factor", "3", "milena.segment.cache.bytes", "0"));
             brokers.add(EmbeddedBroker.startMember(dir.resolve("broker-" + id), store.forAnother(), config));
         }
         Wait.until("all brokers", () -> brokers.stream().allMatch(broker -> broker.broker().metadata().image().brokers().size() == 3));

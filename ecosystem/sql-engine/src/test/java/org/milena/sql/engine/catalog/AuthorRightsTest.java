@@ -17,8 +17,10 @@ import org.milena.broker.api.security.AclMode;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.sql.engine.TestEngine;
 import org.milena.sql.engine.protocol.Session;
+import org.milena.testing.SecondTier;
 
 /** Tables are described, read and created with the login of a statement's author, whose only rights are ACLs. */
+@SecondTier
 class AuthorRightsTest {
 
     private static final Caller ADMINISTRATOR = new Caller("anna", Caller.Origin.CONSOLE, "127.0.0.1");

@@ -15,8 +15,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.sql.engine.TestEngine;
+import org.milena.testing.SecondTier;
 
 /** Every statement in the SQL reference and in the translations from ksqlDB can be planned over the topics that those pages describe. */
+@SecondTier
 class ManualExamplesTest {
 
     private static final Pattern EXAMPLE = Pattern.compile("(?s)```sql\n(.*?)```");

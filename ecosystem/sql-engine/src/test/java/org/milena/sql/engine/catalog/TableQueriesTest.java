@@ -21,14 +21,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.broker.testing.TopicContents;
 import org.milena.records.schema.SchemaType;
 import org.milena.sql.engine.TestEngine;
 import org.milena.sql.engine.format.UnreadableException;
 import org.milena.sql.engine.format.Values;
 import org.milena.sql.engine.protocol.Json;
 import org.milena.sql.engine.protocol.Session;
+import org.milena.testing.SecondTier;
 
 /** How Flink jobs read and write topics: metadata, keys, formats, unreadable records and quiet partitions. */
+@SecondTier
 class TableQueriesTest {
 
     private static final long NOW = System.currentTimeMillis() / 60_000 * 60_000;
@@ -188,6 +191,7 @@ class TableQueriesTest {
             producer.send(new ProducerRecord<>("events", 0, bytes("a"), bytes("{'happened':61000}")));
             producer.flush();
             producer.commitTransaction();
+            TopicContents.awaitMarkers(kafka.admin());
         }
         kafka.send(new ProducerRecord<>("events", 1, bytes("a"), bytes("{'happened':62000}")));
         kafka.send(new ProducerRecord<>("events", 1, bytes("a"), bytes("{'happened':130000}")));

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.broker.testing.TopicContents;
 import org.milena.records.schema.SchemaType;
 import org.milena.sql.engine.format.ColumnTypes;
 import org.milena.sql.engine.format.RegistryFailure;
@@ -161,6 +162,7 @@ class TopicsTest {
             }
             aborting.flush();
             aborting.abortTransaction();
+            TopicContents.awaitMarkers(kafka.admin());
         }
         TopicTable table = table("json");
 

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.producer.Producer;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.cluster.Brokers;
@@ -22,6 +21,7 @@ import org.milena.sql.engine.EngineProcess;
 import org.milena.sql.engine.TestEngine;
 import org.milena.sql.engine.catalog.TestTopics;
 import org.milena.sql.engine.protocol.Session;
+import org.milena.testing.LongRun;
 import org.milena.testing.Seeds;
 import org.milena.testing.Wait;
 
@@ -29,7 +29,7 @@ import org.milena.testing.Wait;
  * Each kind of persistent query writes what PostgreSQL returns, although the engine's process is killed and a partition's leader stops. The data is
  * written beforehand, in transactions that are committed one by one between the faults.
  */
-@Tag("long")
+@LongRun
 class ComparisonUnderFaultsTest {
 
     private static final int PARTS = 4;

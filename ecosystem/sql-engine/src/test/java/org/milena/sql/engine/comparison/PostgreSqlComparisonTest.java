@@ -19,10 +19,13 @@ import org.milena.persistence.testing.PostgreSql;
 import org.milena.sql.engine.TestEngine;
 import org.milena.sql.engine.catalog.TestTopics;
 import org.milena.sql.engine.protocol.Session;
+import org.milena.testing.LongRun;
+import org.milena.testing.SecondTier;
 import org.milena.testing.Seeds;
 import org.milena.testing.Wait;
 
 /** Each kind of statement returns what PostgreSQL returns for the same question about the same seeded data. */
+@SecondTier
 class PostgreSqlComparisonTest {
 
     private static PostgreSql postgreSql;
@@ -56,7 +59,14 @@ class PostgreSqlComparisonTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"AGGREGATE", "SESSION_WINDOW", "STREAM_TABLE_JOIN"}, mode = EnumSource.Mode.EXCLUDE)
+    @LongRun
+    void otherInteractiveQuery(Question question) throws Exception {
+        interactiveQuery(question);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"AGGREGATE", "SESSION_WINDOW", "STREAM_TABLE_JOIN"})
     void interactiveQuery(Question question) throws Exception {
         assertThat(Answers.ofQuery(engine.select(session, question.flink))).isEqualTo(Answers.ofPostgreSql(database, question.postgreSql));
     }

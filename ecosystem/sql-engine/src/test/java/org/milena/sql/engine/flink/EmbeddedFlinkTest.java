@@ -23,9 +23,11 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.sql.engine.protocol.Json;
 import org.milena.sql.engine.protocol.Settings;
+import org.milena.testing.SecondTier;
 
 /** The ports of the embedded Flink. */
 @EnabledOnOs(OS.LINUX)
+@SecondTier
 class EmbeddedFlinkTest {
     @Test
     void listensOnlyOnLoopbackAndRequiresItsOwnCertificate(@TempDir Path directory) throws Exception {

@@ -17,18 +17,18 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.flink.configuration.Configuration;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.sql.engine.TestEngine;
 import org.milena.sql.engine.TestTopics;
 import org.milena.sql.engine.protocol.EngineException;
 import org.milena.testing.CheapJvm;
+import org.milena.testing.LongRun;
 import org.milena.testing.Ports;
 import org.milena.testing.Wait;
 
 /** A JobManager and two TaskManagers in their own JVMs, which have only the libraries of Flink's distribution. */
-@Tag("long")
+@LongRun
 class SeparateClusterTest {
     private static final String CLASS_PATH = System.getProperty("java.class.path");
     private static final String OPTIONS = """
@@ -118,7 +118,7 @@ class SeparateClusterTest {
     private List<String> jobJars() {
         List<String> jars = new ArrayList<>(ExternalFlink.jobJars(CLASS_PATH));
         for (String entry : CLASS_PATH.split(File.pathSeparator)) {
-            if (entry.matches(".*(sql-engine|records).target.classes")) {
+            if (entry.matches(".*(sql-engine|records|common).target.classes")) {
                 Path jar = directory.resolve("classes-" + jars.size() + ".jar");
                 assertThat(ToolProvider.findFirst("jar").orElseThrow().run(System.out, System.err, "-cf", jar.toString(), "-C", entry, ".")).isZero();
                 jars.add(jar.toUri().toString());

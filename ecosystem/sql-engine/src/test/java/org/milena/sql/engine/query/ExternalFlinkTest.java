@@ -22,9 +22,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.milena.sql.engine.TestEngine;
 import org.milena.sql.engine.TestTopics;
 import org.milena.testing.Ports;
+import org.milena.testing.SecondTier;
 import org.milena.testing.Wait;
 
 /** Engines with different settings on one Flink that the test controls: limits, a replaced engine, and transactions that were not committed. */
+@SecondTier
 class ExternalFlinkTest {
     private static final long NO_CHECKPOINTS = 1_000_000_000_000L;
 

@@ -14,9 +14,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.sql.engine.TestEngine;
 import org.milena.sql.engine.TestTopics;
+import org.milena.testing.SecondTier;
 import org.milena.testing.Wait;
 
 /** SELECT over what a topic holds now, and live. */
+@SecondTier
 class InteractiveQueriesTest {
     private static final TestEngine ENGINE = TestEngine.shared();
     private static TestTopics topics;

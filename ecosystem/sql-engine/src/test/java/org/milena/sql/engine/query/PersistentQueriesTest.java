@@ -19,9 +19,11 @@ import org.milena.sql.engine.TestEngine;
 import org.milena.sql.engine.TestTopics;
 import org.milena.sql.engine.protocol.EngineException;
 import org.milena.sql.engine.protocol.ErrorCode;
+import org.milena.testing.SecondTier;
 import org.milena.testing.Wait;
 
 /** The life of a persistent query on the embedded Flink. */
+@SecondTier
 class PersistentQueriesTest {
     private static final TestEngine ENGINE = TestEngine.shared();
     private static TestTopics topics;

@@ -22,8 +22,10 @@ import org.milena.sql.engine.TestEngine;
 import org.milena.sql.engine.TestTopics;
 import org.milena.sql.engine.protocol.Session;
 import org.milena.sql.engine.statement.Connections;
+import org.milena.testing.SecondTier;
 
 /** A persistent query with its author's service login, on a broker that enforces ACLs. */
+@SecondTier
 class AuthorsRightsTest {
     private static final Caller ANNA = new Caller("anna", Caller.Origin.CONSOLE, "127.0.0.1");
     private static final String QUERY = "secured";

@@ -17,8 +17,10 @@ import org.milena.sql.engine.TestTopics;
 import org.milena.sql.engine.protocol.EngineException;
 import org.milena.sql.engine.protocol.ErrorCode;
 import org.milena.sql.engine.protocol.Position;
+import org.milena.testing.SecondTier;
 
 /** The allow lists, and the messages and positions of errors. No job runs. */
+@SecondTier
 class StatementsTest {
     private static TestTopics topics;
 

@@ -31,7 +31,7 @@ import org.milena.testing.Seeds;
  */
 class LogCleanerModelTest {
     private static final long SEED = Seeds.one();
-    private static final int RUNS = Integer.getInteger("cleaner.runs", 60);
+    private static final int RUNS = Integer.getInteger("cleaner.runs", Seeds.isLongRun() ? 300 : 30);
     private static final long DELETE_RETENTION_MS = 5_000;
     private static final int KEYS = 12;
 

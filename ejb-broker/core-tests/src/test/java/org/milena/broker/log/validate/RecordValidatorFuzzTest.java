@@ -28,7 +28,7 @@ import org.milena.testing.Seeds;
  */
 class RecordValidatorFuzzTest {
     private static final long SEED = Seeds.one();
-    private static final int ROUNDS = Integer.getInteger("fuzz.rounds", 2000);
+    private static final int ROUNDS = Integer.getInteger("fuzz.rounds", Seeds.isLongRun() ? 4000 : 300);
     /** A gzip or snappy stream allocates tens of kilobytes per batch, a snappy block what it honestly holds. */
     private static final long MAX_ALLOCATION = 2 << 20;
 

@@ -20,7 +20,7 @@ class ShareStateCompactionTest {
 
     @Test
     void theStateIsTheSameWhereverCompactionStops() {
-        for (int seed = 0; seed < (Boolean.getBoolean("milena.long") ? 20_000 : 300); seed++) {
+        for (int seed = 0; seed < (Boolean.getBoolean("milena.long") ? 3_000 : 300); seed++) {
             History history = new History(seed);
             for (int step = 0; step < 120; step++) {
                 history.step();

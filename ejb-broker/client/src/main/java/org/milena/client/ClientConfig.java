@@ -2,6 +2,7 @@ package org.milena.client;
 
 import java.util.Locale;
 import org.apache.kafka.common.record.internal.CompressionType;
+import org.milena.common.retry.Backoff;
 
 /**
  * What a client can be told, in Kafka's terms.
@@ -53,6 +54,6 @@ public record ClientConfig(String clientId, int requestTimeoutMs, int deliveryTi
     }
 
     long backoff(int attempts) {
-        return Math.min(MAX_BACKOFF_MS, (long) retryBackoffMs << Math.min(attempts, 10));
+        return new Backoff(retryBackoffMs, MAX_BACKOFF_MS).delayMs(attempts);
     }
 }

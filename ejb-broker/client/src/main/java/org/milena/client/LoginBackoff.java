@@ -2,6 +2,7 @@ package org.milena.client;
 
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.milena.common.retry.Backoff;
 
 /**
  * After a failed TLS handshake or login, repeats that failure without contacting the broker: for a second at first, and for up to 30 s. This spares
@@ -9,14 +10,13 @@ import java.util.function.LongSupplier;
  */
 final class LoginBackoff implements BrokerConnections.Dial {
 
-    private static final long FIRST_NANOS = TimeUnit.SECONDS.toNanos(1);
-    private static final long LONGEST_NANOS = TimeUnit.SECONDS.toNanos(30);
+    private static final Backoff BACKOFF = new Backoff(1_000, 30_000);
 
     private final BrokerConnections.Dial dial;
     private final LongSupplier nanoTime;
     private ClientException failure;
     private long failedNanos;
-    private long pauseNanos;
+    private long pauseMs;
 
     LoginBackoff(BrokerConnections.Dial dial, LongSupplier nanoTime) {
         this.dial = dial;
@@ -39,13 +39,13 @@ final class LoginBackoff implements BrokerConnections.Dial {
     }
 
     private synchronized void checkPauseIsOver() throws ClientException {
-        if (failure != null && nanoTime.getAsLong() - failedNanos < pauseNanos) {
+        if (failure != null && nanoTime.getAsLong() - failedNanos < TimeUnit.MILLISECONDS.toNanos(pauseMs)) {
             throw ClientException.notAuthenticated(failure.getMessage(), failure.error(), failure.getCause());
         }
     }
 
     private synchronized void record(ClientException outcome) {
-        pauseNanos = failure == null ? FIRST_NANOS : Math.min(LONGEST_NANOS, 2 * pauseNanos);
+        pauseMs = BACKOFF.nextDelayMs(failure == null ? 0 : pauseMs);
         failure = outcome;
         failedNanos = nanoTime.getAsLong();
     }

@@ -12,6 +12,7 @@ import java.util.function.Function;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.DataException;
 import org.apache.kafka.connect.errors.RetriableException;
+import org.milena.common.retry.Backoff;
 import org.milena.service.RegistryAccess;
 import org.milena.service.RegistryClient;
 import org.milena.service.RegistryException;
@@ -26,7 +27,7 @@ final class SchemaStore implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(SchemaStore.class);
     private static final int MAX_REFERENCES = 100;
-    private static final long MAX_BACKOFF_MS = 2_000;
+    private static final Backoff BACKOFF = new Backoff(100, 2_000);
 
     private final List<RegistryClient> registries;
     private final Duration retryTimeout;
@@ -97,7 +98,7 @@ final class SchemaStore implements AutoCloseable {
     /** Returns false if the task is ending. */
     private boolean pause(int attempt) {
         try {
-            return !closed.await(Math.min(MAX_BACKOFF_MS, 100L * (attempt + 1)), TimeUnit.MILLISECONDS);
+            return !closed.await(BACKOFF.delayMs(attempt), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;

@@ -19,6 +19,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.connect.runtime.rest.errors.ConnectRestException;
+import org.milena.common.retry.Backoff;
 import org.milena.connect.isolation.PluginDirectory;
 import org.milena.connect.runtime.WorkerState.Phase;
 import org.milena.service.BrokerUnavailableException;
@@ -35,8 +36,8 @@ import org.slf4j.LoggerFactory;
 public final class WorkerSupervisor implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WorkerSupervisor.class);
     private static final long FIRST_RETRY_MS = 500;
-    private static final long WAITING_RETRY_MS = 2_000;
-    private static final long FAILED_RETRY_MS = 30_000;
+    private static final Backoff WAITING_BACKOFF = new Backoff(FIRST_RETRY_MS, 2_000);
+    private static final Backoff FAILED_BACKOFF = new Backoff(FIRST_RETRY_MS, 30_000);
     private static final long STARTING_POLL_MS = 50;
     private static final long PROBE_INTERVAL_MS = 3_000;
     private static final int PROBE_TIMEOUT_MS = 15_000;
@@ -168,11 +169,11 @@ public final class WorkerSupervisor implements AutoCloseable {
                 }
             } catch (BrokerUnavailableException e) {
                 publish(WorkerState.waiting(e), null);
-                backOff(WAITING_RETRY_MS);
+                backOff(WAITING_BACKOFF);
             } catch (RuntimeException | Error e) {
                 failures.incrementAndGet();
                 publish(WorkerState.failed(e), e);
-                backOff(FAILED_RETRY_MS);
+                backOff(FAILED_BACKOFF);
             } finally {
                 workerLife.unlock();
             }
@@ -212,7 +213,7 @@ public final class WorkerSupervisor implements AutoCloseable {
             stopWorker();
             admin.close(Duration.ZERO);
             if (cause != null) {
-                backOff(FAILED_RETRY_MS);
+                backOff(FAILED_BACKOFF);
             }
         }
     }
@@ -317,10 +318,10 @@ public final class WorkerSupervisor implements AutoCloseable {
         return !closed && !suspended && !restartRequested.get();
     }
 
-    private void backOff(long limitMs) {
+    private void backOff(Backoff backoff) {
         wakeUp.drainPermits();
-        pause(Math.min(retryMs, limitMs));
-        retryMs = Math.min(retryMs * 2, limitMs);
+        pause(Math.min(retryMs, backoff.maxMs()));
+        retryMs = backoff.nextDelayMs(retryMs);
     }
 
     /** Ends early when there is something to do. */

@@ -8,16 +8,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Lock;
 import org.milena.broker.api.operation.OperationException;
+import org.milena.common.retry.Backoff;
 import org.milena.registry.model.RegistryError;
 import org.milena.registry.model.RegistryException;
 
 /** The time that one request may wait for the storage. Every wait fails with {@link RegistryError#UNAVAILABLE} when it is over. */
 final class Deadline {
 
-    private static final int MAX_BACKOFF_MS = 200;
+    private static final Backoff BACKOFF = new Backoff(2, 200);
 
     private final long endNanos;
-    private int backoffMs = 2;
+    private int retries;
     private String lastProblem = "The request timed out";
 
     Deadline(Duration timeout) {
@@ -64,11 +65,11 @@ final class Deadline {
     /** The pause is random, so that writers on different brokers do not collide again. */
     void backOff(String problem) {
         lastProblem = problem;
-        long pauseMs = ThreadLocalRandom.current().nextInt(backoffMs) + 1;
+        long pauseMs = BACKOFF.jitteredDelayMs(retries, ThreadLocalRandom.current());
         if (TimeUnit.MILLISECONDS.toNanos(pauseMs) >= remainingNanos()) {
             throw unavailable(problem);
         }
-        backoffMs = Math.min(MAX_BACKOFF_MS, 2 * backoffMs);
+        retries++;
         try {
             Thread.sleep(pauseMs);
         } catch (InterruptedException e) {

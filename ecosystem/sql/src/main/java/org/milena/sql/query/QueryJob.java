@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Executor;
+import org.milena.common.retry.Backoff;
 import org.milena.service.BrokerUnavailableException;
 import org.milena.service.UserGoneException;
 import org.milena.sql.common.Json;
@@ -38,7 +39,7 @@ final class QueryJob {
     private static final List<String> TOTALS = List.of("recordsIn", "recordsOut", "lateRecords", "unreadableRecords", "stateBytes", "restarts");
     private static final Duration RIGHTS_INTERVAL = Duration.ofSeconds(3);
     private static final Duration STABLE_AFTER = Duration.ofMinutes(2);
-    private static final int MAX_BACKOFF_SECONDS = 60;
+    private static final Backoff BACKOFF = new Backoff(1_000, 60_000);
     private static final int ATTEMPTS_BEFORE_ALERT = 3;
     private static final int MAX_CAUSE = 2000;
 
@@ -214,8 +215,7 @@ final class QueryJob {
     }
 
     private void backOff() {
-        long seconds = Math.min(MAX_BACKOFF_SECONDS, 1L << Math.min(failedAttempts++, Integer.SIZE));
-        nextActionNanos = System.nanoTime() + Duration.ofSeconds(seconds).toNanos();
+        nextActionNanos = System.nanoTime() + Duration.ofMillis(BACKOFF.delayMs(failedAttempts++)).toNanos();
     }
 
     private void start(boolean acceptLoss) {

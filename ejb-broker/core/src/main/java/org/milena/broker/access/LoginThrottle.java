@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.milena.broker.time.BrokerClock;
+import org.milena.common.retry.Backoff;
 
 /**
  * How long who has failed must wait. The pause grows with the failures at a name, wherever they came from, and with those of an address, whatever the
@@ -20,7 +21,7 @@ final class LoginThrottle {
     static final int FREE = 5;
     /** Many people may share an address. */
     static final int FREE_BY_ADDRESS = 50;
-    private static final long FIRST_MS = 1_000;
+    private static final Backoff BACKOFF = new Backoff(1_000, LONGEST_MS);
     private static final long FORGOTTEN_MS = 3_600_000;
     /** Beyond it those are forgotten who have not tried for the longest time. */
     private static final int MOST = 10_000;
@@ -119,7 +120,7 @@ final class LoginThrottle {
 
     /** Doubles with each failure. */
     private static long pause(int beyond) {
-        return beyond < 0 ? 0 : Math.min(LONGEST_MS, FIRST_MS << Math.min(beyond, 10));
+        return beyond < 0 ? 0 : BACKOFF.delayMs(beyond);
     }
 
     /** Of IPv6 one customer has all addresses that begin with the same half. */

@@ -16,6 +16,7 @@ import org.apache.kafka.common.errors.UnknownServerException;
 import org.milena.broker.log.TransactionEnd;
 import org.milena.broker.time.BrokerClock;
 import org.milena.broker.time.Timer;
+import org.milena.common.retry.Backoff;
 
 /**
  * One partition's coordinator through its lives: elected, loading, active, resigned. Every method whose name doesn't
@@ -25,7 +26,7 @@ final class ShardRunner<S extends CoordinatorShard> {
 
     private static final System.Logger LOG = System.getLogger(ShardRunner.class.getName());
     private static final long FIRST_RETRY_MS = 100;
-    private static final long LAST_RETRY_MS = 30_000;
+    private static final Backoff BACKOFF = new Backoff(FIRST_RETRY_MS, 30_000);
     private static final long TIMER_RETRY_MS = 5_000;
 
     private enum Phase { NOT_OURS, LOADING, FAILED, ACTIVE }
@@ -147,7 +148,7 @@ final class ShardRunner<S extends CoordinatorShard> {
                 load();
             }
         }));
-        retryMs = Math.min(retryMs * 2, LAST_RETRY_MS);
+        retryMs = BACKOFF.nextDelayMs(retryMs);
     }
 
     /** The outcome of an append is failure or unknown: what is replayed may not be in the log, so the log decides. */

@@ -52,6 +52,7 @@ import org.milena.broker.group.share.state.ShareStateRecord;
 import org.milena.broker.group.share.state.ShareStates;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.transaction.BranchContent;
+import org.milena.common.retry.Backoff;
 
 /** The groups and offsets of one partition of {@code __consumer_offsets}: leads requests to the protocol a group speaks. */
 public final class GroupCoordinatorShard implements CoordinatorShard {
@@ -62,7 +63,7 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
     private static final String PROMISED = "promised";
     private static final String WAITING = "waiting for the end of a transaction";
     private static final long FIRST_RETRY_MS = 50;
-    private static final long LAST_RETRY_MS = 5_000;
+    private static final Backoff BACKOFF = new Backoff(FIRST_RETRY_MS, 5_000);
 
     private final ShardContext context;
     private final OffsetStore offsets = new OffsetStore();
@@ -165,7 +166,7 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
                 sealed.told(producers);
             } else if (shard == this) {
                 context.timer().schedule(PROMISED, retryMs, () -> {
-                    askForPromised(Math.min(2 * retryMs, LAST_RETRY_MS));
+                    askForPromised(BACKOFF.nextDelayMs(retryMs));
                     return Result.of(null);
                 });
             }

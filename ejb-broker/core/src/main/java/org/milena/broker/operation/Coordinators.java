@@ -8,11 +8,12 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.errors.CoordinatorLoadInProgressException;
 import org.apache.kafka.common.errors.NotCoordinatorException;
 import org.apache.kafka.common.protocol.Errors;
+import org.milena.common.retry.Backoff;
 
 /** Retries requests to group and transaction coordinators, as a client does, while a coordinator is being elected or is loading. */
 final class Coordinators {
 
-    private static final long FIRST_PAUSE_MS = 25;
+    private static final Backoff BACKOFF = new Backoff(25, 3_200);
     /** With pauses that double, an answer is waited for some six seconds. */
     private static final int ATTEMPTS = 9;
 
@@ -38,7 +39,7 @@ final class Coordinators {
     private <R> CompletableFuture<R> patiently(Supplier<CompletableFuture<R>> question, int attempt) {
         CompletableFuture<R> answer = question.get();
         return attempt == ATTEMPTS ? answer : answer.handle((result, error) -> !isBeingElected(error) ? answer
-                : pauses.apply(FIRST_PAUSE_MS << attempt - 1).thenCompose(done -> patiently(question, attempt + 1)))
+                : pauses.apply(BACKOFF.delayMs(attempt - 1)).thenCompose(done -> patiently(question, attempt + 1)))
                 .thenCompose(chosen -> chosen);
     }
 

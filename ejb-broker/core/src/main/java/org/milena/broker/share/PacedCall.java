@@ -1,17 +1,17 @@
 package org.milena.broker.share;
 
+import org.milena.common.retry.Backoff;
+
 /** Lets one asynchronous call run at a time, with an exponential backoff between attempts. Not thread-safe. */
 final class PacedCall {
 
-    private final long minDelayMs;
-    private final long maxDelayMs;
+    private final Backoff backoff;
     private boolean running;
     private int attempts;
     private long notBeforeMs = Long.MIN_VALUE;
 
     PacedCall(long minDelayMs, long maxDelayMs) {
-        this.minDelayMs = minDelayMs;
-        this.maxDelayMs = maxDelayMs;
+        backoff = new Backoff(minDelayMs, maxDelayMs);
     }
 
     /** If this returns true, the caller must make the call and then report {@link #succeeded} or {@link #backOff}. */
@@ -31,14 +31,14 @@ final class PacedCall {
     /** Returns the number of attempts since the last success. */
     int backOff(long nowMs) {
         running = false;
-        notBeforeMs = nowMs + Math.min(maxDelayMs, minDelayMs << Math.min(attempts, 20));
+        notBeforeMs = nowMs + backoff.delayMs(attempts);
         return ++attempts;
     }
 
     /** Returns to the shortest delay. */
     void hurry(long nowMs) {
         attempts = 0;
-        notBeforeMs = Math.min(notBeforeMs, nowMs + minDelayMs);
+        notBeforeMs = Math.min(notBeforeMs, nowMs + backoff.initialMs());
     }
 
     boolean isBackingOff() {

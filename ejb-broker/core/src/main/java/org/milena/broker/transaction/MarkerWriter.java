@@ -18,6 +18,7 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.coordinator.Result;
 import org.milena.broker.coordinator.ShardTimer;
+import org.milena.common.retry.Backoff;
 
 /**
  * Has the markers of decided transactions written, again and again until each is, and says when all of a transaction are. Lives
@@ -29,7 +30,7 @@ final class MarkerWriter {
     private static final long FIRST_RETRY_MS = 50;
     /** By then a partition whose leader has stopped has another: before, there is nothing to tell. */
     private static final long MOVED_MS = 32 * FIRST_RETRY_MS;
-    private static final long LAST_RETRY_MS = 5_000;
+    private static final Backoff BACKOFF = new Backoff(FIRST_RETRY_MS, 5_000);
 
     private final TransactionMarkers markers;
     private final int coordinatorEpoch;
@@ -76,7 +77,7 @@ final class MarkerWriter {
             LOG.log(Level.WARNING, "The decision on branch " + decided.branch().xid() + " of transactional id " + transactionalId
                     + " is not known to be on disk; tried again in " + retryMs + " ms, no marker is written before", error);
             timer.schedule("decision of " + transactionalId, retryMs, () -> {
-                flush(transactionalId, decided, Math.min(2 * retryMs, LAST_RETRY_MS));
+                flush(transactionalId, decided, BACKOFF.nextDelayMs(retryMs));
                 return Result.of(null);
             });
             return Result.of(null);
@@ -124,7 +125,7 @@ final class MarkerWriter {
                     + decided.producerEpoch() + ") for " + partition + " could not be written; it is tried until it is", error);
         }
         timer.schedule("marker of " + transactionalId + " for " + partition, retryMs, () -> {
-            write(transactionalId, decided, partition, Math.min(2 * retryMs, LAST_RETRY_MS));
+            write(transactionalId, decided, partition, BACKOFF.nextDelayMs(retryMs));
             return Result.of(null);
         });
         return Result.of(null);

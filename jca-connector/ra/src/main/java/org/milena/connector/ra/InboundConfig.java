@@ -2,6 +2,7 @@ package org.milena.connector.ra;
 
 import org.milena.client.ClientConfig;
 import org.milena.client.ConsumerConfig;
+import org.milena.common.retry.Backoff;
 
 /**
  * What an activation does, checked.
@@ -28,7 +29,12 @@ record InboundConfig(ClientSettings client, ConsumerConfig consumer, boolean que
     }
 
     long redeliveryDelayMs(int attempts) {
-        return Math.min(redeliveryBackoffMaxMs, (long) redeliveryBackoffMs << Math.min(attempts - 1, 30));
+        return new Backoff(redeliveryBackoffMs, redeliveryBackoffMaxMs).delayMs(attempts - 1);
+    }
+
+    /** The delay after a delivery that failed for a reason other than the record. */
+    long postponementMs(int earlierPostponements) {
+        return new Backoff(clientConfig().retryBackoffMs(), 10_000).delayMs(earlierPostponements);
     }
 
     String deadLetterTopic(String topic) {

@@ -341,7 +341,7 @@ final class PartitionDelivery {
         } else if (!feed.isLost() && prevented == TELL_AFTER) {
             LOG.log(Level.WARNING, feed + " waits, group " + config.consumer().groupId() + " can't go on at offset " + position + ": " + why.getMessage(), why);
         }
-        waitFor(Math.min(10_000, (long) config.clientConfig().retryBackoffMs() << Math.min(prevented - 1, 10)));
+        waitFor(config.postponementMs(prevented - 1));
     }
 
     void waitFor(long millis) {

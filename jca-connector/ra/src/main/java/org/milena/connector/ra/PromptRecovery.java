@@ -13,6 +13,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.milena.client.ClientException;
 import org.milena.client.Cluster;
 import org.milena.client.ResourceManager;
+import org.milena.common.retry.Backoff;
 
 /**
  * Asks the server's transaction manager to recover as soon as the broker is there, if a former run of this server has left XA branches in doubt.
@@ -35,7 +36,7 @@ final class PromptRecovery implements AutoCloseable {
     /** One that was under way when the broker came, one that meets the branches, one that ends them, one to spare. */
     private static final int PROMPT_PASSES = 4;
     /** After those the pauses grow from this. */
-    private static final long PAUSE_MS = 10_000;
+    private static final Backoff BACKOFF = new Backoff(10_000, 80_000);
     /** Then it is left to the transaction manager's own passes: something else stands in the way. */
     private static final int MOST_PASSES = 8;
     /** A question that is not answered has taken some seconds itself. */
@@ -86,7 +87,7 @@ final class PromptRecovery implements AutoCloseable {
             int left = found;
             for (int pass = 1; left > 0 && pass <= MOST_PASSES; pass++) {
                 if (pass > 1) {
-                    pause(pass <= PROMPT_PASSES ? passes.pauseMs() : PAUSE_MS << pass - PROMPT_PASSES - 1);
+                    pause(pass <= PROMPT_PASSES ? passes.pauseMs() : BACKOFF.delayMs(pass - PROMPT_PASSES - 1));
                 }
                 if (isClosed()) {
                     return;

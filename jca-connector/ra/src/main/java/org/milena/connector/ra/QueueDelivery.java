@@ -30,7 +30,6 @@ final class QueueDelivery {
     /** A record that was acquired but perhaps never delivered, as in a redeployment, gets a second delivery whatever the limit. */
     private static final int LEAST_LIMIT_WITHOUT_FAILURE = 2;
     private static final int MAX_REMEMBERED_VERDICTS = 1_000;
-    private static final long MAX_POSTPONEMENT_MS = 10_000;
     /** Most obstacles pass before a record has been postponed this often. */
     private static final int WARN_AT_POSTPONEMENT = 5;
 
@@ -233,7 +232,7 @@ final class QueueDelivery {
             LOG.log(Level.WARNING, attempt + " is not possible for " + first.record() + " in share group " + groupId()
                     + ". The record stays locked and is retried, which does not count as a delivery: " + cause.getMessage(), cause);
         }
-        long delayMs = Math.min(MAX_POSTPONEMENT_MS, (long) config.clientConfig().retryBackoffMs() << Math.min(first.postponements(), 10));
+        long delayMs = config.postponementMs(first.postponements());
         retry(records, delayMs, again);
     }
 

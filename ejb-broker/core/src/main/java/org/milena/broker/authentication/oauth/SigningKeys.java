@@ -9,6 +9,7 @@ import java.util.concurrent.CompletionStage;
 import org.jose4j.jwk.JsonWebKey;
 import org.milena.broker.time.BrokerClock;
 import org.milena.broker.time.Timer;
+import org.milena.common.retry.Backoff;
 
 /**
  * The current keys of an OAuth provider. They are refreshed periodically, and when a token names an unknown key, but then at a limited rate. A failed
@@ -124,7 +125,7 @@ final class SigningKeys {
         LOG.log(backoffMs == 0 ? Level.WARNING : Level.DEBUG, "The OAuth signing keys cannot be read from {0} ({1}). {2} The broker keeps trying. "
                 + "Check the provider and sasl.oauthbearer.jwks.endpoint.url.", source, cause.toString(),
                 keys.isEmpty() ? "No client can log in with a JWT." : "The last keys stay in use.");
-        backoffMs = Math.min(intervals.maxBackoffMs(), Math.max(intervals.backoffMs(), 2 * backoffMs));
+        backoffMs = new Backoff(intervals.backoffMs(), intervals.maxBackoffMs()).nextDelayMs(backoffMs);
     }
 
     private static List<String> ids(List<JsonWebKey> keys) {

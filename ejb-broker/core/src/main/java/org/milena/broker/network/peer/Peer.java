@@ -14,6 +14,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.milena.broker.network.peer.Call.Lane;
 import org.milena.broker.network.peer.PeerConnection.Ended;
+import org.milena.common.retry.Backoff;
 
 /**
  * Another broker, and the connections to it. Answers come in the order of the requests, so one that takes long holds up those behind it on its
@@ -29,9 +30,9 @@ final class Peer {
     private static final int SHARED_CONNECTIONS = 8;
     /** What a burst has opened is closed when it hasn't been needed for so long. One connection stays, and breaks when the other process ends. */
     private static final long IDLE_NANOS = TimeUnit.MINUTES.toNanos(1);
-    private static final long FIRST_REST_MS = 20;
     /** So long a broker that is back may be missed. */
     private static final long LONGEST_REST_MS = 1_000;
+    private static final Backoff BACKOFF = new Backoff(20, LONGEST_REST_MS);
     private static final long COMPLAIN_EVERY_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     /** How the connections to the broker are protected. Each change is logged. */
@@ -190,7 +191,7 @@ final class Peer {
         }
         switch (how) {
             case REFUSED, UNREACHABLE, UNPROVED -> {
-                restMs = restMs == 0 ? FIRST_REST_MS : Math.min(LONGEST_REST_MS, 2 * restMs);
+                restMs = BACKOFF.nextDelayMs(restMs);
                 restUntil = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(restMs);
                 missed &= how == Ended.UNREACHABLE;
                 if (how == Ended.REFUSED) {

@@ -20,6 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import org.apache.kafka.common.utils.Utils;
+import org.milena.common.http.ServerTrust;
 
 /**
  * Finds out which certificate this application server presents, for which Jakarta EE has no API. It sends a request without credentials, and
@@ -49,7 +50,7 @@ final class CertificateProbe implements ServletRequestListener {
             plain.setSoTimeout(TIMEOUT_MS);
             pending.put(id, plain.getLocalSocketAddress());
             // The certificate is judged below, by where the request arrives. The response is not used.
-            SSLSocketFactory sockets = CertificateCheck.context(presented -> true).getSocketFactory();
+            SSLSocketFactory sockets = ServerTrust.pinned(presented -> true).getSocketFactory();
             try (SSLSocket socket = (SSLSocket) sockets.createSocket(plain, address.getHostString(), address.getPort(), true)) {
                 socket.getOutputStream().write(("HEAD " + path + " HTTP/1.1\r\nHost: "
                         + Utils.formatAddress(address.getHostString(), address.getPort()) + "\r\n" + HEADER + ": " + id

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLSocketFactory;
+import org.milena.common.http.ServerTrust;
 
 /**
  * The TLS set-up of all HTTPS requests that this application server sends to itself. Its certificate is rarely in the JVM's truststore, and rarely
@@ -37,11 +37,6 @@ public final class LocalTls {
     /** A context that trusts only this server's current certificate; empty unless the URL is an HTTPS listener of this server. May block. */
     public static Optional<SSLContext> context(URI url) {
         return pin(url).map(pin -> pin.context);
-    }
-
-    /** Like {@link #context}, but always the same factory, so that connections are reused. */
-    static Optional<SSLSocketFactory> sockets(URI url) {
-        return pin(url).map(pin -> pin.sockets);
     }
 
     /** Like {@link #context}, but the certificate in PEM form, for another process. */
@@ -72,8 +67,7 @@ public final class LocalTls {
     private static final class Pin {
 
         private final InetSocketAddress address;
-        private final SSLContext context = CertificateCheck.context(this::matches);
-        private final SSLSocketFactory sockets = context.getSocketFactory();
+        private final SSLContext context = ServerTrust.pinned(this::matches);
         private volatile X509Certificate certificate;
         private volatile long probedAt = System.nanoTime();
 

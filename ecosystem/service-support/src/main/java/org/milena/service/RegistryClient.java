@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.milena.common.http.HttpResponse;
 
 /**
  * A client of a schema registry with Confluent's REST API. It is thread-safe, holds no resources, and neither caches nor retries. Every method
@@ -66,10 +67,10 @@ public final class RegistryClient {
      * @param body null for none
      */
     public JsonNode send(String method, String path, JsonNode body) {
-        Http.Response response;
+        HttpResponse response;
         try {
-            response = Http.send(method, URI.create(access.url() + path), access.user() == null ? null : Urls.basic(access.user(), access.password()),
-                    body == null ? null : body.toString());
+            response = ServiceRequests.send(method, URI.create(access.url() + path),
+                    access.user() == null ? null : Urls.basic(access.user(), access.password()), body == null ? null : body.toString());
         } catch (IOException e) {
             throw new RegistryException(0, 0, "The schema registry at " + access.url() + " cannot be reached: " + e, e);
         }

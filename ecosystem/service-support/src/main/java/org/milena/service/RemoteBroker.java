@@ -4,12 +4,12 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
-import java.net.HttpURLConnection;
 import java.net.URI;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.kafka.common.config.ConfigException;
+import org.milena.common.http.HttpResponse;
 
 /** A Milena broker on another server, reached through its REST API with an administrator's token. */
 final class RemoteBroker implements BrokerLink {
@@ -32,14 +32,14 @@ final class RemoteBroker implements BrokerLink {
 
     @Override
     public Map<String, Object> call(String operation, Map<String, Object> arguments) {
-        Http.Response response;
+        HttpResponse response;
         try {
-            response = Http.send("POST", URI.create(console + "/api/v1/services/" + settings.kind().id() + "/" + operation), authorization,
-                    JSON.writeValueAsString(arguments));
+            response = ServiceRequests.send("POST", URI.create(console + "/api/v1/services/" + settings.kind().id() + "/" + operation),
+                    authorization, JSON.writeValueAsString(arguments));
         } catch (IOException e) {
             throw new BrokerUnavailableException("Milena at " + console + " cannot be reached: " + e, e);
         }
-        if (response.status() == HttpURLConnection.HTTP_UNAUTHORIZED || response.status() == HttpURLConnection.HTTP_FORBIDDEN) {
+        if (response.status() == 401 || response.status() == 403) {
             throw new BrokerUnavailableException("Milena at " + console + " refuses the token. Set " + settings.fullKey(TOKEN)
                     + " to a valid API token of an administrator.");
         }

@@ -46,7 +46,7 @@ class LocalTlsTest {
     void thisServerIsTrustedAlsoAfterARenewal() throws Exception {
         for (int round = 0; round < 2; round++) {
             X509Certificate certificate = serve(probe::arrived);
-            assertThat(Http.send("GET", url, "login", null).status()).isEqualTo(204);
+            assertThat(ServiceRequests.send("GET", url, "login", null).status()).isEqualTo(204);
             assertThat(LocalTls.certificate(url).orElseThrow()).contains(Base64.getMimeEncoder().encodeToString(certificate.getEncoded()));
         }
         assertThat(logins).hasSize(2);
@@ -68,7 +68,7 @@ class LocalTlsTest {
     }
 
     private void assertRefused() {
-        assertThatThrownBy(() -> Http.send("GET", url, "login", null)).isInstanceOf(SSLHandshakeException.class);
+        assertThatThrownBy(() -> ServiceRequests.send("GET", url, "login", null)).isInstanceOf(SSLHandshakeException.class);
         assertThat(logins).isEmpty();
     }
 

@@ -20,7 +20,7 @@ class RegistryClientTest {
         Schema schema = new Schema("AVRO", "\"하늘\"", List.of(new Reference("n", "s", 2)));
         try (StubServer registry = new StubServer(request -> {
             requests.add(request);
-            return new Http.Response(200, """
+            return new StubServer.Response(200, """
                     {"subject":"a/b c","version":3,"id":7,"schema":"\\"하늘\\"","references":[{"name":"n","subject":"s","version":2}]}""");
         })) {
             assertThat(client(registry).register("a/b c", schema)).isEqualTo(7);
@@ -33,9 +33,9 @@ class RegistryClientTest {
     @Test
     void onlyTheRegistrysOwnErrorMeansThatASchemaIsMissing() throws IOException {
         try (StubServer registry = new StubServer(request -> switch (request.uri()) {
-            case "/schemas/ids/1" -> new Http.Response(404, "{\"error_code\":40403,\"message\":\"Schema not found\"}");
-            case "/schemas/ids/2" -> new Http.Response(403, "{\"error_code\":40301,\"message\":\"Denied\"}");
-            default -> new Http.Response(404, "<html>Not Found</html>");
+            case "/schemas/ids/1" -> new StubServer.Response(404, "{\"error_code\":40403,\"message\":\"Schema not found\"}");
+            case "/schemas/ids/2" -> new StubServer.Response(403, "{\"error_code\":40301,\"message\":\"Denied\"}");
+            default -> new StubServer.Response(404, "<html>Not Found</html>");
         })) {
             assertThat(client(registry).byId(1, null)).isEmpty();
             assertThatExceptionOfType(RegistryException.class).isThrownBy(() -> client(registry).byId(2, null))

@@ -46,7 +46,7 @@ class ServiceOperationsTest {
     @Test
     void aRemoteBrokerProvidesTheSame() throws Exception {
         try (EmbeddedBroker broker = start(); StubServer console = new StubServer(request -> !request.authorization().equals("Bearer right")
-                ? new Http.Response(401, "{}") : new Http.Response(200, JSON.writeValueAsString(broker.services().apply(
+                ? new StubServer.Response(401, "{}") : new StubServer.Response(200, JSON.writeValueAsString(broker.services().apply(
                         request.uri().substring("/milena/api/v1/services/".length()), JSON.readValue(request.body(), new TypeReference<>() { })))))) {
             ServiceOperations operations = ServiceOperations.of(settings(Map.of("milena.url", console.url() + "/milena/", "milena.token", "right")));
             works(broker, operations);

@@ -15,17 +15,21 @@ final class StubServer implements AutoCloseable {
     record Request(String method, String uri, String authorization, String body) {
     }
 
+    /** What the server returns. */
+    record Response(int status, String body) {
+    }
+
     /** Computes a response. */
     @FunctionalInterface
     interface Handler {
-        Http.Response handle(Request request) throws IOException;
+        Response handle(Request request) throws IOException;
     }
 
     StubServer(Handler handler) throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
         server.createContext("/", exchange -> {
             try (exchange) {
-                Http.Response response = handler.handle(new Request(exchange.getRequestMethod(), exchange.getRequestURI().toString(),
+                Response response = handler.handle(new Request(exchange.getRequestMethod(), exchange.getRequestURI().toString(),
                         exchange.getRequestHeaders().getFirst("Authorization"),
                         new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8)));
                 exchange.sendResponseHeaders(response.status(), 0);

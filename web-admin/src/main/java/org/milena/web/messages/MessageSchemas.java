@@ -1,10 +1,7 @@
 package org.milena.web.messages;
 
 import jakarta.annotation.PostConstruct;
-import jakarta.annotation.PreDestroy;
-import jakarta.annotation.Resource;
 import jakarta.ejb.EJB;
-import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -35,25 +32,15 @@ public class MessageSchemas {
     @Inject
     private CurrentUser me;
 
-    @Resource
-    private ManagedThreadFactory threads;
-
     private ExternalRegistry external;
     private BuiltInRegistry builtIn;
     private ContentReader reader;
 
     @PostConstruct
     void start() {
-        external = configuration.externalRegistry().map(settings -> new ExternalRegistry(settings, threads, System::nanoTime)).orElse(null);
+        external = configuration.externalRegistry().map(settings -> new ExternalRegistry(settings, System::nanoTime)).orElse(null);
         builtIn = new BuiltInRegistry(service::registry, CATCH_UP_TIMEOUT, System::nanoTime);
         reader = new ContentReader(isExternal() ? external : builtIn);
-    }
-
-    @PreDestroy
-    void stop() {
-        if (isExternal()) {
-            external.close();
-        }
     }
 
     public boolean isExternal() {

@@ -2,14 +2,13 @@ package org.milena.web.oidc;
 
 import com.nimbusds.oauth2.sdk.http.HTTPRequest;
 import com.nimbusds.oauth2.sdk.http.HTTPResponse;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.HttpURLConnection;
-import java.net.SocketTimeoutException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
+import org.milena.common.http.HttpLimits;
+import org.milena.common.http.HttpRequest;
+import org.milena.common.http.HttpResponse;
+import org.milena.common.http.HttpSender;
 
 /**
  * Sends requests to the provider on the caller's thread. Unlike the SDK's own sender, it limits a response's size and duration, and the number of
@@ -21,10 +20,10 @@ final class ProviderHttp {
     static final int MAX_CONCURRENT_REQUESTS = 8;
 
     private final Semaphore permits = new Semaphore(MAX_CONCURRENT_REQUESTS);
-    private final Duration timeout;
+    private final HttpLimits limits;
 
     ProviderHttp(Duration timeout) {
-        this.timeout = timeout;
+        limits = new HttpLimits(timeout, timeout, MAX_RESPONSE_BYTES);
     }
 
     HTTPResponse send(HTTPRequest request) throws OidcException {
@@ -41,41 +40,13 @@ final class ProviderHttp {
     }
 
     private HTTPResponse exchange(HTTPRequest request) throws IOException {
-        long deadline = System.nanoTime() + timeout.toNanos();
-        request.setConnectTimeout((int) timeout.toMillis());
-        request.setReadTimeout((int) timeout.toMillis());
-        request.setFollowRedirects(false);
-        request.setAccept("application/json, application/jwk-set+json");
-        request.setHeader("Connection", "close"); // An idle connection would outlive the deployment.
-        HttpURLConnection connection = request.toHttpURLConnection();
-        try {
-            int status = connection.getResponseCode();
-            if (status < 0) {
-                throw new IOException("the response is not HTTP");
-            }
-            HTTPResponse response = new HTTPResponse(status);
-            response.setHeader("Content-Type", connection.getContentType());
-            try (InputStream body = status < HttpURLConnection.HTTP_BAD_REQUEST ? connection.getInputStream() : connection.getErrorStream()) {
-                response.setBody(body == null ? "" : read(body, deadline));
-            }
-            return response;
-        } finally {
-            connection.disconnect();
-        }
-    }
-
-    private static String read(InputStream body, long deadline) throws IOException {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        byte[] buffer = new byte[8192];
-        for (int count = body.read(buffer); count >= 0; count = body.read(buffer)) {
-            bytes.write(buffer, 0, count);
-            if (bytes.size() > MAX_RESPONSE_BYTES) {
-                throw new IOException("the response is larger than " + MAX_RESPONSE_BYTES + " bytes");
-            }
-            if (System.nanoTime() - deadline > 0) {
-                throw new SocketTimeoutException("Read timed out");
-            }
-        }
-        return bytes.toString(StandardCharsets.UTF_8);
+        HttpRequest outgoing = new HttpRequest(request.getMethod().name(), request.getURL().toString())
+                .header("Accept", "application/json, application/jwk-set+json").header("Authorization", request.getAuthorization())
+                .body(request.getHeaderValue("Content-Type"), request.getBody());
+        HttpResponse received = HttpSender.send(outgoing, limits);
+        HTTPResponse response = new HTTPResponse(received.status());
+        response.setHeader("Content-Type", received.contentType());
+        response.setBody(received.body());
+        return response;
     }
 }

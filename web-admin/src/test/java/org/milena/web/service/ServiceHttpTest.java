@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -21,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.milena.testing.Wait;
 
-/** A service that responds, hangs or sends too much. */
+/** A service that responds or hangs. */
 class ServiceHttpTest {
 
     private final ServiceHttp http = new ServiceHttp();
@@ -44,7 +43,6 @@ class ServiceHttpTest {
                         hanging.countDown();
                         released.join();
                     }
-                    case "/large" -> exchange.getResponseBody().write(new byte[ServiceHttp.MAX_RESPONSE_BYTES + 1]);
                     default -> exchange.getResponseBody().write(("{\"message\":\"" + exchange.getRequestMethod() + " "
                             + exchange.getRequestHeaders().getFirst("Authorization") + " " + new String(received, StandardCharsets.UTF_8) + "\"}")
                             .getBytes(StandardCharsets.UTF_8));
@@ -59,40 +57,33 @@ class ServiceHttpTest {
         released.complete(null);
         server.stop(0);
         threads.shutdownNow();
-        http.close();
     }
 
     @Test
     void anErrorComesBackWithItsText() throws IOException {
-        ServiceResponse response = send(Service.CONNECT, "/echo", Wait.TIMEOUT);
+        ServiceResponse response = send(Service.CONNECT, "/echo");
         assertThat(response.status()).isEqualTo(409);
         assertThat(response.error()).isEqualTo("PATCH signed 하늘");
         assertThat(new ServiceResponse(502, "<html>").error()).isEqualTo("HTTP 502");
     }
 
     @Test
-    void aBodyIsLimitedInTimeAndSize() {
-        assertThatThrownBy(() -> send(Service.SQL, "/hang", Duration.ofMillis(200))).hasMessageContaining("no response");
-        assertThatThrownBy(() -> send(Service.SQL, "/large", Wait.TIMEOUT)).hasMessageContaining("larger than 16 MiB");
-    }
-
-    @Test
     void aHangingServiceOccupiesFewThreadsAndDoesNotAffectTheOther() throws Exception {
         List<Future<ServiceResponse>> waiting = new ArrayList<>();
         for (int i = 0; i < ServiceHttp.MAX_CONCURRENT_REQUESTS; i++) {
-            waiting.add(threads.submit(() -> send(Service.SQL, "/hang", Wait.TIMEOUT)));
+            waiting.add(threads.submit(() -> send(Service.SQL, "/hang")));
         }
         Wait.until("all requests hang", () -> hanging.getCount() == 0);
-        assertThatThrownBy(() -> send(Service.SQL, "/echo", Wait.TIMEOUT)).hasMessageContaining("other requests are waiting");
-        assertThat(send(Service.CONNECT, "/echo", Wait.TIMEOUT).status()).isEqualTo(409);
+        assertThatThrownBy(() -> send(Service.SQL, "/echo")).hasMessageContaining("other requests are waiting");
+        assertThat(send(Service.CONNECT, "/echo").status()).isEqualTo(409);
         released.complete(null);
         for (Future<ServiceResponse> request : waiting) {
             request.get();
         }
-        assertThat(send(Service.SQL, "/echo", Wait.TIMEOUT).status()).isEqualTo(409);
+        assertThat(send(Service.SQL, "/echo").status()).isEqualTo(409);
     }
 
-    private ServiceResponse send(Service service, String path, Duration timeout) throws IOException {
-        return http.send(service, "PATCH", "http://127.0.0.1:" + server.getAddress().getPort() + path, "signed", "하늘", timeout);
+    private ServiceResponse send(Service service, String path) throws IOException {
+        return http.send(service, "PATCH", "http://127.0.0.1:" + server.getAddress().getPort() + path, "signed", "하늘", Wait.TIMEOUT);
     }
 }

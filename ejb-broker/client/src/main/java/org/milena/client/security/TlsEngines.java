@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import javax.net.ssl.SNIHostName;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
-import javax.net.ssl.SSLSocketFactory;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.SslConfigs;
@@ -101,7 +101,7 @@ public final class TlsEngines {
         return new TlsChannel(socket, engine);
     }
 
-    SSLSocketFactory socketFactory() {
-        return current().sslContext().getSocketFactory();
+    SSLContext context() {
+        return current().sslContext();
     }
 }

@@ -1,23 +1,24 @@
 package org.milena.client.security;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import javax.net.ssl.HttpsURLConnection;
+import org.milena.common.http.HttpLimits;
+import org.milena.common.http.HttpRequest;
+import org.milena.common.http.HttpResponse;
+import org.milena.common.http.HttpSender;
 
 /**
  * Obtains tokens by the client credentials grant (RFC 6749, 4.4), and keeps each for three quarters of its lifetime. While the endpoint fails, the
- * last token serves until it expires. It uses {@link HttpURLConnection}, since JDK 17's HttpClient has a thread that undeployment cannot stop.
+ * last token serves until it expires.
  */
 final class TokenEndpoint {
 
@@ -30,8 +31,7 @@ final class TokenEndpoint {
     private final URI url;
     private final String authorization;
     private final String form;
-    private final int connectTimeoutMs;
-    private final int readTimeoutMs;
+    private final HttpLimits limits;
     /** Null: the JVM's truststore. */
     private final TlsEngines tls;
     private final LongSupplier nanoTime;
@@ -50,8 +50,7 @@ final class TokenEndpoint {
         this.url = url;
         this.authorization = "Basic " + Base64.getEncoder().encodeToString(credentials.getBytes(StandardCharsets.UTF_8));
         this.form = "grant_type=client_credentials" + (config.containsKey(SaslKeys.SCOPE) ? "&scope=" + encoded(config.get(SaslKeys.SCOPE)) : "");
-        this.connectTimeoutMs = millis(config, SaslKeys.CONNECT_TIMEOUT);
-        this.readTimeoutMs = millis(config, SaslKeys.READ_TIMEOUT);
+        this.limits = new HttpLimits(millis(config, SaslKeys.CONNECT_TIMEOUT), millis(config, SaslKeys.READ_TIMEOUT), OAuthBearer.MAX_BYTES);
         this.tls = ssl.isEmpty() ? null : new TlsEngines(ssl);
         this.nanoTime = nanoTime;
     }
@@ -60,10 +59,10 @@ final class TokenEndpoint {
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 
-    private static int millis(Map<String, String> config, String key) {
+    private static Duration millis(Map<String, String> config, String key) {
         String value = config.getOrDefault(key, DEFAULT_TIMEOUT_MS);
         SecurityConfig.check(value.matches("[1-9]\\d{0,8}"), key + " must be a positive number of milliseconds");
-        return Integer.parseInt(value);
+        return Duration.ofMillis(Integer.parseInt(value));
     }
 
     String token() throws HandshakeException {
@@ -94,35 +93,12 @@ final class TokenEndpoint {
     }
 
     private String post() throws IOException {
-        HttpURLConnection http = (HttpURLConnection) url.toURL().openConnection();
-        try {
-            if (tls != null && http instanceof HttpsURLConnection https) {
-                https.setSSLSocketFactory(tls.socketFactory());
-            }
-            http.setConnectTimeout(connectTimeoutMs);
-            http.setReadTimeout(readTimeoutMs);
-            http.setInstanceFollowRedirects(false);
-            http.setRequestProperty("Authorization", authorization);
-            http.setRequestProperty("Accept", "application/json");
-            http.setRequestProperty("Connection", "close"); // the JDK starts a thread for connections that it keeps
-            http.setDoOutput(true);
-            try (OutputStream out = http.getOutputStream()) {
-                out.write(form.getBytes(StandardCharsets.UTF_8));
-            }
-            int status = http.getResponseCode();
-            if (status != HttpURLConnection.HTTP_OK) {
-                Matcher error = ERROR.matcher(text(http.getErrorStream()));
-                throw new HandshakeException("HTTP " + status + (error.find() ? ", " + error.group(1) : ""));
-            }
-            return text(http.getInputStream());
-        } finally {
-            http.disconnect();
+        HttpResponse response = HttpSender.send(new HttpRequest("POST", url.toString()).header("Authorization", authorization)
+                .body("application/x-www-form-urlencoded", form).tls(tls == null ? null : tls.context()), limits);
+        if (response.status() != 200) {
+            Matcher error = ERROR.matcher(response.body());
+            throw new HandshakeException("HTTP " + response.status() + (error.find() ? ", " + error.group(1) : ""));
         }
-    }
-
-    private static String text(InputStream body) throws IOException {
-        try (body) {
-            return body == null ? "" : new String(body.readNBytes(OAuthBearer.MAX_BYTES), StandardCharsets.UTF_8);
-        }
+        return response.body();
     }
 }

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.milena.broker.api.ExternalRegistrySettings;
@@ -28,7 +27,7 @@ import org.milena.records.schema.Schemas;
  * failure is remembered for 15 seconds, so that a page of records waits only once for a registry that is down. One schema is fetched at a time,
  * and cached ones do not wait for it.
  */
-public final class ExternalRegistry implements SchemaRegistry, AutoCloseable {
+public final class ExternalRegistry implements SchemaRegistry {
 
     private static final long FAILURE_NANOS = TimeUnit.SECONDS.toNanos(15);
     private static final int MAX_ENTRIES = 1000;
@@ -47,8 +46,8 @@ public final class ExternalRegistry implements SchemaRegistry, AutoCloseable {
     private record Entry(RegisteredSchema schema, long bytes, RegistryException failure, long since) {
     }
 
-    public ExternalRegistry(ExternalRegistrySettings settings, ThreadFactory threads, LongSupplier nanoTime) {
-        this.http = new RegistryHttp(settings, threads);
+    public ExternalRegistry(ExternalRegistrySettings settings, LongSupplier nanoTime) {
+        this.http = new RegistryHttp(settings);
         this.nanoTime = nanoTime;
     }
 
@@ -121,7 +120,7 @@ public final class ExternalRegistry implements SchemaRegistry, AutoCloseable {
         try {
             return remember(key, parse(key, get(directory + key, "schema " + key)));
         } catch (RegistryException e) {
-            if (e.isUnavailable() || e.getCause() instanceof InterruptedException) {
+            if (e.isUnavailable() || Thread.currentThread().isInterrupted()) {
                 throw e;
             }
             return remember(key, new Entry(null, 0, e, nanoTime.getAsLong()));
@@ -189,10 +188,5 @@ public final class ExternalRegistry implements SchemaRegistry, AutoCloseable {
 
     private static String path(String subject, String version) {
         return "/subjects/" + URLEncoder.encode(subject, StandardCharsets.UTF_8).replace("+", "%20") + "/versions/" + version;
-    }
-
-    @Override
-    public void close() {
-        http.close();
     }
 }

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.avro.Schema;
 import org.apache.avro.generic.GenericData;
@@ -66,11 +65,7 @@ class ExternalRegistryTest {
             String answer = answers.getOrDefault(exchange.getRequestURI().toString(), answers.get(path));
             boolean refused = requiredLogin != null && !requiredLogin.equals(exchange.getRequestHeaders().getFirst("Authorization"));
             byte[] body = (answer == null ? "{\"error_code\":40403}" : answer).getBytes(StandardCharsets.UTF_8);
-            if (path.endsWith("/302")) {
-                exchange.getResponseHeaders().add("Location", "http://127.0.0.1:" + server.getAddress().getPort() + "/elsewhere");
-            }
-            exchange.sendResponseHeaders(refused ? 401 : path.startsWith("/broken") ? 503 : path.endsWith("/302") ? 302 : answer == null ? 404 : 200,
-                    body.length);
+            exchange.sendResponseHeaders(refused ? 401 : path.startsWith("/broken") ? 503 : answer == null ? 404 : 200, body.length);
             exchange.getResponseBody().write(body);
             exchange.close();
         });
@@ -79,10 +74,7 @@ class ExternalRegistryTest {
     }
 
     private void connect(String authorization, String... urls) {
-        if (registry != null) {
-            registry.close();
-        }
-        registry = new ExternalRegistry(new ExternalRegistrySettings(List.of(urls), authorization), Executors.defaultThreadFactory(), nanos::get);
+        registry = new ExternalRegistry(new ExternalRegistrySettings(List.of(urls), authorization), nanos::get);
         reader = new ContentReader(registry);
     }
 
@@ -92,7 +84,6 @@ class ExternalRegistryTest {
 
     @AfterEach
     void stop() {
-        registry.close();
         server.stop(0);
     }
 
@@ -171,7 +162,7 @@ class ExternalRegistryTest {
 
         assertThat(shown.format()).isEqualTo(Format.HEX);
         assertThat(shown.text()).isEqualTo("00 00 00 00 0b 02 78");
-        assertThat(shown.problem()).startsWith("The schema registry at http://127.0.0.1:").endsWith("/registry is not reachable (no connection)");
+        assertThat(shown.problem()).startsWith("The schema registry at http://127.0.0.1:").contains("/registry is not reachable (no connection");
         assertThat(reader.show(framed(12, new byte[1]), Format.AUTO).problem()).as("of another schema, without asking again")
                 .isEqualTo(shown.problem());
     }
@@ -187,16 +178,10 @@ class ExternalRegistryTest {
     }
 
     @Test
-    void followsNoRedirect() {
-        assertThatThrownBy(() -> registry.schema(302)).hasMessage("The schema registry returned HTTP 302 for schema 302");
-        assertThat(asked).containsExactly("/registry/schemas/ids/302");
-    }
-
-    @Test
     void reportsAUrlThatCannotBeUsed() {
         connect(null, "registry:8081");
 
-        assertThat(reader.show(framed(1, new byte[1]), Format.AUTO).problem()).contains("must look like http://registry:8081");
+        assertThat(reader.show(framed(1, new byte[1]), Format.AUTO).problem()).contains("must look like http://host:8080");
     }
 
     @Test

@@ -1,25 +1,23 @@
 package org.milena.connector.schema;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import org.milena.common.http.HttpLimits;
+import org.milena.common.http.HttpRequest;
+import org.milena.common.http.HttpResponse;
+import org.milena.common.http.HttpSender;
 
-/**
- * A registry at one or more URLs, which are tried in turn. Uses {@code HttpURLConnection}, because the JDK's newer client starts a thread that cannot
- * be stopped on undeployment.
- */
+/** A registry at one or more URLs, which are tried in turn. */
 public final class HttpRegistry implements RegistryTransport {
 
     private static final String MEDIA_TYPE = "application/vnd.schemaregistry.v1+json";
-    private static final int TIMEOUT_MS = 30_000;
-    private static final int MAX_RESPONSE_BYTES = 16 << 20;
+    private static final HttpLimits LIMITS = new HttpLimits(Duration.ofSeconds(30), Duration.ofSeconds(30), 16 << 20);
 
     private final List<String> urls;
     private final String authorization;
@@ -75,7 +73,7 @@ public final class HttpRegistry implements RegistryTransport {
             boolean last = attempt == urls.size() - 1;
             try {
                 Response response = exchange(urls.get(index) + path, body);
-                if (last || response.status() < HttpURLConnection.HTTP_INTERNAL_ERROR) {
+                if (last || response.status() < 500) {
                     preferred = index;
                     return response;
                 }
@@ -88,35 +86,9 @@ public final class HttpRegistry implements RegistryTransport {
     }
 
     private Response exchange(String url, String body) throws IOException {
-        HttpURLConnection connection = (HttpURLConnection) URI.create(url).toURL().openConnection();
-        try {
-            connection.setConnectTimeout(TIMEOUT_MS);
-            connection.setReadTimeout(TIMEOUT_MS);
-            connection.setInstanceFollowRedirects(false);
-            connection.setRequestProperty("Accept", MEDIA_TYPE);
-            // A pooled connection would start the JDK's keep-alive thread.
-            connection.setRequestProperty("Connection", "close");
-            if (authorization != null) {
-                connection.setRequestProperty("Authorization", authorization);
-            }
-            if (body != null) {
-                connection.setDoOutput(true);
-                connection.setRequestProperty("Content-Type", MEDIA_TYPE);
-                try (OutputStream out = connection.getOutputStream()) {
-                    out.write(body.getBytes(StandardCharsets.UTF_8));
-                }
-            }
-            int status = connection.getResponseCode();
-            try (InputStream in = status < HttpURLConnection.HTTP_BAD_REQUEST ? connection.getInputStream() : connection.getErrorStream()) {
-                byte[] bytes = in == null ? new byte[0] : in.readNBytes(MAX_RESPONSE_BYTES + 1);
-                if (bytes.length > MAX_RESPONSE_BYTES) {
-                    throw new IOException("its response is larger than " + MAX_RESPONSE_BYTES + " bytes");
-                }
-                return new Response(status, new String(bytes, StandardCharsets.UTF_8));
-            }
-        } finally {
-            connection.disconnect();
-        }
+        HttpResponse response = HttpSender.send(new HttpRequest(body == null ? "GET" : "POST", url).header("Accept", MEDIA_TYPE)
+                .header("Authorization", authorization).body(MEDIA_TYPE, body), LIMITS);
+        return new Response(response.status(), response.body());
     }
 
     @Override

@@ -3,17 +3,20 @@ package org.milena.sql.engine.flink;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import javax.net.ssl.SSLContext;
 import org.apache.flink.configuration.Configuration;
 import org.apache.flink.runtime.net.SSLUtils;
+import org.milena.common.http.DirectConnectionPool;
+import org.milena.common.http.HttpLimits;
+import org.milena.common.http.HttpRequest;
+import org.milena.common.http.HttpResponse;
 import org.milena.sql.engine.protocol.EngineException;
 import org.milena.sql.engine.protocol.ErrorCode;
 import org.milena.sql.engine.protocol.Json;
@@ -24,25 +27,22 @@ import org.milena.sql.engine.protocol.Json;
  */
 public final class FlinkRest {
     private static final Set<String> TERMINAL = Set.of("FINISHED", "FAILED", "CANCELED");
-    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(60);
+    private static final HttpLimits LIMITS = new HttpLimits(Duration.ofSeconds(30), Duration.ofSeconds(60), 64 << 20);
     private static final Duration STOP_TIMEOUT = Duration.ofMinutes(4);
     private static final long POLL_MS = 100;
 
     private final URI url;
-    private final HttpClient http;
+    private final SSLContext tls;
+    /** Lasts as long as the engine's process. */
+    private final DirectConnectionPool http = new DirectConnectionPool();
 
     FlinkRest(URI url, Configuration options) {
         this.url = url;
-        HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).proxy(HttpClient.Builder.NO_PROXY)
-                .connectTimeout(Duration.ofSeconds(30));
-        if (url.getScheme().equals("https")) {
-            try {
-                builder.sslContext(SSLUtils.createRestSSLContext(options, true));
-            } catch (Exception e) {
-                throw new EngineException(ErrorCode.BAD_REQUEST, "Flink's security.ssl.rest options are not usable: " + e.getMessage(), e);
-            }
+        try {
+            tls = url.getScheme().equals("https") ? Objects.requireNonNull(SSLUtils.createRestSSLContext(options, true), "TLS is disabled") : null;
+        } catch (Exception e) {
+            throw new EngineException(ErrorCode.BAD_REQUEST, "Flink's security.ssl.rest options are not usable: " + e.getMessage(), e);
         }
-        http = builder.build();
     }
 
     public static boolean isTerminal(String state) {
@@ -108,11 +108,9 @@ public final class FlinkRest {
     }
 
     private JsonNode send(String method, String path, String body, int toleratedStatus) {
-        HttpRequest request = HttpRequest.newBuilder(URI.create(url + path)).timeout(REQUEST_TIMEOUT).header("Content-Type", "application/json")
-                .method(method, body == null ? HttpRequest.BodyPublishers.noBody() : HttpRequest.BodyPublishers.ofString(body)).build();
         try {
-            HttpResponse<byte[]> response = http.send(request, HttpResponse.BodyHandlers.ofByteArray());
-            int status = response.statusCode();
+            HttpResponse response = http.send(new HttpRequest(method, url + path).body("application/json", body).tls(tls), LIMITS);
+            int status = response.status();
             if (status == 404 && path.matches("/jobs/[0-9a-f]{32}.*")) {
                 throw new EngineException(ErrorCode.NOT_FOUND, "Flink at " + url + " no longer knows the job.");
             }
@@ -121,13 +119,12 @@ public final class FlinkRest {
             }
             return Json.MAPPER.readTree(response.body());
         } catch (IOException e) {
-            throw new EngineException(ErrorCode.UNAVAILABLE, "Flink at " + url + " cannot be reached (" + e + ").", e);
-        } catch (InterruptedException e) {
-            throw interrupted(e);
+            throw Thread.currentThread().isInterrupted() ? interrupted(e)
+                    : new EngineException(ErrorCode.UNAVAILABLE, "Flink at " + url + " cannot be reached (" + e + ").", e);
         }
     }
 
-    private static EngineException interrupted(InterruptedException e) {
+    private static EngineException interrupted(Exception e) {
         Thread.currentThread().interrupt();
         return new EngineException(ErrorCode.UNAVAILABLE, "The SQL engine is shutting down.", e);
     }

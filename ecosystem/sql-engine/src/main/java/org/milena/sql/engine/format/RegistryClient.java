@@ -3,31 +3,23 @@ package org.milena.sql.engine.format;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.net.HttpURLConnection;
-import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLSession;
-import javax.net.ssl.SSLSocketFactory;
-import javax.net.ssl.TrustManagerFactory;
-import javax.net.ssl.X509TrustManager;
+import org.milena.common.http.HttpLimits;
+import org.milena.common.http.HttpRequest;
+import org.milena.common.http.HttpResponse;
+import org.milena.common.http.HttpSender;
+import org.milena.common.http.ServerTrust;
 import org.milena.records.schema.Dependency;
 import org.milena.records.schema.InvalidSchemaException;
 import org.milena.records.schema.ParsedSchema;
@@ -41,15 +33,15 @@ import org.milena.records.schema.Schemas;
  */
 public final class RegistryClient {
 
-    private static final int TIMEOUT_MS = 30_000;
-    private static final int MAX_RESPONSE_BYTES = 8 << 20;
+    private static final String MEDIA_TYPE = "application/vnd.schemaregistry.v1+json";
+    private static final HttpLimits LIMITS = new HttpLimits(Duration.ofSeconds(30), Duration.ofSeconds(30), 8 << 20);
     /** The error codes for an unknown subject, version and schema. */
     private static final Set<Integer> NOT_FOUND = Set.of(40401, 40402, 40403);
 
     private final String url;
     private final String authorization;
     private final String trustedPem;
-    private SSLSocketFactory sockets;
+    private SSLContext tls;
 
     /** A registered schema, with the texts of the schemas that it refers to. */
     public record Registered(int id, ParsedSchema parsed, List<Dependency> dependencies) {
@@ -58,7 +50,7 @@ public final class RegistryClient {
     /**
      * @param url           null if there is no registry, which then has no schemas
      * @param authorization the value of the HTTP header, or null
-     * @param trustedPem    certificates to trust in addition to the JVM's, or null. A server that presents one of them needs no matching name
+     * @param trustedPem    the server's own certificate, which then needs no trusted issuer or matching name; or null
      */
     public RegistryClient(String url, String authorization, String trustedPem) {
         this.url = url == null || url.isBlank() ? null : url.replaceAll("/+$", "");
@@ -131,16 +123,10 @@ public final class RegistryClient {
 
     private Optional<JsonNode> send(String path, String body) {
         try {
-            HttpURLConnection http = open(path);
-            if (body != null) {
-                http.setRequestProperty("Content-Type", "application/vnd.schemaregistry.v1+json");
-                http.setDoOutput(true);
-                try (OutputStream out = http.getOutputStream()) {
-                    out.write(body.getBytes(StandardCharsets.UTF_8));
-                }
-            }
-            int status = http.getResponseCode();
-            JsonNode response = read(status < 400 ? http.getInputStream() : http.getErrorStream());
+            HttpResponse http = HttpSender.send(new HttpRequest(body == null ? "GET" : "POST", url + path).tls(tls())
+                    .header("Accept", MEDIA_TYPE + ", application/json").header("Authorization", authorization).body(MEDIA_TYPE, body), LIMITS);
+            int status = http.status();
+            JsonNode response = read(http.body());
             if (status == 200 && response.isObject()) {
                 return Optional.of(response);
             }
@@ -149,66 +135,23 @@ public final class RegistryClient {
             }
             throw new RegistryFailure("The schema registry returned HTTP " + status + " for " + path
                     + (response.has("message") ? ": " + response.path("message").asText() : "."), status, null);
-        } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
+        } catch (IOException | GeneralSecurityException e) {
             throw new RegistryFailure("The schema registry at " + url + " is not reachable (" + e.getMessage() + ").", 0, e);
         }
     }
 
-    private static JsonNode read(InputStream stream) throws IOException {
-        try (InputStream in = stream) {
-            return in == null ? MissingNode.getInstance() : Json.MAPPER.readTree(in.readNBytes(MAX_RESPONSE_BYTES));
+    private static JsonNode read(String body) {
+        try {
+            return Json.MAPPER.readTree(body);
         } catch (JsonProcessingException e) { // such as the error page of a server whose registry is being redeployed
             return MissingNode.getInstance();
         }
     }
 
-    private HttpURLConnection open(String path) throws IOException, GeneralSecurityException {
-        if (!(URI.create(url + path).toURL().openConnection() instanceof HttpURLConnection http)) {
-            throw new IOException("the URL must start with http:// or https://");
+    private synchronized SSLContext tls() throws GeneralSecurityException {
+        if (tls == null && trustedPem != null) {
+            tls = ServerTrust.pinnedOrDefault(trustedPem);
         }
-        if (http instanceof HttpsURLConnection https && trustedPem != null) {
-            https.setSSLSocketFactory(sockets());
-            https.setHostnameVerifier((host, session) -> isPinned(session));
-        }
-        http.setConnectTimeout(TIMEOUT_MS);
-        http.setReadTimeout(TIMEOUT_MS);
-        http.setInstanceFollowRedirects(false);
-        http.setRequestProperty("Accept", "application/vnd.schemaregistry.v1+json, application/json");
-        if (authorization != null) {
-            http.setRequestProperty("Authorization", authorization);
-        }
-        return http;
-    }
-
-    /** Called only if the certificate does not name the host, as when the registry is reached at a loopback address. */
-    private boolean isPinned(SSLSession session) {
-        try {
-            return trusted().contains(session.getPeerCertificates()[0]);
-        } catch (IOException | GeneralSecurityException e) {
-            return false;
-        }
-    }
-
-    private Collection<? extends Certificate> trusted() throws GeneralSecurityException {
-        return CertificateFactory.getInstance("X.509").generateCertificates(new ByteArrayInputStream(trustedPem.getBytes(StandardCharsets.US_ASCII)));
-    }
-
-    private synchronized SSLSocketFactory sockets() throws IOException, GeneralSecurityException {
-        if (sockets == null) {
-            TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            trust.init((KeyStore) null);
-            List<Certificate> certificates = new ArrayList<>(List.of(((X509TrustManager) trust.getTrustManagers()[0]).getAcceptedIssuers()));
-            certificates.addAll(trusted());
-            KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-            store.load(null, null);
-            for (Certificate certificate : certificates) {
-                store.setCertificateEntry("trusted-" + store.size(), certificate);
-            }
-            trust.init(store);
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, trust.getTrustManagers(), null);
-            sockets = context.getSocketFactory();
-        }
-        return sockets;
+        return tls;
     }
 }

@@ -1,20 +1,18 @@
 package org.milena.broker.authentication.oauth;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import javax.net.ssl.HttpsURLConnection;
-import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.SSLContext;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
@@ -24,35 +22,33 @@ import org.jose4j.jwk.JsonWebKeySet;
 import org.jose4j.jwk.PublicJsonWebKey;
 import org.jose4j.lang.JoseException;
 import org.milena.broker.config.UrlCredentials;
-import org.milena.broker.time.BrokerClock;
+import org.milena.common.http.HttpLimits;
+import org.milena.common.http.HttpRequest;
+import org.milena.common.http.HttpResponse;
+import org.milena.common.http.HttpSender;
 import org.milena.protocol.tls.Pem;
 import org.milena.protocol.tls.PemClientConfig;
 
-/**
- * Reads a JSON Web Key Set from an https, http or file URL, within limits on size and time. It uses {@link HttpURLConnection}, because the threads
- * of Java 17's HTTP client cannot be stopped with the broker.
- */
+/** Reads a JSON Web Key Set from an https, http or file URL, within limits on size and time. */
 final class JwksEndpoint implements SigningKeys.Source {
 
     static final int MAX_BYTES = 1024 * 1024;
 
-    private static final int TIMEOUT_MS = 5_000;
+    private static final HttpLimits LIMITS = new HttpLimits(Duration.ofSeconds(5), Duration.ofSeconds(5), MAX_BYTES);
     private static final List<String> TLS_OPTIONS = List.of("ssl.truststore.", "ssl.keystore.", "ssl.key.password", Pem.KEY_LOCATION, "ssl.protocol");
 
     private final URI uri;
     /** Null for the JVM's default. */
-    private final SSLSocketFactory sockets;
-    private final BrokerClock clock;
+    private final SSLContext tls;
 
     /**
      * @param key         names the config in an error message
      * @param jaasOptions as in Kafka, its {@code ssl.*} options configure the HTTPS client
      * @throws ConfigException the URL or an option is not supported
      */
-    JwksEndpoint(String key, String url, Map<String, String> jaasOptions, BrokerClock clock) {
+    JwksEndpoint(String key, String url, Map<String, String> jaasOptions) {
         this.uri = parse(key, url);
-        this.sockets = sockets(jaasOptions);
-        this.clock = clock;
+        this.tls = tls(jaasOptions);
     }
 
     private static URI parse(String key, String url) {
@@ -73,7 +69,7 @@ final class JwksEndpoint implements SigningKeys.Source {
         }
     }
 
-    private static SSLSocketFactory sockets(Map<String, String> jaasOptions) {
+    private static SSLContext tls(Map<String, String> jaasOptions) {
         Map<String, String> options = new HashMap<>(jaasOptions);
         options.keySet().removeIf(name -> !name.startsWith("ssl."));
         if (options.isEmpty()) {
@@ -86,7 +82,7 @@ final class JwksEndpoint implements SigningKeys.Source {
         }
         try (DefaultSslEngineFactory factory = new DefaultSslEngineFactory()) {
             factory.configure(new ConfigDef().withClientSslSupport().parse(PemClientConfig.normalize(options)));
-            return factory.sslContext().getSocketFactory();
+            return factory.sslContext();
         } catch (KafkaException | IllegalArgumentException e) {
             throw new ConfigException("The ssl options in sasl.jaas.config of OAUTHBEARER cannot be used: " + e.getMessage());
         }
@@ -113,45 +109,21 @@ final class JwksEndpoint implements SigningKeys.Source {
 
     private String readFile() throws IOException {
         try (InputStream in = Files.newInputStream(Path.of(uri))) {
-            return read(in);
+            byte[] content = in.readNBytes(MAX_BYTES + 1);
+            if (content.length > MAX_BYTES) {
+                throw new IOException("the content is larger than " + MAX_BYTES + " bytes");
+            }
+            return new String(content, StandardCharsets.UTF_8);
         }
     }
 
     private String download() throws IOException {
-        HttpURLConnection connection = (HttpURLConnection) uri.toURL().openConnection();
-        try {
-            if (sockets != null && connection instanceof HttpsURLConnection https) {
-                https.setSSLSocketFactory(sockets);
-            }
-            connection.setConnectTimeout(TIMEOUT_MS);
-            connection.setReadTimeout(TIMEOUT_MS);
-            connection.setInstanceFollowRedirects(false);
-            connection.setUseCaches(false);
-            connection.setRequestProperty("Accept", "application/jwk-set+json, application/json");
-            connection.setRequestProperty("Connection", "close"); // a cached connection would start a thread of the JDK
-            if (connection.getResponseCode() != HttpURLConnection.HTTP_OK) {
-                throw new IOException("HTTP status " + connection.getResponseCode());
-            }
-            return read(connection.getInputStream());
-        } finally {
-            connection.disconnect();
+        HttpResponse response = HttpSender.send(new HttpRequest("GET", uri.toString()).tls(tls)
+                .header("Accept", "application/jwk-set+json, application/json").header("Cache-Control", "no-cache"), LIMITS);
+        if (response.status() != 200) {
+            throw new IOException("HTTP status " + response.status());
         }
-    }
-
-    private String read(InputStream in) throws IOException {
-        long deadline = clock.monotonicMillis() + TIMEOUT_MS;
-        ByteArrayOutputStream content = new ByteArrayOutputStream();
-        byte[] buffer = new byte[8192];
-        for (int length = in.read(buffer); length >= 0; length = in.read(buffer)) {
-            content.write(buffer, 0, length);
-            if (content.size() > MAX_BYTES) {
-                throw new IOException("the content is larger than " + MAX_BYTES + " bytes");
-            }
-            if (!isFile() && clock.monotonicMillis() > deadline) {
-                throw new IOException("the response took more than " + TIMEOUT_MS + " ms");
-            }
-        }
-        return content.toString(StandardCharsets.UTF_8);
+        return response.body();
     }
 
     @Override

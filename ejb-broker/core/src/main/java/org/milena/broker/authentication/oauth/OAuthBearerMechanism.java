@@ -73,7 +73,7 @@ public final class OAuthBearerMechanism implements Mechanism {
             return new OAuthBearerMechanism(stored, jwt -> refuse("it is not a Milena token, and the listener has no " + JWKS_URL));
         }
         JwtValidator.Expectations expected = expectations(config);
-        JwksEndpoint endpoint = new JwksEndpoint(config.decidingName(JWKS_URL), config.text(JWKS_URL), options, clock);
+        JwksEndpoint endpoint = new JwksEndpoint(config.decidingName(JWKS_URL), config.text(JWKS_URL), options);
         SigningKeys.Intervals intervals = new SigningKeys.Intervals(config.longValue("sasl.oauthbearer.jwks.endpoint.refresh.ms"),
                 config.longValue("sasl.oauthbearer.jwks.endpoint.retry.backoff.ms"),
                 config.longValue("sasl.oauthbearer.jwks.endpoint.retry.backoff.max.ms"));

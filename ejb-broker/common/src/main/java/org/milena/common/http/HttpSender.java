@@ -1,0 +1,47 @@
+package org.milena.common.http;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.Proxy;
+import java.net.ProxySelector;
+import java.util.List;
+
+/**
+ * Sends an HTTP/1.1 request on the caller's thread, over a connection of its own. No socket or thread outlasts the request, so an undeployment has
+ * nothing to release. Decision 59 explains why it uses neither of the JDK's clients.
+ *
+ * <ul>
+ *   <li>HTTPS verifies the certificate and the host name, by the request's TLS context or else the JVM's. Only {@link ServerTrust} waives the name.
+ *   <li>A request is sent once. A redirect or an authentication challenge is returned to the caller, so credentials reach only the URL given.
+ *   <li>{@link HttpLimits} bound the time and the size. An interrupt ends the wait for a response, and the thread stays interrupted.
+ *   <li>The JVM's proxy settings apply.
+ * </ul>
+ */
+public final class HttpSender {
+
+    private HttpSender() {
+    }
+
+    /** @throws IOException if there is no complete response; the message is a short cause, for use within the caller's own message */
+    public static HttpResponse send(HttpRequest request, HttpLimits limits) throws IOException {
+        ProxySelector selector = ProxySelector.getDefault();
+        List<Proxy> proxies = selector == null ? List.of() : selector.select(request.target().origin());
+        return send(request, limits, proxies.isEmpty() ? List.of(Proxy.NO_PROXY) : proxies);
+    }
+
+    /** Uses the first of the proxies that accepts a connection. */
+    static HttpResponse send(HttpRequest request, HttpLimits limits, List<Proxy> proxies) throws IOException {
+        long startNanos = System.nanoTime();
+        HttpConnection connection = null;
+        for (int i = 0; connection == null; i++) {
+            try {
+                connection = new HttpConnection(request, proxies.get(i), limits, startNanos);
+            } catch (ConnectException e) {
+                if (i == proxies.size() - 1) {
+                    throw e;
+                }
+            }
+        }
+        return connection.exchange(request, limits, startNanos, false);
+    }
+}

@@ -11,6 +11,8 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -20,15 +22,19 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.kafka.connect.runtime.AbstractStatus;
 import org.apache.kafka.connect.runtime.rest.util.SSLUtils;
 import org.apache.kafka.connect.util.SinkUtils;
-import org.eclipse.jetty.client.CompletableResponseListener;
-import org.eclipse.jetty.client.ContentResponse;
-import org.eclipse.jetty.client.HttpClient;
+import org.eclipse.jetty.util.ssl.SslContextFactory;
+import org.milena.common.http.HttpLimits;
+import org.milena.common.http.HttpRequest;
+import org.milena.common.http.HttpResponse;
+import org.milena.common.http.HttpSender;
 import org.milena.connect.runtime.RunningWorker;
 import org.milena.connect.runtime.WorkerSupervisor;
 import org.milena.connect.security.Creator;
@@ -44,6 +50,7 @@ import org.slf4j.LoggerFactory;
 public final class FiguresResource {
     private static final Logger LOG = LoggerFactory.getLogger(FiguresResource.class);
     private static final int TIMEOUT_MS = 2_000;
+    private static final HttpLimits LIMITS = new HttpLimits(Duration.ofMillis(TIMEOUT_MS), Duration.ofMillis(TIMEOUT_MS), 2 << 20);
 
     private final ObjectMapper json = new ObjectMapper();
     private final WorkerSupervisor supervisor;
@@ -98,29 +105,31 @@ public final class FiguresResource {
     /** A worker id has only host and port. The scheme and the context path are taken to be this worker's. */
     private void addOtherWorkers(ObjectNode connectors, RunningWorker worker, Set<String> ids, String authorization, long deadline) {
         URI own = worker.setup().url();
-        HttpClient client = new HttpClient();
-        client.setFollowRedirects(false);
-        if (own.getScheme().equals("https")) {
-            client.setSslContextFactory(SSLUtils.createClientSideSslContextFactory(worker.config()));
-        }
+        SslContextFactory tls = own.getScheme().equals("https") ? SSLUtils.createClientSideSslContextFactory(worker.config()) : null;
+        ExecutorService threads = Executors.newCachedThreadPool(task -> new Thread(task, "milena-connect-figures"));
         try {
-            client.start();
-            try {
-                List<CompletableFuture<ContentResponse>> responses = ids.stream()
-                    .map(id -> client.newRequest(own.getScheme() + "://" + id + own.getRawPath() + "/milena/figures?scope=worker")
-                        .headers(fields -> fields.put(HttpHeaders.AUTHORIZATION, authorization)))
-                    .map(request -> new CompletableResponseListener(request).send()).toList();
-                for (CompletableFuture<ContentResponse> pending : responses) {
-                    Optional<ContentResponse> response = await(pending, deadline).filter(received -> received.getStatus() == 200);
-                    if (response.isPresent()) {
-                        merge(connectors, json.readTree(response.get().getContent()).path("connectors"));
-                    }
+            if (tls != null) {
+                tls.start(); // only reads the keystore and the truststore, so there is nothing to stop
+            }
+            List<Future<HttpResponse>> responses = new ArrayList<>();
+            for (String id : ids) {
+                HttpRequest request = new HttpRequest("GET", own.getScheme() + "://" + id + own.getRawPath() + "/milena/figures?scope=worker")
+                    .header(HttpHeaders.AUTHORIZATION, authorization);
+                if (tls != null) {
+                    request.tls(tls.getSslContext()).tlsOptions(tls::customize);
                 }
-            } finally {
-                client.stop();
+                responses.add(threads.submit(() -> HttpSender.sendDirect(request, LIMITS)));
+            }
+            for (Future<HttpResponse> pending : responses) {
+                Optional<HttpResponse> response = await(pending, deadline).filter(received -> received.status() == 200);
+                if (response.isPresent()) {
+                    merge(connectors, json.readTree(response.get().body()).path("connectors"));
+                }
             }
         } catch (Exception e) {
             LOG.debug("The figures of the workers {} are left out", ids, e);
+        } finally {
+            threads.shutdownNow();
         }
     }
 

@@ -6,7 +6,6 @@ import java.net.Proxy;
 import java.net.SocketException;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.List;
 import javax.net.ssl.SSLException;
 
 /**
@@ -22,7 +21,7 @@ public final class DirectConnectionPool implements AutoCloseable {
 
     public HttpResponse send(HttpRequest request, HttpLimits limits) throws IOException {
         if (!request.method().equals("GET")) {
-            return HttpSender.send(request, limits, List.of(Proxy.NO_PROXY));
+            return HttpSender.sendDirect(request, limits);
         }
         long startNanos = System.nanoTime();
         HttpConnection kept = take(request);

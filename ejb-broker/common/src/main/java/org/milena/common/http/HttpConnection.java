@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.NoSuchAlgorithmException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
@@ -28,6 +29,7 @@ final class HttpConnection {
 
     private final URI origin;
     private final SSLContext tls;
+    private final UnaryOperator<SSLParameters> tlsOptions;
     /** Plain HTTP is handed to an HTTP proxy. HTTPS passes it in a tunnel. */
     private final boolean toProxy;
     private final TimedSocket tcp;
@@ -38,6 +40,7 @@ final class HttpConnection {
         Target target = request.target();
         origin = target.origin();
         tls = request.tls();
+        tlsOptions = request.tlsOptions();
         toProxy = proxy.type() == Proxy.Type.HTTP && !target.isHttps();
         tcp = new TimedSocket(proxy.type() == Proxy.Type.SOCKS ? proxy : Proxy.NO_PROXY);
         tcp.limit(limits, startNanos);
@@ -92,7 +95,7 @@ final class HttpConnection {
         restriction("https.protocols").ifPresent(parameters::setProtocols);
         restriction("https.cipherSuites").ifPresent(parameters::setCipherSuites);
         try {
-            secured.setSSLParameters(parameters);
+            secured.setSSLParameters(tlsOptions.apply(parameters));
         } catch (IllegalArgumentException e) {
             throw new SSLException("the system property https.protocols or https.cipherSuites is not valid: " + e.getMessage(), e);
         }
@@ -164,7 +167,8 @@ final class HttpConnection {
     }
 
     boolean canServe(HttpRequest request) {
-        return origin.equals(request.target().origin()) && tls == request.tls() && System.nanoTime() - idleSinceNanos < MAX_IDLE_NANOS;
+        return origin.equals(request.target().origin()) && tls == request.tls() && tlsOptions == request.tlsOptions()
+                && System.nanoTime() - idleSinceNanos < MAX_IDLE_NANOS;
     }
 
     void close() {

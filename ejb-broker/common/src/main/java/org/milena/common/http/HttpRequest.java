@@ -6,8 +6,10 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
 
 /** A request for {@link HttpSender}. Error messages omit the URL and the values of headers, which may contain credentials. Not thread-safe. */
 public final class HttpRequest {
@@ -20,6 +22,7 @@ public final class HttpRequest {
     private final Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private byte[] body = new byte[0];
     private SSLContext tls;
+    private UnaryOperator<SSLParameters> tlsOptions = UnaryOperator.identity();
 
     /** The request accepts JSON, unless {@link #header} replaces {@code Accept}. A user and password in the URL are not sent. */
     public HttpRequest(String method, String url) throws MalformedURLException {
@@ -56,6 +59,16 @@ public final class HttpRequest {
     public HttpRequest tls(SSLContext context) {
         tls = context;
         return this;
+    }
+
+    /** Applies the operator's own choice of protocols, ciphers and host name verification, for a caller that has config keys for them. */
+    public HttpRequest tlsOptions(UnaryOperator<SSLParameters> options) {
+        tlsOptions = options;
+        return this;
+    }
+
+    UnaryOperator<SSLParameters> tlsOptions() {
+        return tlsOptions;
     }
 
     SSLContext tls() {

@@ -11,7 +11,8 @@ import java.util.List;
  * nothing to release. Decision 59 explains why it uses neither of the JDK's clients.
  *
  * <ul>
- *   <li>HTTPS verifies the certificate and the host name, by the request's TLS context or else the JVM's. Only {@link ServerTrust} waives the name.
+ *   <li>HTTPS verifies the certificate and the host name, by the request's TLS context or else the JVM's.
+ *       Only {@link ServerTrust} and the request's TLS options can waive the name.
  *   <li>A request is sent once. A redirect or an authentication challenge is returned to the caller, so credentials reach only the URL given.
  *   <li>{@link HttpLimits} bound the time and the size. An interrupt ends the wait for a response, and the thread stays interrupted.
  *   <li>The JVM's proxy settings apply.
@@ -27,6 +28,11 @@ public final class HttpSender {
         ProxySelector selector = ProxySelector.getDefault();
         List<Proxy> proxies = selector == null ? List.of() : selector.select(request.target().origin());
         return send(request, limits, proxies.isEmpty() ? List.of(Proxy.NO_PROXY) : proxies);
+    }
+
+    /** Uses no proxy, for a server that is part of the same cluster. */
+    public static HttpResponse sendDirect(HttpRequest request, HttpLimits limits) throws IOException {
+        return send(request, limits, List.of(Proxy.NO_PROXY));
     }
 
     /** Uses the first of the proxies that accepts a connection. */

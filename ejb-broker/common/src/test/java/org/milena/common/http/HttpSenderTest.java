@@ -147,6 +147,11 @@ class HttpSenderTest {
         assertThat(requests).isEmpty();
         SSLContext pinned = ServerTrust.pinnedOrDefault(misnamed.getCertificatePEM());
         assertThat(HttpSender.send(request("GET", "https").tls(pinned), LONG).body()).isEqualTo("ok");
+        HttpRequest anyName = request("GET", "https").tls(trustingTheAuthority()).tlsOptions(parameters -> {
+            parameters.setEndpointIdentificationAlgorithm("");
+            return parameters;
+        });
+        assertThat(HttpSender.sendDirect(anyName, LONG).body()).isEqualTo("ok");
     }
 
     @Test

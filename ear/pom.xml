@@ -85,7 +85,7 @@
                 <property name="base" location="${project.build.directory}/server/standalone"/>
                 <condition property="deploy.connector">
                   <and>
-                    <contains string="${session.goals}" substring="wildfly"/>
+                    <contains string="${sun.java.command}" substring="wildfly:"/>
                     <available file="${base}/configuration/standalone.xml"/>
                     <not><resourcecontains resource="${base}/configuration/standalone.xml" substring="name=&quot;milena-connector.rar"/></not>
                   </and>

@@ -8,6 +8,12 @@ rm -rf "$base"
 cp -R "$JBOSS_HOME/standalone" "$base"
 sed -i '/<handler name="FILE"\/>/d' "$base/configuration/standalone.xml"
 
+# A derived image may bring its own connector, packed or not, which then replaces the distribution's.
+if [ -z "$(find "$base/deployments/" -maxdepth 1 -name 'milena-connector*.rar')" ] \
+    && ! grep -q '<deployment name="milena-connector' "$base/configuration/standalone.xml"; then
+    cp /opt/milena/archives/milena-connector.rar "$base/deployments"
+fi
+
 # A broker that restarts may get a new address, so DNS results are cached for seconds only.
 export JAVA_OPTS="-XX:+UseG1GC -XX:+ExitOnOutOfMemoryError -Djava.net.preferIPv4Stack=true -Dorg.jboss.logmanager.nocolor=true \
 -Dsun.net.inetaddr.ttl=5 -Dsun.net.inetaddr.negative.ttl=1 ${JAVA_OPTS:-}"

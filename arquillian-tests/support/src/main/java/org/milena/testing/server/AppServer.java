@@ -32,11 +32,12 @@ import org.milena.testing.Wait;
 public abstract sealed class AppServer implements AutoCloseable permits WildFly, Payara {
     public static final String EAR_NAME = "milena.ear";
 
-    private static final Duration TIMEOUT = Duration.ofMinutes(3);
+    /** Only ends a test that hangs: a start of Payara takes minutes on an overloaded machine. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(8);
     private static final int LOG_TAIL_LINES = 200;
     private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     /** A JVM that lives for a minute spends more on optimizing, verifying and growing its heap than it gains. */
-    private static final List<String> SHORT_LIVED_JVM =
+    public static final List<String> SHORT_LIVED_JVM =
             concat(CheapJvm.OPTIONS, List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
     private static final List<String> FIXED_HEAP = List.of("-Xms768m", "-Xmx768m", "-XX:MetaspaceSize=512m");
 

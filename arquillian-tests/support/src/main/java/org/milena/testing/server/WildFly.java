@@ -53,7 +53,7 @@ public final class WildFly extends AppServer {
         Files.deleteIfExists(pidFile());
         ProcessBuilder builder = new ProcessBuilder("sh", home.resolve("bin/standalone.sh").toString(), "-b", address(),
                 "-Djboss.server.base.dir=" + directory, "-Djboss.http.port=" + httpPort, "-Djboss.https.port=" + httpsPort,
-                "-Djboss.management.http.port=" + managementPort);
+                "-Djboss.management.http.port=" + managementPort, "-Djboss.as.management.blocking.timeout=900");
         builder.environment().remove("JAVA_OPTS");
         builder.environment().putAll(Map.of("LAUNCH_JBOSS_IN_BACKGROUND", "true", "JBOSS_PIDFILE", pidFile().toString(),
                 "PREPEND_JAVA_OPTS", String.join(" ", concat(tuning, jvmOptions())),

@@ -10,6 +10,7 @@ import java.net.Socket;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -133,6 +134,7 @@ final class BrokerPages {
             admin.deleteTopics(Set.of(topic));
         }
         assertThat(page.locator("#start")).containsText("Listeners");
+        assertThat(page.locator("body")).containsText(Pattern.compile("\\d\\S* \\(commit \\S+\\)"));
         console.looksRight(page);
         page.context().close();
     }

@@ -28,7 +28,7 @@ public final class ConnectPages {
     private ConnectPages() {
     }
 
-    public static void explainHowToAddConnect(Console console) {
+    static void explainHowToAddConnect(Console console) {
         Page page = console.admin();
         for (String name : List.of("connectors", "migration")) {
             page.navigate(console.url() + "/" + name);
@@ -157,8 +157,7 @@ public final class ConnectPages {
     private static void aViewerGetsNoControls(Console console, String connector) throws Exception {
         String user = "viewer-" + UUID.randomUUID();
         RestClient admin = RestClient.byPassword(console, "admin", console.password());
-        admin.call("PUT", "/users/" + user, "{\"role\": \"viewer\", \"password\": \"a long password\"}", 201);
-        Page page = console.login(user, "a long password");
+        Page page = console.login(user, admin.createUser(user, "viewer"));
         open(console, page, "connector", connector);
         assertThat(page.locator("#tasks .badge")).hasText("Failed");
         assertThat(page.locator("main button, #config-tab, #delete-tab")).hasCount(0);

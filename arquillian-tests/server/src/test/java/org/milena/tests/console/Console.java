@@ -2,31 +2,30 @@ package org.milena.tests.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.deque.html.axecore.playwright.AxeBuilder;
-import com.deque.html.axecore.results.Rule;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.BrowserType;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
-import com.microsoft.playwright.options.Cookie;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Assumptions;
+import org.milena.testing.Wait;
 
 /** A browser before the console of one server, and Kafka's own client beside it. */
 public final class Console implements AutoCloseable {
 
-    private static final List<String> NAMES = List.of("chromium", "chromium-browser", "google-chrome", "google-chrome-stable", "chrome");
-    private static final double PATIENCE_MS = 30_000;
+    /** The headless shell comes first, because the full browser builds a window with its controls for each context. */
+    private static final List<String> NAMES = List.of("chromium-headless-shell",
+            "chromium", "chromium-browser", "google-chrome", "google-chrome-stable", "chrome");
+    private static final double PATIENCE_MS = Wait.TIMEOUT.toMillis();
 
     private final String url;
     private final String bootstrap;
@@ -44,7 +43,7 @@ public final class Console implements AutoCloseable {
         this.password = password;
         PlaywrightAssertions.setDefaultAssertionTimeout(PATIENCE_MS); // its own five seconds are short on a busy machine
         this.playwright = Playwright.create(new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
-        this.browser = playwright.chromium().launch(new BrowserType.LaunchOptions()
+        this.browser = playwright.chromium().launch(new BrowserType.LaunchOptions().setArgs(List.of("--disable-gpu", "--disable-software-rasterizer"))
                 .setExecutablePath(chromium().orElseThrow(() -> new IllegalStateException("no Chromium on the PATH"))));
     }
 
@@ -54,8 +53,16 @@ public final class Console implements AutoCloseable {
         if (named != null) {
             return Optional.of(Path.of(named));
         }
-        return Arrays.stream(System.getenv("PATH").split(":")).flatMap(directory -> NAMES.stream().map(name -> Path.of(directory, name)))
+        return NAMES.stream().flatMap(name -> Arrays.stream(System.getenv("PATH").split(":")).map(directory -> Path.of(directory, name)))
                 .filter(Files::isExecutable).findFirst();
+    }
+
+    /** Skips the test on a machine without Chromium, or fails it if {@code milena.clients.required} is set. */
+    public static void requireChromium() {
+        if (chromium().isEmpty()) {
+            assertThat(Boolean.getBoolean("milena.clients.required")).as("Chromium is missing, and milena.clients.required is set").isFalse();
+            Assumptions.abort("no Chromium on the PATH");
+        }
     }
 
     public String url() {
@@ -100,23 +107,12 @@ public final class Console implements AutoCloseable {
     /** Fails on what axe calls serious, in light and in dark, and on a page that scrolls sideways on a phone. The page is loaded anew for it. */
     public void looksRight(Page page) {
         SoftAssertions softly = new SoftAssertions();
-        String host = URI.create(url).getHost();
-        for (String theme : List.of("light", "dark")) {
-            page.context().addCookies(List.of(new Cookie("milena-theme", theme).setDomain(host).setPath("/")));
-            page.reload();
-            assertThat(page.locator("body." + theme).count()).as("a page in " + theme).isOne();
-            softly.assertThat(new AxeBuilder(page).analyze().getViolations().stream()
-                    .filter(rule -> Set.of("serious", "critical").contains(rule.getImpact()))
-                    .map(Console::inWords).toList()).as("%s in %s", page.url(), theme).isEmpty();
-        }
+        page.reload();
+        softly.assertThat(Accessibility.violations(page)).as(page.url()).isEmpty();
         page.setViewportSize(390, 844);
         softly.assertThat(page.evaluate("document.documentElement.scrollWidth - innerWidth")).as("scrolls sideways: " + page.url()).isEqualTo(0);
         page.setViewportSize(1280, 720);
         softly.assertAll();
-    }
-
-    private static String inWords(Rule rule) {
-        return rule.getId() + ": " + rule.getNodes().stream().limit(3).map(node -> node.getHtml()).toList();
     }
 
     @Override

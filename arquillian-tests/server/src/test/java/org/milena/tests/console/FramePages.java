@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.Uuid;
 import org.assertj.core.api.Assertions;
+import org.milena.testing.Wait;
 
 /** What all pages share: the content security policy, form tokens, error pages, proxies and time zones. */
 final class FramePages {
@@ -131,6 +132,7 @@ final class FramePages {
         BrowserContext seoul = login.context().browser().newContext(new Browser.NewContextOptions().setLocale("en").setTimezoneId("Asia/Seoul"));
         login.context().close();
         seoul.addCookies(session); // as after a login by a proxy, the first page is requested before the browser has reported its zone
+        seoul.setDefaultTimeout(Wait.TIMEOUT.toMillis());
         Page page = seoul.newPage();
         page.navigate(console.url() + "/audit?from=1798092000", new Page.NavigateOptions().setWaitUntil(WaitUntilState.COMMIT));
         assertThat(page.locator(".understood")).containsText("2026-12-24 15:00:00 – … (Asia/Seoul)");

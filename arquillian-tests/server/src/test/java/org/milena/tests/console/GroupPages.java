@@ -33,7 +33,7 @@ final class GroupPages {
     private static final String GROUP = "-Käufer-독자";
     private static final long LONG_AGO_MS = Duration.ofHours(1).toMillis();
     /** Members take some seconds to come back, and the page to see it. */
-    private static final long PATIENCE_MS = 30_000;
+    private static final long PATIENCE_MS = Wait.TIMEOUT.toMillis();
 
     private GroupPages() {
     }

@@ -71,6 +71,7 @@ public final class PageTests {
         tests.put("a group is made, moved and deleted", GroupPages::aGroupIsMadeMovedAndDeleted);
         tests.put("share groups: one is created, fails on a record, and is reset and deleted", ShareGroupPages::aShareGroupIsOperated);
         tests.put("share groups: an acknowledgement in doubt is committed", ShareGroupPages::anAcknowledgementInDoubtIsCommitted);
+        tests.put("Connect: the pages explain how to deploy it", ConnectPages::explainHowToAddConnect);
         tests.put("SQL: the pages explain how to deploy it", SqlPages::thePagesExplainHowToDeployIt);
         tests.put("what holds readers back is ended", TransactionPages::whatHoldsReadersBackIsEnded);
         tests.put("dead letters are sent again", TransactionPages::deadLettersAreSentAgain);

@@ -124,8 +124,7 @@ final class RestApi {
         admin.call("POST", "/topics", "{\"name\": \"" + topic + "\"}", 201);
         for (String role : ROLES) {
             String user = role + "-Jürgen-김-" + topic;
-            admin.call("PUT", "/users/" + user, "{\"role\": \"" + role + "\", \"password\": \"" + PASSWORD + "\"}", 201);
-            RestClient caller = RestClient.byPassword(console, user, PASSWORD);
+            RestClient caller = RestClient.byPassword(console, user, admin.createUser(user, role));
             check(caller, role, "viewer", "GET", "/topics/" + topic, null);
             check(caller, role, "reader", "GET", "/topics/" + topic + "/records", null);
             check(caller, role, "operator", "POST", "/topics/" + topic + "/records", "{\"records\": [{\"value\": \"Köln\"}]}");

@@ -13,8 +13,8 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.Base64;
+import org.milena.testing.Wait;
 
 /** A script that uses the REST interface. */
 final class RestClient {
@@ -65,7 +65,7 @@ final class RestClient {
     HttpResponse<String> send(String method, String path, String body, String... headers) throws IOException, InterruptedException {
         URI address = URI.create(root + (path.matches(".*(/api/v1/|/openapi).*") ? path : "/milena/api/v1" + path));
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(address.toASCIIString()))
-                .timeout(Duration.ofSeconds(60)).method(method, body == null ? BodyPublishers.noBody() : BodyPublishers.ofString(body));
+                .timeout(Wait.TIMEOUT).method(method, body == null ? BodyPublishers.noBody() : BodyPublishers.ofString(body));
         if (body != null) {
             request.header("Content-Type", "application/json");
         }
@@ -76,5 +76,12 @@ final class RestClient {
             request.setHeader(headers[i], headers[i + 1]);
         }
         return HTTP.send(request.build(), BodyHandlers.ofString());
+    }
+
+    /** Creates a user and returns its generated password. Hashing a chosen one takes seconds without the optimizing compiler. */
+    String createUser(String name, String role) throws IOException, InterruptedException {
+        String password = call("POST", "/users", "{\"name\": \"" + name + "\"}", 201).get("password").getAsString();
+        call("PUT", "/users/" + name, "{\"role\": \"" + role + "\"}", 200);
+        return password;
     }
 }

@@ -120,8 +120,7 @@ final class SecurityPages {
 
     static void aViewerGetsOnlyTheClientConfig(Console console) throws Exception {
         RestClient admin = RestClient.byPassword(console, "admin", console.password());
-        admin.call("PUT", "/users/security-viewer", "{\"role\":\"viewer\",\"password\":\"a long password\"}", 201);
-        Page page = console.login("security-viewer", "a long password");
+        Page page = console.login("security-viewer", admin.createUser("security-viewer", "viewer"));
         try {
             page.click("#menu a:text-is('Client config')");
             assertThat(page.locator("#kcat")).containsText("kcat -L -b " + console.bootstrap());

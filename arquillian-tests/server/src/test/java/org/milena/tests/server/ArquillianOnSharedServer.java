@@ -32,6 +32,6 @@ public final class ArquillianOnSharedServer implements LoadableExtension {
     }
 
     public void prepare(@Observes BeforeDeploy event) throws IOException {
-        Servers.SHARED.empty().prepareForeignDeployment();
+        Servers.emptyWithoutPassword().prepareForeignDeployment();
     }
 }

@@ -15,14 +15,17 @@ import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.milena.testing.LongRun;
+import org.milena.testing.SecondTier;
 import org.milena.testing.process.Jdks;
 import org.milena.testing.server.AppServer;
 import org.milena.testing.server.WildFly;
 
-/** The EAR on a server with the distribution's configuration: deployment, restart, and the newest JDK. The first tier runs it on Payara too. */
+/** The EAR on a server with the distribution's configuration: deployment, restart, and the newest JDK. */
 class BootIT {
 
     @Test
+    @LongRun
     void deploysHotStartsAtBootWithACleanLogAndKeepsItsData() throws Exception {
         try (AppServer server = AppServer.underTest("boot")) {
             Topics topics = new Topics(server.bootstrap());
@@ -71,6 +74,7 @@ class BootIT {
 
     @Test
     @EnabledIfSystemProperty(named = "milena.test.server", matches = "wildfly", disabledReason = "it is WildFly that has a full configuration")
+    @SecondTier
     void theSameEarServesOnJdk25InTheFullConfiguration() throws Exception {
         Optional<Path> jdk = Jdks.jdk25();
         Assumptions.assumeTrue(jdk.isPresent(), "SKIPPED: no JDK 25 found; set JDK25_HOME");

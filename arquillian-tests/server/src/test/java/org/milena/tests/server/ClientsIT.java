@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -27,11 +26,15 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.milena.testing.AlsoOnPayara;
 import org.milena.testing.Wait;
 import org.milena.testing.server.AppServer;
 
 /** From outside: a topic is made, written, and read by a group of either protocol that then goes on where it stopped. */
+@AlsoOnPayara
+@Order(Servers.BEFORE_SERVICES)
 class ClientsIT {
 
     private static final String REGISTRY_JSON = "application/vnd.schemaregistry.v1+json";
@@ -43,6 +46,17 @@ class ClientsIT {
     static void deploy() throws Exception {
         server = Servers.SHARED.withMilena();
         bootstrap = server.bootstrap();
+    }
+
+    @Test
+    void theFirstDeploymentLogsItsListenerAndItsPhasesAndNoWarning() throws Exception {
+        String welcome = "Welcome to Milena.";
+        server.awaitLog("Started in:");
+        List<String> log = server.log();
+        assertThat(log).anyMatch(line -> line.contains("Milena is ready: listening on [PLAINTEXT://" + bootstrap + "]"))
+                .anyMatch(line -> line.matches(".*Starting Milena \\d\\S+ \\(commit \\S+\\).*"))
+                .anyMatch(line -> line.matches(" *Started in: +\\d+ ms \\(.*configuration .*, listener .*"));
+        assertThat(server.problems(log.stream().takeWhile(line -> !line.contains(welcome)).toList())).isEmpty();
     }
 
     @Test
@@ -97,14 +111,14 @@ class ClientsIT {
     private static void readsAndResumes(String protocol, GroupType type) throws Exception {
         String topic = protocol + "-" + Uuid.randomUuid();
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap))) {
-            admin.createTopics(List.of(new NewTopic(topic, 3, (short) 1))).all().get(30, TimeUnit.SECONDS);
+            admin.createTopics(List.of(new NewTopic(topic, 3, (short) 1))).all().get();
             produce(topic, 0, 100);
             assertThat(consume(topic, protocol, 100)).containsExactlyInAnyOrderElementsOf(numbers(0, 100));
-            assertThat(admin.listGroups().all().get(30, TimeUnit.SECONDS)).anySatisfy(group -> {
+            assertThat(admin.listGroups().all().get()).anySatisfy(group -> {
                 assertThat(group.groupId()).isEqualTo(topic);
                 assertThat(group.type()).contains(type);
             });
-            Map<TopicPartition, OffsetAndMetadata> committed = admin.listConsumerGroupOffsets(topic).partitionsToOffsetAndMetadata().get(30, TimeUnit.SECONDS);
+            Map<TopicPartition, OffsetAndMetadata> committed = admin.listConsumerGroupOffsets(topic).partitionsToOffsetAndMetadata().get();
             assertThat(committed.values().stream().mapToLong(OffsetAndMetadata::offset).sum()).isEqualTo(100);
             produce(topic, 100, 10);
             assertThat(consume(topic, protocol, 10)).containsExactlyInAnyOrderElementsOf(numbers(100, 10));

@@ -6,58 +6,97 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.testing.AlsoOnPayara;
 import org.milena.testing.SecondTier;
 import org.milena.testing.Wait;
 import org.milena.testing.server.AppServer;
+import org.milena.tests.console.ConnectPages;
+import org.milena.tests.console.Console;
+import org.milena.tests.console.MigrationPages;
 
-/** Calls every route of {@code milena-connect.war} beside the EAR, with nothing configured. The second tier runs it on both servers. */
+/** Calls every route of {@code milena-connect.war} beside the EAR, with nothing configured. Also operates it from the console. */
 @SecondTier
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ConnectIT {
-    @Test
-    void runsConnectorsBehindMilenasLoginAndHidesTheServerFromPlugins(@TempDir Path scratch) throws Exception {
-        AppServer server = Servers.SHARED.withMilena();
-        ConnectOnServer connect = new ConnectOnServer(server, Servers.ADMIN_PASSWORD);
-        Path plugins = server.data().resolve("connect/plugins");
+    private static AppServer server;
+    private static ConnectOnServer connect;
+    private static Path plugins;
+
+    @BeforeAll
+    static void deploy() throws Exception {
+        server = Servers.SHARED.withMilena();
+        connect = new ConnectOnServer(server, Servers.ADMIN_PASSWORD);
+        plugins = server.data().resolve("connect/plugins");
         connect.installPlugins(plugins);
-        try {
-            connect.deploy();
-            connect.awaitRunning();
-            assertThat(server.get("/milena-connect/connectors").statusCode()).isEqualTo(401);
-            assertThat(server.get("/milena-connect/health").body()).contains("\"status\"");
-            assertThat(connect.await("GET", "/", null, 200).body()).contains("\"kafka_cluster_id\"");
-            assertThat(connect.await("GET", "/connectors/none", null, 404).body()).contains("\"error_code\":404");
-            assertThat(connect.await("GET", "/milena/worker", null, 200).body()).contains("broken.jar", "com.example.Missing");
-            assertThat(connect.await("GET", "/connector-plugins", null, 200).body()).contains("MirrorSourceConnector", "FileStreamSinkConnector");
+        connect.deploy();
+        connect.awaitRunning();
+    }
 
-            assertThat(connect.pluginSees("org.postgresql.Driver")).isTrue();
-            assertThat(connect.pluginSees("javax.sql.DataSource")).isTrue();
-            assertThat(connect.pluginSees("org.apache.kafka.common.utils.Sanitizer")).as("a class that Kafka 4.4 moved").isTrue();
-            assertThat(connect.pluginSees("jakarta.transaction.TransactionManager")).isFalse();
-            assertThat(connect.pluginSees(AppServer.isWildFly() ? "org.wildfly.transaction.client.ContextTransactionManager"
-                : "com.sun.enterprise.transaction.api.JavaEETransactionManager")).isFalse();
-
-            assertThat(connect.createProbe("probe")).isEqualTo(server.url() + "/milena-connect/connectors/probe");
-            connect.await("DELETE", "/connectors/probe", null, 204, 404);
-
-            connect.createPipeline("connect-smoke");
-            connect.assertCopies("connect-smoke", "first");
-            awaitBody(connect, "/milena/figures", "\"lag\"");
-            HttpResponse<String> patched = connect.await("PATCH", "/connectors/connect-smoke-out/config", Map.of("errors.tolerance", "all"), 200);
-            assertThat(patched.body()).contains("\"errors.tolerance\":\"all\"");
-            changeOffsets(connect, "/connectors/connect-smoke-in");
-            changeOffsets(connect, "/connectors/connect-smoke-out");
-            connect.deletePipeline("connect-smoke");
-
-            operateSourceWithTwoTasks(connect);
-            callRoutesOfMigrations(connect);
-            callRoutesOfWorker(connect);
-            assertThat(ConnectRoutes.missedBy(connect.served(), scratch)).as("routes that this test must call").isEmpty();
-        } finally {
-            server.undeploy(ConnectOnServer.WAR_NAME);
+    @AfterAll
+    static void undeploy() throws Exception {
+        if (connect != null) {
+            Servers.SHARED.withMilena();
             connect.removePlugins(plugins);
         }
+    }
+
+    @Test
+    @Order(1)
+    void theConsoleOperatesASinkAndMigratesATopic(@TempDir Path files, @TempDir Path sourceData) throws Exception {
+        Assumptions.assumeTrue(AppServer.isWildFly(), "the pages are tested on WildFly");
+        Console.requireChromium();
+        try (Console console = new Console(server.url() + "/milena", server.bootstrap(), Servers.ADMIN_PASSWORD)) {
+            ConnectPages.aSinkIsCreatedRepairedRewoundAndDeleted(console, files);
+            try (EmbeddedBroker source = EmbeddedBroker.start(sourceData)) {
+                MigrationPages.aTopicAndItsGroupAreMigrated(console, source.bootstrap());
+            }
+        }
+    }
+
+    /** Runs last, because it restarts the worker. */
+    @Test
+    @Order(2)
+    @AlsoOnPayara
+    void runsConnectorsBehindMilenasLoginAndHidesTheServerFromPlugins(@TempDir Path scratch) throws Exception {
+        assertThat(server.get("/milena-connect/connectors").statusCode()).isEqualTo(401);
+        assertThat(server.get("/milena-connect/health").body()).contains("\"status\"");
+        assertThat(connect.await("GET", "/", null, 200).body()).contains("\"kafka_cluster_id\"");
+        assertThat(connect.await("GET", "/connectors/none", null, 404).body()).contains("\"error_code\":404");
+        assertThat(connect.await("GET", "/milena/worker", null, 200).body()).contains("broken.jar", "com.example.Missing");
+        assertThat(connect.await("GET", "/connector-plugins", null, 200).body()).contains("MirrorSourceConnector", "FileStreamSinkConnector");
+
+        assertThat(connect.pluginSees("org.postgresql.Driver")).isTrue();
+        assertThat(connect.pluginSees("javax.sql.DataSource")).isTrue();
+        assertThat(connect.pluginSees("org.apache.kafka.common.utils.Sanitizer")).as("a class that Kafka 4.4 moved").isTrue();
+        assertThat(connect.pluginSees("jakarta.transaction.TransactionManager")).isFalse();
+        assertThat(connect.pluginSees(AppServer.isWildFly() ? "org.wildfly.transaction.client.ContextTransactionManager"
+            : "com.sun.enterprise.transaction.api.JavaEETransactionManager")).isFalse();
+
+        assertThat(connect.createProbe("probe")).isEqualTo(server.url() + "/milena-connect/connectors/probe");
+        connect.await("DELETE", "/connectors/probe", null, 204, 404);
+
+        connect.createPipeline("connect-smoke");
+        connect.assertCopies("connect-smoke", "first");
+        awaitBody(connect, "/milena/figures", "\"lag\"");
+        HttpResponse<String> patched = connect.await("PATCH", "/connectors/connect-smoke-out/config", Map.of("errors.tolerance", "all"), 200);
+        assertThat(patched.body()).contains("\"errors.tolerance\":\"all\"");
+        changeOffsets(connect, "/connectors/connect-smoke-in");
+        changeOffsets(connect, "/connectors/connect-smoke-out");
+        connect.deletePipeline("connect-smoke");
+
+        operateSourceWithTwoTasks(connect);
+        callRoutesOfMigrations(connect);
+        callRoutesOfWorker(connect);
+        assertThat(ConnectRoutes.missedBy(connect.served(), scratch)).as("routes that this test must call").isEmpty();
     }
 
     private static void changeOffsets(ConnectOnServer connect, String connector) {
@@ -96,7 +135,7 @@ class ConnectIT {
         connect.await("DELETE", connector, null, 204, 404);
     }
 
-    /** {@code ConnectConsoleIT} runs a whole migration on the WAR. */
+    /** The console's test runs a whole migration on the WAR. */
     private static void callRoutesOfMigrations(ConnectOnServer connect) {
         String all = "/milena/migrations";
         awaitBody(connect, all, "[]");

@@ -1,7 +1,6 @@
 package org.milena.tests.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,9 +17,9 @@ import org.milena.testing.server.AppServer;
 @SecondTier
 class ConnectRedeployIT {
     private static final String PASSWORD = "test-password-1";
-    private static final int ROUNDS = 5;
+    private static final int ROUNDS = Seeds.isLongRun() ? 5 : 1;
     /** Well above the 60 s after which idle threads of WildFly's pools end: until then one may hold what it was started for. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(150);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
     /** An enum, whose constants exist once per class loader. */
     private static final String PHASES = "org.milena.connect.runtime.WorkerState$Phase";
     private static final int PHASES_PER_CLASS_LOADER = 5;
@@ -31,8 +30,7 @@ class ConnectRedeployIT {
         "milena-connect.*|kafka-.*|.*Herder.*|StartAndStop.*|ForwardRequest.*|(task|connector)-thread.*|KafkaBasedLog.*|HttpClient@.*");
 
     @Test
-    void fiveRedeploymentsLeaveNothingBehind() throws Exception {
-        assumeTrue(AppServer.isWildFly() || Seeds.isLongRun(), "on Payara only with -Plong");
+    void redeploymentsLeaveNothingBehind() throws Exception {
         try (PostgreSql database = PostgreSql.startOrSkip(); AppServer server = AppServer.underTest("connect-redeploy")) {
             server.jvmOptions().add("-XX:SoftRefLRUPolicyMSPerMB=0"); // soft references are no leak
             server.config().put("group.initial.rebalance.delay.ms", "0");

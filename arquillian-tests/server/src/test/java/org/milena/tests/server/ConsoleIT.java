@@ -1,15 +1,15 @@
 package org.milena.tests.server;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.milena.testing.AlsoOnPayara;
+import org.milena.testing.SecondTier;
 import org.milena.testing.oidc.MockOidcProvider;
 import org.milena.testing.server.AppServer;
 import org.milena.tests.console.Console;
@@ -17,18 +17,15 @@ import org.milena.tests.console.OidcPages;
 import org.milena.tests.console.PageTests;
 
 /** The console in a browser: everything on WildFly, a few steps on Payara. */
+@SecondTier
+@Order(Servers.BEFORE_SERVICES)
 class ConsoleIT {
 
     private static Console console;
 
     @BeforeAll
     static void openTheBrowser() throws Exception {
-        boolean found = Console.chromium().isPresent();
-        if (!found) {
-            System.out.println("[SKIPPED] no Chromium on the PATH to look at the console; -Dmilena.clients.required=true makes this a failure");
-            assertThat(System.getProperty("milena.clients.required", "")).isNotEqualTo("true");
-        }
-        Assumptions.assumeTrue(found, "no Chromium");
+        Console.requireChromium();
         AppServer server = Servers.SHARED.withMilena();
         console = new Console(server.url() + "/milena", server.bootstrap(), Servers.ADMIN_PASSWORD);
     }
@@ -52,6 +49,7 @@ class ConsoleIT {
     }
 
     @TestFactory
+    @AlsoOnPayara
     Stream<DynamicTest> pages() {
         Map<String, PageTests.PageTest> tests = AppServer.isWildFly() ? PageTests.all() : PageTests.smoke();
         return tests.entrySet().stream().map(test -> DynamicTest.dynamicTest(test.getKey(), () -> test.getValue().run(console)));

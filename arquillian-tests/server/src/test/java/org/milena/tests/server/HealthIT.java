@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.http.HttpResponse;
 import java.util.List;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.milena.testing.SecondTier;
 import org.milena.testing.server.AppServer;
 
 /** What an operator's monitoring is told: by the server's own health endpoint, by ours, by the status page and by the metrics. */
+@SecondTier
+@Order(Servers.REPLACES_EAR)
 class HealthIT {
 
     /** No disk has so much. */
@@ -15,7 +19,7 @@ class HealthIT {
 
     @Test
     void aBrokerThatIsNotReadySaysWhyAtEveryPlace() throws Exception {
-        AppServer server = Servers.SHARED.empty();
+        AppServer server = Servers.emptyWithoutPassword();
         String own = AppServer.isWildFly() ? "http://127.0.0.1:" + server.managementPort() : server.url();
         server.config().put("milena.log.dir.min.free", String.valueOf(MIN_FREE));
         server.deploy(AppServer.ear());

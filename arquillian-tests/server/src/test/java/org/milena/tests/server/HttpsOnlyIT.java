@@ -20,20 +20,20 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.testing.CertificateAuthority;
+import org.milena.testing.LongRun;
 import org.milena.testing.Ports;
-import org.milena.testing.Seeds;
 import org.milena.testing.Wait;
 import org.milena.testing.server.AppServer;
 
 /**
  * Connect, SQL and their pages on a server that is set up as for production: only HTTPS, and no automatic creation of topics. The server's JVM does
- * not trust the certificate, which does not name the listener's address either. Runs with -Plong.
+ * not trust the certificate, which does not name the listener's address either.
  */
+@LongRun
 class HttpsOnlyIT {
     private static final String TOPIC = "secure_orders";
 
@@ -44,7 +44,6 @@ class HttpsOnlyIT {
 
     @Test
     void theServicesWorkWithoutSettingsAndStopBeforeTheBroker() throws Exception {
-        Assumptions.assumeTrue(Seeds.isLongRun(), "starts a server of its own");
         try (AppServer own = AppServer.underTest("https-only")) {
             start(own);
             aSourceWaitsForItsTopicAndRegistersItsSchema();

@@ -5,18 +5,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.milena.testing.LongRun;
 import org.milena.testing.Ports;
 import org.milena.testing.process.ExternalProcess;
 import org.milena.testing.server.AppServer;
 import org.milena.tests.console.Console;
 import org.milena.tests.console.OidcPages;
 
-/** The console's single sign-on against Keycloak, which {@code -Plong} unpacks. Payara's execution ignores tags, so the property decides too. */
-@Tag("long")
+/** The console's single sign-on against Keycloak, which {@code -Plong} unpacks. */
+@LongRun
 @EnabledIfSystemProperty(named = "milena.test.keycloak", matches = ".+")
+@Order(Servers.REPLACES_EAR)
 class KeycloakIT {
 
     private static final String PASSWORD = "keycloak-password";
@@ -32,6 +34,7 @@ class KeycloakIT {
 
     @Test
     void singleSignOn() throws Exception {
+        Console.requireChromium();
         int port = Ports.reserve();
         AppServer server = Servers.SHARED.empty();
         String url = server.url() + "/milena";

@@ -5,25 +5,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Assumptions;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.milena.persistence.testing.PostgreSql;
 import org.milena.testing.SecondTier;
 import org.milena.testing.Seeds;
 import org.milena.testing.server.AppServer;
 
-/** The metadata in PostgreSQL: first by a URL, then, the same database, as a data source that the server manages. */
+/**
+ * The metadata in PostgreSQL: first by a URL, then, the same database, as a data source that the server manages. This server also verifies
+ * bytecode and has another context root, which saves CI the two starts of {@link BootIT}.
+ */
 @SecondTier
 class PostgreSqlIT {
 
     @Test
     void topicsAndRecordsAreFoundAgainByUrlAndByDataSource() throws Exception {
-        Assumptions.assumeTrue(Seeds.isLongRun() || AppServer.isWildFly(), "on Payara, which takes long to start, only with -Plong");
         try (PostgreSql database = PostgreSql.startOrSkip(); AppServer server = AppServer.underTest("postgresql")) {
             Topics topics = new Topics(server.bootstrap());
             server.addDriver(Path.of(org.postgresql.Driver.class.getProtectionDomain().getCodeSource().getLocation().toURI()), "postgresql.jar");
             server.config().put("milena.datasource.url", database.url());
             server.config().put("milena.datasource.user", database.user());
+            server.jvmOptions().addAll(List.of("-Dmilena.web.context.root=/events", "-XX:+BytecodeVerificationRemote"));
             server.start();
             server.deploy(AppServer.ear());
             topics.create("by-url");
@@ -39,13 +42,17 @@ class PostgreSqlIT {
             assertThat(topics.read("by-url")).containsExactlyInAnyOrderElementsOf(Topics.values(100));
             topics.create("by-name");
             topics.produce("by-name", 100);
+            server.await("the web pages, which start after the broker", () -> server.get("/events/health").statusCode() == 200);
+            assertThat(server.get("/milena/health").statusCode()).as("the default context root").isEqualTo(404);
             assertThat(server.problems(server.log())).isEmpty();
 
             database.restart();
             topics.create("after-a-restart");
 
-            server.undeploy(AppServer.EAR_NAME);
-            server.deploy(AppServer.ear());
+            if (Seeds.isLongRun()) {
+                server.undeploy(AppServer.EAR_NAME);
+                server.deploy(AppServer.ear());
+            }
             assertThat(topics.names()).containsExactlyInAnyOrder("by-url", "by-name", "after-a-restart");
             assertThat(topics.read("by-name")).containsExactlyInAnyOrderElementsOf(Topics.values(100));
             assertThat(server.data().resolve("metadata")).as("where H2 would keep its file").doesNotExist();

@@ -2,6 +2,7 @@ package org.milena.tests.server;
 
 import java.io.IOException;
 import java.util.Map;
+import org.junit.jupiter.api.Order;
 import org.milena.testing.Ports;
 import org.milena.testing.oidc.MockOidcProvider;
 import org.milena.testing.server.AppServer;
@@ -13,9 +14,20 @@ final class Servers {
     static final String ADMIN_PASSWORD = "Passwort für Tests 하늘";
     /** The console contacts its identity provider only during a login, so just the tests that need it start one. */
     static final int OIDC_PORT = Ports.reserve();
+    /** The order of a class that expects a broker which Connect and SQL have not used yet. */
+    static final int BEFORE_SERVICES = Order.DEFAULT - 1;
+    /** The order of a class that replaces the shared deployment of the EAR, so that the other classes need only one. */
+    static final int REPLACES_EAR = Order.DEFAULT + 1;
     static final SharedServer SHARED = new SharedServer(Servers::configure);
 
     private Servers() {
+    }
+
+    /** The empty shared server, for a test that never logs in. Hashing a chosen password would add seconds to the deployment. */
+    static AppServer emptyWithoutPassword() throws IOException {
+        AppServer server = SHARED.empty();
+        server.config().remove("milena.admin.password");
+        return server;
     }
 
     private static void configure(AppServer server) throws IOException {

@@ -23,9 +23,9 @@ import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.milena.persistence.testing.PostgreSql;
+import org.milena.testing.LongRun;
 import org.milena.testing.Seeds;
 import org.milena.testing.Wait;
 import org.milena.testing.server.AppServer;
@@ -34,7 +34,7 @@ import org.milena.testing.server.AppServer;
  * Persistent queries in a cluster of three, through {@code kill -9} of the engine, of a partition's leader and of the active server. Their results
  * must equal PostgreSQL's over the same orders.
  */
-@Tag("long")
+@LongRun
 class SqlFaultsIT {
 
     private static final int PARTITIONS = 3;

@@ -16,13 +16,15 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.milena.testing.Seeds;
+import org.milena.testing.AlsoOnPayara;
+import org.milena.testing.SecondTier;
 import org.milena.testing.Wait;
 import org.milena.testing.server.AppServer;
 import org.milena.tests.console.Console;
 import org.milena.tests.console.SqlPages;
 
 /** {@code milena-sql.war} with the real engine. The tests share one deployment, and those that run Flink jobs run on Payara only with -Plong. */
+@SecondTier
 class SqlIT {
 
     private static AppServer server;
@@ -50,13 +52,8 @@ class SqlIT {
         assertThat(log.subList(logStart, log.size())).as("logins in the log").noneMatch(line -> line.contains("ScramLoginModule required"));
     }
 
-    private static void assumeJobs() {
-        Assumptions.assumeTrue(AppServer.isWildFly() || Seeds.isLongRun(), "the engine's process is the same on both servers");
-    }
-
     @Test
     void theTutorialWorksThroughAKillOfTheEngine() throws Exception {
-        assumeJobs();
         SqlTutorial tutorial = new SqlTutorial(server);
         tutorial.run("Produce some records", "Watch the results change");
         assertThat(sql.metrics()).containsPattern("(?m)^milena_sql_queries\\{.*state=\"running\".*} ");
@@ -74,7 +71,8 @@ class SqlIT {
 
     @Test
     void theConsoleRunsStatementsAndOperatesQueries() throws Exception {
-        Assumptions.assumeTrue(AppServer.isWildFly() && Console.chromium().isPresent(), "the pages are tested on WildFly, with Chromium");
+        Assumptions.assumeTrue(AppServer.isWildFly(), "the pages are tested on WildFly");
+        Console.requireChromium();
         try (Console console = new Console(server.url() + "/milena", server.bootstrap(), Servers.ADMIN_PASSWORD)) {
             SqlPages.aTopicIsQueried(console);
             SqlPages.aPersistentQueryIsOperated(console);
@@ -82,6 +80,7 @@ class SqlIT {
     }
 
     @Test
+    @AlsoOnPayara
     void aRowIsLookedUpAndAnErrorHasItsPosition() throws Exception {
         Map<String, Object> client = Map.of("bootstrap.servers", server.bootstrap());
         try (Admin admin = Admin.create(client);

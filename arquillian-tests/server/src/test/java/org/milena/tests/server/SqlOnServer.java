@@ -16,7 +16,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.milena.testing.CheapJvm;
 import org.milena.testing.server.AppServer;
 
 /** The SQL service of a server, as its administrator uses it. */
@@ -34,7 +33,7 @@ record SqlOnServer(AppServer server) {
 
     /** Makes the engine cheap to start, and its output visible soon. */
     void configure() {
-        server.config().put("milena.sql.engine.jvm.options", String.join(" ", CheapJvm.OPTIONS));
+        server.config().put("milena.sql.engine.jvm.options", String.join(" ", AppServer.SHORT_LIVED_JVM));
         server.config().put("milena.sql.checkpoint.interval.ms", "500");
     }
 
@@ -94,17 +93,22 @@ record SqlOnServer(AppServer server) {
     /** The body of the response to a user with the role viewer, who exists only for this request. */
     String getAsViewer(String path) throws IOException, InterruptedException {
         String user = "/milena/api/v1/users/sql-viewer";
-        HttpResponse<String> created = HTTP.send(request(user).header("Content-Type", "application/json")
-                .PUT(HttpRequest.BodyPublishers.ofString("{\"role\":\"viewer\",\"password\":\"only-looking-around\"}")).build(),
-                HttpResponse.BodyHandlers.ofString());
-        assertThat(created.statusCode()).as(created.body()).isBetween(200, 204);
+        String password = administer("POST", "/milena/api/v1/users", "{\"name\":\"sql-viewer\"}").get("password").getAsString();
         try {
-            String login = Base64.getEncoder().encodeToString("sql-viewer:only-looking-around".getBytes(StandardCharsets.UTF_8));
+            administer("PUT", user, "{\"role\":\"viewer\"}");
+            String login = Base64.getEncoder().encodeToString(("sql-viewer:" + password).getBytes(StandardCharsets.UTF_8));
             return HTTP.send(request("/milena-sql/api/v1" + path).setHeader("Authorization", "Basic " + login).build(),
                     HttpResponse.BodyHandlers.ofString()).body();
         } finally {
             HTTP.send(request(user).DELETE().build(), HttpResponse.BodyHandlers.discarding());
         }
+    }
+
+    private JsonObject administer(String method, String path, String body) throws IOException, InterruptedException {
+        HttpResponse<String> response = HTTP.send(request(path).header("Content-Type", "application/json")
+                .method(method, HttpRequest.BodyPublishers.ofString(body)).build(), HttpResponse.BodyHandlers.ofString());
+        assertThat(response.statusCode()).as(response.body()).isBetween(200, 201);
+        return parse(response.body());
     }
 
     String metrics() throws IOException, InterruptedException {

@@ -13,15 +13,14 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.milena.broker.testing.FrozenList;
-import org.milena.testing.Seeds;
+import org.milena.testing.LongRun;
+import org.milena.testing.SecondTier;
 import org.milena.testing.Wait;
 import org.milena.testing.oidc.MockOidcProvider;
 import org.milena.testing.server.AppServer;
@@ -33,6 +32,8 @@ import org.milena.testing.server.AppServer;
  * {@code shop_running} of sam, who uses single sign-on. A fourth order arrives during the upgrade. The tests that change the jobs run last.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@SecondTier
+@Order(Servers.REPLACES_EAR)
 class UpgradeIT {
 
     private static final String RELEASE = "0.3";
@@ -52,7 +53,6 @@ class UpgradeIT {
 
     @BeforeAll
     static void deploy() throws Exception {
-        Assumptions.assumeTrue(AppServer.isWildFly() || Seeds.isLongRun(), "the data is the same on both servers");
         server = Servers.SHARED.empty();
         logStart = server.log().size();
         upgraded = new UpgradedServer(server, "format-4-services.zip");
@@ -200,7 +200,7 @@ class UpgradeIT {
     /** Each of these requests starts a Flink job. */
     @Test
     @Order(6)
-    @Tag("long")
+    @LongRun
     void theOtherKindsOfSqlStatementAreCompatible() throws Exception {
         new ReleasedExchanges(upgraded, SQL, FIXED_SQL_MEMBERS).replay("sql-statements", RELEASE);
     }

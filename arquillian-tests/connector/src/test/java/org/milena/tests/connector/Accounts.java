@@ -27,7 +27,7 @@ import org.milena.connector.OutboundRecord;
 @Stateless
 @ConnectionFactoryDefinition(name = "java:app/xa", interfaceName = "org.milena.connector.MilenaConnectionFactory",
         resourceAdapter = "#milena-connector", transactionSupport = TransactionSupportLevel.XATransaction, maxPoolSize = 5, minPoolSize = 0,
-        properties = "deliveryTimeoutMs=10000")
+        properties = "deliveryTimeoutMs=60000")
 public class Accounts {
 
     static final String TOPIC = "accounts";

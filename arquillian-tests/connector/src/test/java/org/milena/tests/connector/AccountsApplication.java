@@ -17,12 +17,11 @@ final class AccountsApplication implements AutoCloseable {
     private static final String EAR = "accounts.ear";
 
     final AppServer server;
-    /** Whether the application has a message-driven bean when it is deployed next. */
-    private boolean withBookings;
+    /** Whether the application has its message-driven beans. */
+    private boolean withBookings = true;
     private SignedOnPool signedOn;
 
-    AccountsApplication(String label, boolean withBookings) throws IOException {
-        this.withBookings = withBookings;
+    AccountsApplication(String label) throws IOException {
         this.server = Servers.dedicated(label);
         server.jvmOptions().add("-XX:SoftRefLRUPolicyMSPerMB=0"); // soft references would keep class loaders until the memory is needed
     }
@@ -55,7 +54,7 @@ final class AccountsApplication implements AutoCloseable {
                 """.formatted(url.replaceAll("[:=;]", "\\\\$0"))));
         }
         server.deploy(AppServer.ear());
-        deploy();
+        deploy(true);
     }
 
     /** After the server was halted. */
@@ -90,16 +89,16 @@ final class AccountsApplication implements AutoCloseable {
         server.undeploy(EAR);
     }
 
-    void deploy() throws IOException {
+    void deploy(boolean bookings) throws IOException {
+        withBookings = bookings;
         Servers.deploy(server, archive());
     }
 
-    /** From now on the application has a message-driven bean. */
-    void bringBookings() throws Exception {
-        if (!withBookings) {
+    /** Redeploys the application, if necessary, with or without its message-driven beans. */
+    void useBookings(boolean bookings) throws Exception {
+        if (withBookings != bookings) {
             undeploy();
-            withBookings = true;
-            deploy();
+            deploy(bookings);
             awaitReady();
         }
     }

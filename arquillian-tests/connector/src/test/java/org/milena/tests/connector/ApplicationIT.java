@@ -22,6 +22,7 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.milena.testing.LongRun;
 import org.milena.testing.Wait;
 import org.milena.testing.server.AppServer;
 import org.milena.tests.server.Servers;
@@ -124,6 +125,7 @@ class ApplicationIT {
 
     @Test
     @Order(5)
+    @LongRun
     void withoutTheBrokerSendsFailWithTheReasonAndWithANewOneTheyGoOn() throws Exception {
         server.undeploy(AppServer.EAR_NAME);
         for (String by : List.of("vm", "socket")) {

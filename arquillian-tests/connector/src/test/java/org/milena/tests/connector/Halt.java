@@ -10,7 +10,9 @@ final class Halt implements XAResource {
 
     /** In place of halting, the prepare never returns, and logs {@link #HOLDING}. The test then halts the server by other means. */
     static final String HOLD = "hold";
-    static final String HOLDING = "A transaction is held in its prepare phase";
+    /** Likewise for the commit. */
+    static final String HOLD_COMMIT = "hold-commit";
+    static final String HOLDING = "A transaction is held";
 
     private final String when;
 
@@ -35,16 +37,21 @@ final class Halt implements XAResource {
     @Override
     public int prepare(Xid xid) {
         halt("prepare");
-        if (when.equals(HOLD)) {
-            Logger.getLogger(Halt.class.getName()).info(HOLDING);
-            new Semaphore(0).acquireUninterruptibly();
-        }
+        hold(HOLD);
         return XA_OK;
     }
 
     @Override
     public void commit(Xid xid, boolean onePhase) {
         halt("commit");
+        hold(HOLD_COMMIT);
+    }
+
+    private void hold(String here) {
+        if (when.equals(here)) {
+            Logger.getLogger(Halt.class.getName()).info(HOLDING);
+            new Semaphore(0).acquireUninterruptibly();
+        }
     }
 
     private void halt(String here) {

@@ -11,9 +11,8 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
-import org.milena.testing.Seeds;
+import org.milena.testing.LongRun;
 import org.milena.testing.server.AppServer;
 import org.milena.tests.server.Recovery;
 
@@ -21,6 +20,7 @@ import org.milena.tests.server.Recovery;
  * An application that has received and sent leaves nothing when it is undeployed: no thread, no class loader, nothing at the recovery manager, which
  * looks every few seconds here. Nobody asks it by HTTP: WildFly's HTTP threads may keep a request (docs/internals/threads.md).
  */
+@LongRun
 class UndeployIT {
 
     /** Of the application and of the adapter in it: those which a class loader still has when all is collected that can be. */
@@ -50,22 +50,25 @@ class UndeployIT {
 
     @Test
     void anApplicationThatGoesLeavesNothing() throws Exception {
-        Assumptions.assumeTrue(AppServer.isWildFly() || Seeds.isLongRun(),
-                "on Payara, which takes long to start, only with -Plong");
-        try (AccountsApplication accounts = new AccountsApplication("undeploy", true)) {
+        try (AccountsApplication accounts = new AccountsApplication("undeploy")) {
             AppServer server = accounts.server;
             // Payara's recovery thread keeps the class loader of whoever begins the first XA transaction, with Milena or without, unless it recovers at its start.
             Recovery.enableAtFirstStart(server);
             accounts.install();
-            for (String life : List.of("first", "second")) {
-                book(server, life);
-                // At least: threads of Payara's keep the class loader that it deployed with for up to a minute.
-                assertThat(classes(server)).hasSizeGreaterThanOrEqualTo(2);
-                accounts.undeploy();
-                server.await("the end of its class loaders in the " + life + " life", () -> classes(server).isEmpty());
-                assertThat(server.jcmd("Thread.print").lines()).noneMatch(line -> line.startsWith("\"milena-connector-"));
-                accounts.deploy();
-            }
+            assertUndeploymentLeavesNothing(accounts, "first");
+            accounts.deploy(true);
+            assertUndeploymentLeavesNothing(accounts, "second");
         }
+    }
+
+    /** Delivers a booking, and undeploys the application. */
+    static void assertUndeploymentLeavesNothing(AccountsApplication accounts, String life) throws Exception {
+        AppServer server = accounts.server;
+        book(server, life);
+        // At least: threads of Payara's keep the class loader that it deployed with for up to a minute.
+        assertThat(classes(server)).hasSizeGreaterThanOrEqualTo(2);
+        accounts.undeploy();
+        server.await("the end of its class loaders in the " + life + " life", () -> classes(server).isEmpty());
+        assertThat(server.jcmd("Thread.print").lines()).noneMatch(line -> line.startsWith("\"milena-connector-"));
     }
 }

@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -34,6 +35,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.milena.testing.AlsoOnPayara;
+import org.milena.testing.LongRun;
 import org.milena.testing.Seeds;
 import org.milena.testing.Wait;
 import org.milena.testing.server.AppServer;
@@ -54,11 +57,10 @@ class XaIT {
 
     @BeforeAll
     static void start() throws Exception {
-        accounts = new AccountsApplication("xa", false);
+        accounts = new AccountsApplication("xa");
         server = accounts.server;
         accounts.addSignedOnPool();
         accounts.install();
-        accounts.awaitReady();
     }
 
     @AfterAll
@@ -68,15 +70,13 @@ class XaIT {
         }
     }
 
-    static Stream<Arguments> points() {
-        Stream<Arguments> undecided = Stream.of(Arguments.of("prepare", 2, "topic"));
-        Stream<Arguments> decided = Stream.of(Arguments.of("commit", 1, "database"));
-        if (!LONG) { // Payara takes long to start; a delivery is halted after the decision, too
-            return AppServer.isWildFly() ? Stream.concat(undecided, decided) : undecided;
-        }
-        return Stream.of(undecided, decided, Stream.of(Arguments.of("prepare", 0, "topic"), Arguments.of("prepare", 1, "topic"),
-                Arguments.of("prepare", 1, "database"), Arguments.of("commit", 0, "topic"), Arguments.of("commit", 1, "topic"),
-                Arguments.of("commit", 2, "topic"))).flatMap(each -> each);
+    /** Runs before any HTTP request, which a thread of the server might keep. */
+    @Test
+    @Order(0)
+    void anUndeployedApplicationLeavesNothing() throws Exception {
+        Assumptions.assumeTrue(AppServer.isWildFly(), "Payara needs the configuration of UndeployIT");
+        UndeployIT.assertUndeploymentLeavesNothing(accounts, "first");
+        accounts.deploy(false);
     }
 
     static Stream<Arguments> pointsOfADelivery() {
@@ -129,7 +129,9 @@ class XaIT {
     @ParameterizedTest
     @Order(1)
     @CsvSource({"commit, topic", "commit, database", "rollback, topic", "rollback, database", "throw, topic", "throw, database"})
+    @AlsoOnPayara
     void bothOrNeither(String end, String first) throws Exception {
+        accounts.awaitReady();
         String id = end + "-" + first;
         HttpResponse<String> answer = accounts.call("id=" + id + "&end=" + end + "&first=" + first);
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(end.equals("throw") ? 503 : 200);
@@ -139,19 +141,24 @@ class XaIT {
     /** The row can't be committed without its record, even if the bean goes on as if nothing had happened. */
     @Test
     @Order(2)
+    @AlsoOnPayara
     void aSendThatFailsRollsTheDatabaseBack() throws Exception {
+        accounts.awaitReady();
         accounts.call("id=refused&end=refused");
         assertBoth("refused", false);
     }
 
     /**
      * Before the transaction manager has written its log, everything is rolled back; after that, everything is committed. The resource that halts
-     * the server is asked before, between or after the other two. All points only with -Plong: servers take long to start.
+     * the server is asked before, between or after the other two.
      */
     @ParameterizedTest
     @Order(3)
-    @MethodSource("points")
+    @LongRun
+    @CsvSource({"prepare, 0, topic", "prepare, 1, topic", "prepare, 1, database", "prepare, 2, topic",
+        "commit, 0, topic", "commit, 1, topic", "commit, 1, database", "commit, 2, topic"})
     void afterTheServerWasHalted(String when, int at, String first) throws Exception {
+        accounts.useBookings(false);
         String id = "halted-" + when + "-" + at + "-" + first;
         try {
             HttpResponse<String> answer = accounts.call("id=" + id + "&end=commit&first=" + first + "&halt=" + when + "&at=" + at);
@@ -162,6 +169,45 @@ class XaIT {
         accounts.start();
         server.await("recovery of " + id, () -> nothingIsOpen() && rows().contains(id) == when.equals("commit"));
         assertBoth(id, when.equals("commit"));
+    }
+
+    /**
+     * One crash catches four transactions at different points. The application has no message-driven bean, so recovery reaches the broker only
+     * through the connection factories.
+     */
+    @Test
+    @Order(3)
+    void recoveryCommitsWhatWasDecidedAndRollsBackTheRest() throws Exception {
+        Assumptions.assumeTrue(AppServer.isWildFly(), "Payara makes one recovery pass, in which H2 does not end several branches");
+        accounts.useBookings(false);
+        hold("all-prepared", "topic", Halt.HOLD, 2);
+        hold("none-committed", "topic", Halt.HOLD_COMMIT, 0);
+        hold("row-committed", "database", Halt.HOLD_COMMIT, 1);
+        hold("record-committed", "topic", Halt.HOLD_COMMIT, 1);
+        List<String> decided = List.of("none-committed", "row-committed", "record-committed");
+        assertThat(Recovery.decisions(server)).hasSizeGreaterThanOrEqualTo(decided.size());
+        assertThat(rows()).contains("row-committed").doesNotContain("none-committed", "record-committed");
+
+        server.kill();
+        accounts.start();
+        server.await("recovery of " + decided, () -> nothingIsOpen() && rows().containsAll(decided));
+        assertBoth("all-prepared", false);
+        assertThat(read(Accounts.TOPIC)).containsOnlyOnceElementsOf(decided);
+    }
+
+    /** Returns when the transaction has stopped at that point. Its request ends with the server. */
+    private static void hold(String id, String first, String when, int at) throws Exception {
+        long before = held();
+        var request = new FutureTask<>(() -> accounts.call("id=" + id + "&end=commit&first=" + first + "&halt=" + when + "&at=" + at));
+        new Thread(request, id).start();
+        server.await("the hold of " + id, () -> request.isDone() || held() > before);
+        if (request.isDone()) {
+            throw new AssertionError(id + " was not held: " + request.get().body());
+        }
+    }
+
+    private static long held() throws IOException {
+        return server.log().stream().filter(line -> line.contains(Halt.HOLDING)).count();
     }
 
     /** Live ones after a full collection, over all class loaders. */
@@ -178,7 +224,7 @@ class XaIT {
         if (AppServer.isWildFly()) {
             server.await("the end of the application's class loader", () -> adapters() == 0);
         }
-        accounts.deploy();
+        accounts.deploy(true);
         HttpResponse<String> answer = accounts.call("id=back&end=commit&first=topic");
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
         assertThat(rows()).contains("back");
@@ -221,9 +267,10 @@ class XaIT {
     @ParameterizedTest
     @Order(5)
     @MethodSource("pointsOfADelivery")
+    @AlsoOnPayara
     void afterTheServerWasHaltedInADelivery(String when, int at, String first) throws Exception {
         String id = "delivered-" + when + "-" + at + "-" + first;
-        accounts.bringBookings();
+        accounts.useBookings(true);
         if (!Files.exists(server.directory().resolve(HELD))) {
             enqueue(HELD, "topic", Halt.HOLD, 2);
             server.awaitLog(Halt.HOLDING);
@@ -238,14 +285,14 @@ class XaIT {
         server.await("the transaction manager's end with " + Recovery.decisions(server), () -> Recovery.decisions(server).isEmpty());
     }
 
-    /** The same for a bean in queue mode, whose acknowledgement is in the first resource. Only with -Plong. */
+    /** The same for a bean in queue mode, whose acknowledgement is in the first resource. */
     @ParameterizedTest
     @Order(6)
     @CsvSource({"prepare, 0, topic", "prepare, 1, database", "prepare, 2, topic", "commit, 0, topic", "commit, 1, database", "commit, 2, topic"})
+    @LongRun
     void afterTheServerWasHaltedInAQueueDelivery(String when, int at, String first) throws Exception {
-        Assumptions.assumeTrue(LONG, "only with -Plong: each point costs a server start");
         String id = "queued-" + when + "-" + at + "-" + first;
-        accounts.bringBookings();
+        accounts.useBookings(true);
         enqueue(id, first, when, at);
         server.awaitExit();
         accounts.start();
@@ -256,6 +303,7 @@ class XaIT {
 
     @Test
     @Order(7)
+    @AlsoOnPayara
     void aRecordWithoutATransactionIsSentAtOnce() throws Exception {
         assertThat(accounts.call("id=outside&end=outside").statusCode()).isEqualTo(200);
         assertThat(read(Accounts.TOPIC)).endsWith("outside");

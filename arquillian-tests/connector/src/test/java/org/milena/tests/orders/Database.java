@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import org.milena.persistence.testing.PostgreSql;
@@ -36,5 +37,15 @@ record Database(String name, int port, Path driver) {
         String file = AppServer.isWildFly() ? "wildfly-" + name + ".cli" : "payara-" + name + ".asadmin";
         String text = Files.readString(Sample.SOURCES.resolve("server").resolve(file));
         return Files.writeString(directory.resolve(file), text.replace("5432", String.valueOf(port)));
+    }
+
+    /** The number of prepared transactions. */
+    static int inDoubt(PostgreSql postgreSql) throws SQLException {
+        try (Connection connection = DriverManager.getConnection(postgreSql.url(), postgreSql.user(), null);
+             Statement statement = connection.createStatement();
+             ResultSet found = statement.executeQuery("SELECT count(*) FROM pg_prepared_xacts")) {
+            found.next();
+            return found.getInt(1);
+        }
     }
 }

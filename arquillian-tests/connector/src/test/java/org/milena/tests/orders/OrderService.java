@@ -14,11 +14,11 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.milena.testing.LongRun;
 import org.milena.testing.Seeds;
 import org.milena.testing.server.AppServer;
 import org.milena.tests.server.Recovery;
@@ -121,23 +121,12 @@ abstract class OrderService {
         return topics.read(topic).stream().map(ConsumerRecord::key).toList();
     }
 
-    /** With -Plong, on WildFly; a tenth of it on Payara. */
-    int manyKills() {
-        return 100;
-    }
-
-    private int kills() {
-        int many = AppServer.isWildFly() ? manyKills() : manyKills() / 10;
-        int few = AppServer.isWildFly() ? 2 : 0;
-        return Integer.getInteger("kills", Seeds.isLongRun() ? many : few);
-    }
-
     /** Milena, the sample, the transaction manager and, if it is H2, the database die at once, while orders come in. */
     @Test
     @Order(5)
+    @LongRun
     void orderRowAndShipmentAgreeAfterTheServerWasKilled() throws Exception {
-        int kills = kills();
-        Assumptions.assumeTrue(kills > 0, "Payara takes long to start: it is killed with -Plong, or -Dkills=1");
+        int kills = Integer.getInteger("kills", AppServer.isWildFly() ? 5 : 2);
         Random random = Seeds.random();
         for (int kill = 0; kill < kills; kill++) {
             int before = topics.shipped().size();

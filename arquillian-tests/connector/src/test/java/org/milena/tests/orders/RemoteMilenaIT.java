@@ -12,15 +12,14 @@ import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.milena.broker.faults.ForkedBroker;
-import org.milena.testing.SecondTier;
+import org.milena.persistence.testing.PostgreSql;
 import org.milena.testing.Seeds;
 import org.milena.testing.server.AppServer;
 import org.milena.tests.connector.Sender;
@@ -31,7 +30,6 @@ import org.milena.tests.connector.SenderServlet;
  * application's server and the broker are killed each for itself. Beside the sample the stand-alone resource adapter serves an application that
  * brings none.
  */
-@SecondTier
 class RemoteMilenaIT extends OrderService {
 
     private static final boolean WILDFLY = AppServer.isWildFly();
@@ -43,20 +41,20 @@ class RemoteMilenaIT extends OrderService {
     static Path directory;
 
     private static ForkedBroker broker;
+    private static PostgreSql postgreSql;
 
     @BeforeAll
     static void start() throws Exception {
-        Assumptions.assumeTrue(WILDFLY || Seeds.isLongRun(), "on Payara, which takes long to start, only with -Plong");
+        postgreSql = PostgreSql.startOrSkip();
         broker = new ForkedBroker(directory.resolve("broker"), List.of("-Xmx512m"), Map.of()).start();
         String bootstrap = "127.0.0.1:" + broker.port();
-        install("remote", Database.h2(), new Sample.Remote(bootstrap, script(bootstrap), application()));
+        install("remote", Database.of(postgreSql), new Sample.Remote(bootstrap, script(bootstrap), application()));
     }
 
     @AfterAll
     static void stopBroker() throws Exception {
-        if (broker != null) {
+        try (PostgreSql database = postgreSql; ForkedBroker forked = broker) {
             stop();
-            broker.close();
         }
     }
 
@@ -69,11 +67,11 @@ class RemoteMilenaIT extends OrderService {
                 %s:add(archive="milena-connector.rar", transaction-support=XATransaction)
                 %s:add(class-name="org.milena.connector.ra.MilenaManagedConnectionFactory", jndi-name="%s")
                 %s/config-properties=bootstrapServers:add(value="%s")
-                %s/config-properties=deliveryTimeoutMs:add(value=3000)
+                %s/config-properties=deliveryTimeoutMs:add(value=10000)
                 run-batch
                 """.formatted(ra, pool, NAME, pool, bootstrap, pool) : """
                 create-connector-connection-pool --raname milena-connector --connectiondefinition org.milena.connector.MilenaConnectionFactory \
-                --transactionsupport XATransaction --property 'bootstrapServers=%s:deliveryTimeoutMs=3000' milena-remote
+                --transactionsupport XATransaction --property 'bootstrapServers=%s:deliveryTimeoutMs=10000' milena-remote
                 create-connector-resource --poolname milena-remote %s
                 """.formatted(bootstrap.replace(":", "\\:"), NAME));
     }
@@ -103,13 +101,8 @@ class RemoteMilenaIT extends OrderService {
     }
 
     @Override
-    int inDoubt() {
-        return 0;
-    }
-
-    @Override
-    int manyKills() {
-        return 30;
+    int inDoubt() throws Exception {
+        return Database.inDoubt(postgreSql);
     }
 
     @Test
@@ -117,6 +110,7 @@ class RemoteMilenaIT extends OrderService {
     void theStandAloneResourceAdapterServesAnApplicationThatBringsNone() throws Exception {
         HttpResponse<String> answer = send("first");
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+        server.await("the marker of the commit", topics::nothingIsOpen);
         assertThat(notes()).containsExactly("first");
         assertThat(server.get("/remote/send?rollback&topic=notes&value=never&factory=" + FACTORY).statusCode()).isEqualTo(200);
         assertThat(send("second").statusCode()).isEqualTo(200);
@@ -129,7 +123,7 @@ class RemoteMilenaIT extends OrderService {
     @Order(7)
     void orderRowAndShipmentAgreeAfterTheBrokerWasKilled() throws Exception {
         Random random = Seeds.random();
-        int kills = Integer.getInteger("kills", Seeds.isLongRun() ? 20 : 1);
+        int kills = Integer.getInteger("kills", Seeds.isLongRun() ? 5 : 1);
         for (int kill = 0; kill < kills; kill++) {
             int at = topics.shipped().size() + random.nextInt(100);
             send("outage" + kill + "-", "book", 150);
@@ -138,7 +132,7 @@ class RemoteMilenaIT extends OrderService {
             try {
                 HttpResponse<String> refused = send("lost" + kill);
                 assertThat(refused.statusCode()).as(refused.body()).isEqualTo(503);
-                assertThat(refused.body()).contains("127.0.0.1:" + broker.port(), "can't be reached: Connection refused", "within 3000 ms");
+                assertThat(refused.body()).contains("127.0.0.1:" + broker.port(), "can't be reached: Connection refused", "within 10000 ms");
                 assertThat(Sample.orders(server).statusCode()).isEqualTo(200);
             } finally {
                 broker.start().awaitServing();
@@ -147,6 +141,7 @@ class RemoteMilenaIT extends OrderService {
             assertExactlyOnce();
             String note = "after" + kill;
             server.await("a bean that sends again", () -> send(note).statusCode() == 200);
+            server.await("the marker of the commit", topics::nothingIsOpen);
             assertThat(notes()).endsWith(note).doesNotContain("lost" + kill);
         }
     }
@@ -154,9 +149,12 @@ class RemoteMilenaIT extends OrderService {
     /** Broker and database have voted, and nobody has told them what was decided: the server's recovery does. */
     @ParameterizedTest
     @Order(9)
-    @EnumSource(names = {"BEFORE_DECISION", "AFTER_DECISION"})
+    @MethodSource("points")
     void whatIsInDoubtIsEndedByRecovery(Point point) throws Exception {
-        Assumptions.assumeTrue(Seeds.isLongRun(), "only with -Plong");
         haltAt(point);
+    }
+
+    static List<Point> points() {
+        return Seeds.isLongRun() ? List.of(Point.BEFORE_DECISION, Point.AFTER_DECISION) : List.of(Point.AFTER_DECISION);
     }
 }

@@ -37,7 +37,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.milena.connector.DeadLetter;
 import org.milena.persistence.testing.PostgreSql;
-import org.milena.testing.Seeds;
 import org.milena.testing.server.AppServer;
 import org.milena.tests.server.Servers;
 
@@ -55,7 +54,6 @@ class DatabaseOutageIT {
 
     @BeforeAll
     static void deploy() throws Exception {
-        Assumptions.assumeTrue(Seeds.isLongRun() || AppServer.isWildFly(), "on Payara only with -Plong");
         database = PostgreSql.startOrSkip();
         sql("""
                 CREATE TABLE payment (id TEXT PRIMARY KEY CONSTRAINT valid_id CHECK (id NOT LIKE '% invalid'), deliveries INT, arrival SERIAL);

@@ -17,10 +17,10 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.milena.testing.LongRun;
 import org.milena.testing.Wait;
 import org.slf4j.Logger;
 
@@ -130,7 +130,7 @@ abstract class ShopContract {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "milena.long", matches = "true", disabledReason = "a pool waits up to a minute for a free connection")
+    @LongRun // a pool waits up to a minute for a free connection
     void anExhaustedPoolRollsTheRowBack() throws Exception {
         assertThat(buy("exhausted", "xa", "commit", "exhausted")).contains("No connection to Milena").endsWith("row=false");
     }

@@ -11,7 +11,7 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.milena.testing.LongRun;
 import org.milena.testing.server.AppServer;
 import org.milena.testing.server.DeploymentException;
 import org.milena.tests.server.Servers;
@@ -42,7 +42,7 @@ class ShopIT extends ShopContract {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "milena.long", matches = "true", disabledReason = "it needs a deployment of its own")
+    @LongRun
     void aTypeThatContradictsTheBeanFailsTheDeployment() {
         EnterpriseArchive ear = ear("mistyped", MistypedBean.class);
         // With the shop's adapter there are two, so Payara needs the name.

@@ -19,11 +19,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.testing.LongRun;
 import org.milena.testing.process.Jdks;
 import org.milena.tests.server.PayaraMicro;
 
 /** The shop as a WAR beside the standalone adapter on Payara Micro 7 (Jakarta EE 11). That server takes no EAR, so the broker is in this JVM. */
-@EnabledIfSystemProperty(named = "milena.long", matches = "true", disabledReason = "it starts a server of its own")
+@LongRun
 @EnabledIfSystemProperty(named = "milena.test.server", matches = "payara", disabledReason = "it runs once, with Payara's tests")
 class ShopOnPayaraMicroIT extends ShopContract {
 

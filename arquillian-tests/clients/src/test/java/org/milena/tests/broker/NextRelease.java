@@ -45,7 +45,7 @@ public final class NextRelease {
             Files.copy(jar, work.resolve(jar.getFileName().toString()));
         }
         // The compiler copies the level into the classes that use it.
-        recompile("ejb-broker/core", "lib/milena-broker-core.jar", "int LEVEL = |Membership\\.LEVEL");
+        recompile("ejb-broker/core", "lib/milena-broker-core.jar", "final int LEVEL = |Membership\\.LEVEL");
         recompile("ejb-broker/ejb", "milena-ejb-broker.jar", "Membership\\.LEVEL");
         Path migrations = Files.createDirectories(work.resolve("persistence/org/milena/persistence/migration"));
         Files.writeString(migrations.resolve(MIGRATION), "create table milena_next (id int primary key);");
@@ -53,7 +53,7 @@ public final class NextRelease {
     }
 
     private static String edited(String source) {
-        return source.replaceFirst("int LEVEL = \\d+", "int LEVEL = " + LEVEL)
+        return source.replaceFirst("final int LEVEL = \\d+", "final int LEVEL = " + LEVEL)
                 .replace("SCRIPTS = List.of(", "SCRIPTS = List.of(\"" + MIGRATION + "\", ");
     }
 

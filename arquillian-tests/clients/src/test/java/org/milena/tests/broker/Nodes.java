@@ -16,13 +16,15 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
-import org.milena.testing.CheapJvm;
 import org.milena.testing.Seeds;
+import org.milena.testing.server.AppServer;
 import org.milena.testing.server.ServerStarts;
 
 /** Several servers, each a host of its own, that are one cluster over one PostgreSQL: {@code arquillian-tests/cluster/nodes}. Needs root. */
 public final class Nodes implements AutoCloseable {
 
+    /** The root of this checkout. */
+    public static final Path THIS_BUILD = Path.of("../..").toAbsolutePath().normalize();
     private static final Path SCRIPT = Path.of("../cluster/nodes").toAbsolutePath().normalize();
     /** Shorter waits and fewer idle partitions than by default. Each of three brokers still coordinates groups and transactions. */
     private static final String SHORT_RUN = Stream.of("group.initial.rebalance.delay.ms=0", "group.consumer.heartbeat.interval.ms=1000",
@@ -34,7 +36,8 @@ public final class Nodes implements AutoCloseable {
     private final Path dir;
     private final int count;
     private final String server;
-    private final String ear;
+    private final Path build;
+    private final List<String> services;
 
     /** Starts WildFly servers. The directory must not exist, or hold what an earlier cluster of as many nodes has left. */
     public Nodes(Path dir, int count) throws IOException, InterruptedException {
@@ -43,17 +46,27 @@ public final class Nodes implements AutoCloseable {
 
     /** @param server the home of a WildFly or of a Payara */
     public Nodes(Path dir, int count, String server) throws IOException, InterruptedException {
-        this(dir, count, server, System.getProperty("milena.test.ear"));
+        this(dir, count, server, THIS_BUILD, List.of());
     }
 
-    /** @param ear that the nodes begin with */
-    public Nodes(Path dir, int count, String server, String ear) throws IOException, InterruptedException {
+    /**
+     * @param build    the built checkout whose archives the nodes begin with
+     * @param services "connect", "sql", both or neither
+     */
+    public Nodes(Path dir, int count, String server, Path build, List<String> services) throws IOException, InterruptedException {
         requireHosts();
         this.server = server;
-        this.ear = ear;
+        this.build = build.toAbsolutePath();
+        this.services = services;
         this.dir = dir.toAbsolutePath();
         this.count = count;
-        run("up", String.valueOf(count));
+        try {
+            run("up", String.valueOf(count));
+        } catch (IOException e) {
+            try (Nodes started = this) { // servers that did start would keep the addresses from the next test
+                throw e;
+            }
+        }
     }
 
     public String bootstrap() {
@@ -129,9 +142,9 @@ public final class Nodes implements AutoCloseable {
         run("start", IntStream.of(nodes).mapToObj(String::valueOf).toArray(String[]::new));
     }
 
-    /** Gives a WildFly that is stopped another EAR. */
-    public void install(int node, Path ear) throws IOException, InterruptedException {
-        run("install", String.valueOf(node), ear.toAbsolutePath().toString());
+    /** Gives a WildFly that is stopped another version of the archive with this file name. */
+    public void install(int node, Path archive) throws IOException, InterruptedException {
+        run("install", String.valueOf(node), archive.toAbsolutePath().toString());
     }
 
     /** Takes the EAR out of a WildFly that goes on running. */
@@ -186,6 +199,11 @@ public final class Nodes implements AutoCloseable {
         run("down");
     }
 
+    private String serviceOptions() {
+        return services.isEmpty() ? "" : " -Dmilena.admin.password=" + Standalone.ADMIN_PASSWORD
+                + " -Dmilena.sql.checkpoint.dir=" + dir.resolve("checkpoints") + " -Dmilena.sql.engine.jvm.options=-XX:TieredStopAtLevel=1";
+    }
+
     private void run(String what, String... arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(SCRIPT.toString(), what, dir.toString()));
         command.addAll(List.of(arguments));
@@ -193,13 +211,16 @@ public final class Nodes implements AutoCloseable {
         ProcessBuilder process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
         process.environment().put("SERVER", server);
         process.environment().put("HOSTS", "1");
-        process.environment().put("NODE_OPTS", "-Dmilena.min.insync.replicas=2" + (Seeds.isLongRun() ? "" : SHORT_RUN));
-        process.environment().put("EAR", ear);
+        process.environment().put("NODE_OPTS", "-Dmilena.min.insync.replicas=2" + (Seeds.isLongRun() ? "" : SHORT_RUN) + serviceOptions());
+        process.environment().put("BUILD", build.toString());
+        process.environment().put("SERVICES", String.join(" ", services));
         process.environment().put("MILENA_TEST_STARTS", ServerStarts.FILE.toString());
         // The optimizing compiler alone would take half of the machine after each start.
-        process.environment().put("JAVA_TOOL_OPTIONS", String.join(" ", CheapJvm.OPTIONS)
-                + " -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:MetaspaceSize=512m");
+        process.environment().put("JAVA_TOOL_OPTIONS", String.join(" ", AppServer.SHORT_LIVED_JVM) + " -XX:MetaspaceSize=512m");
         process.environment().put("MIN_HEAP", "512m");
+        if (!services.isEmpty()) {
+            process.environment().put("HEAP", "1g");
+        }
         Process running = process.start();
         boolean ended = running.waitFor(10, TimeUnit.MINUTES);
         String said = Files.readString(output);

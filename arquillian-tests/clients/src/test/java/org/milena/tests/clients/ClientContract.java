@@ -17,9 +17,10 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.record.internal.RecordBatch;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.milena.testing.process.ExternalProcess;
@@ -36,11 +37,6 @@ abstract class ClientContract {
     Driver driver;
 
     abstract Driver driver();
-
-    /** Why the library cannot leave out what was aborted; null if it can. */
-    String cannotReadCommitted() {
-        return null;
-    }
 
     @BeforeAll
     void clientIsHere() {
@@ -146,9 +142,24 @@ abstract class ClientContract {
         return new TreeSet<>(Arrays.asList(last.split("\t")).subList(1, last.split("\t").length));
     }
 
-    @Test
-    void theIdempotentProducerNumbersItsBatches() {
-        Assumptions.assumeTrue(driver.idempotent(), driver.name() + " has no idempotent producer");
+    /** The tests of what not every library offers. */
+    @TestFactory
+    List<DynamicTest> optionalFeatures() {
+        List<DynamicTest> tests = new ArrayList<>();
+        if (driver.idempotent()) {
+            tests.add(DynamicTest.dynamicTest("idempotent producer", this::theIdempotentProducerNumbersItsBatches));
+        }
+        if (readsCommitted()) {
+            tests.add(DynamicTest.dynamicTest("read_committed", this::aReaderOfCommittedSeesCommittedRecordsOnlyAndInOrder));
+        }
+        return tests;
+    }
+
+    boolean readsCommitted() {
+        return true;
+    }
+
+    private void theIdempotentProducerNumbersItsBatches() {
         String prefix = Cluster.name(driver.name() + "-idempotent");
         Cluster.create(prefix + ".none", 1, Map.of());
         List<Rec> records = assorted(1, 50);
@@ -161,9 +172,7 @@ abstract class ClientContract {
         });
     }
 
-    @Test
-    void aReaderOfCommittedSeesCommittedRecordsOnlyAndInOrder() {
-        Assumptions.assumeTrue(cannotReadCommitted() == null, cannotReadCommitted());
+    private void aReaderOfCommittedSeesCommittedRecordsOnlyAndInOrder() {
         String topic = Cluster.topic(driver.name() + "-committed", 2);
         List<Rec> kept = new ArrayList<>();
         try (KafkaProducer<byte[], byte[]> producer = Cluster.producer(Map.of("transactional.id", topic))) {

@@ -39,7 +39,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.api.operation.Caller;
 import org.milena.testing.Ports;
-import org.milena.testing.SecondTier;
 import org.milena.testing.oidc.MockOidcProvider;
 import org.milena.testing.process.ExternalProcess;
 import org.milena.testing.process.Jvm;
@@ -51,7 +50,6 @@ import org.milena.tests.broker.Cluster;
  * Each client logs in over TLS in every way it has, and produces and consumes a record in a topic that the ACLs allow only to the expected principal.
  * A wrong password and a forbidden topic give the client's usual errors.
  */
-@SecondTier
 class ClientLoginsTest {
 
     private static final Caller ANNA = new Caller("anna", Caller.Origin.REST, null);

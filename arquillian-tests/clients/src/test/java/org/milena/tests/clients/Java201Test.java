@@ -1,10 +1,8 @@
 package org.milena.tests.clients;
 
 import java.util.List;
-import org.milena.testing.SecondTier;
 
 /** The oldest release of the 2.x line that many still run: Produce 6, Fetch 8, JoinGroup 3; no zstd yet. */
-@SecondTier
 class Java201Test extends TransactionContract {
     @Override
     Driver driver() {

@@ -1,9 +1,9 @@
 package org.milena.tests.clients;
 
-import org.milena.testing.SecondTier;
+import org.milena.testing.LongRun;
 
 /** The last release of the 2.x line. */
-@SecondTier
+@LongRun
 class Java282Test extends TransactionContract {
     @Override
     Driver driver() {

@@ -2,10 +2,8 @@ package org.milena.tests.clients;
 
 import java.util.List;
 import java.util.Map;
-import org.milena.testing.SecondTier;
 
 /** kafka-python as Debian packages it, 2.0.2: it has neither an idempotent nor a transactional producer (both came with 2.1). */
-@SecondTier
 class KafkaPythonTest extends ClientContract {
     @Override
     Driver driver() {
@@ -14,8 +12,9 @@ class KafkaPythonTest extends ClientContract {
         return Driver.program("kafka-python", Drivers.ALL_CODECS, false, problem, List.of(python, Drivers.source("kafka_python_driver.py")), Map.of());
     }
 
+    /** kafka-python 2.0.2 always asks for read_uncommitted, and does not know aborted transactions (since 2.1). */
     @Override
-    String cannotReadCommitted() {
-        return "kafka-python 2.0.2 always asks for read_uncommitted, and does not know aborted transactions (since 2.1)";
+    boolean readsCommitted() {
+        return false;
     }
 }

@@ -4,10 +4,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.milena.testing.SecondTier;
 
 /** sarama 1.22. It knows zstd, but sends it by Produce 3, which Kafka refuses before 7. It has no transactional producer (since 1.36). */
-@SecondTier
 class SaramaTest extends ClientContract {
     @Override
     Driver driver() {

@@ -13,11 +13,10 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.faults.Replicas;
+import org.milena.testing.LongRun;
 import org.milena.testing.NeedsMachine;
-import org.milena.testing.SecondTier;
 import org.milena.testing.Seeds;
 import org.milena.tests.broker.Cluster;
 import org.milena.tests.broker.Nodes;
@@ -27,7 +26,6 @@ import org.milena.tests.broker.Nodes;
  * that was acknowledged is lost, doubled or torn, and all replicas are the same. {@code -Dseed=} repeats a run,
  * {@code -Dmilena.cluster.minutes=60} goes on for an hour; see also {@link SegmentCaches}.
  */
-@SecondTier
 @NeedsMachine
 class ClusterFaultsTest {
 
@@ -40,7 +38,7 @@ class ClusterFaultsTest {
         run(List.of(Fault.KILL_LEADER, Fault.SPLIT, Fault.BROKEN_DISK), 0);
     }
 
-    @Tag("long")
+    @LongRun
     @Test
     void whatWasAcknowledgedSurvivesWhateverFails() throws Exception {
         run(List.of(Fault.values()), Long.getLong("milena.cluster.minutes", 0));

@@ -25,12 +25,11 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
-import org.milena.broker.cluster.Membership;
 import org.milena.broker.faults.DefaultClients;
+import org.milena.testing.LongRun;
 import org.milena.testing.NeedsMachine;
 import org.milena.testing.Wait;
 import org.milena.testing.process.ExternalProcess;
@@ -42,9 +41,9 @@ import org.milena.tests.broker.Nodes;
  * Three WildFly servers that are one cluster, and what operators and machines do to them on ordinary days: each is restarted, redeployed or upgraded
  * in turn, or one hangs. Kafka's clients have the settings they have by default.
  */
-@Tag("long")
+@LongRun
 @NeedsMachine
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class) // no earlier build joins once the level is raised
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class) // class loaders are counted before other tests replace the EAR
 class ClusterRestartsTest {
 
     private static final int NODES = 3;
@@ -59,8 +58,7 @@ class ClusterRestartsTest {
     static void start() throws Exception {
         Assumptions.assumeTrue(System.getProperty("milena.bootstrap", "").isEmpty(), "only servers of our own are stopped");
         Path dir = Path.of(System.getProperty("milena.test.target", "target"), "restarts-" + System.currentTimeMillis()); // of this run alone
-        nodes = new Nodes(dir, NODES, System.getProperty("milena.test.wildfly"),
-                System.getProperty("milena.previous.ear", System.getProperty("milena.test.ear")));
+        nodes = new Nodes(dir, NODES);
         try (Admin admin = admin(nodes.bootstrap())) {
             Cluster.get(admin.createTopics(List.of(new NewTopic(TOPIC, Map.of(0, List.of(1, 2, 3), 1, List.of(2, 3, 1), 2, List.of(3, 1, 2)))
                     .configs(Map.of("min.insync.replicas", "2")))).all());
@@ -101,7 +99,7 @@ class ClusterRestartsTest {
 
     /** Each in turn, so that one of them coordinates JGroups when it goes, and one has been sent the others' chunks. */
     @Test
-    @Order(2)
+    @Order(1)
     void aMemberThatIsUndeployedLeavesNothingInItsServer() throws Exception {
         try (Admin admin = admin(nodes.bootstrap()); DefaultClients clients = new DefaultClients(nodes.bootstrap(), TOPIC, NODES)) {
             for (int node : List.of(1, 2, 3, 1)) {
@@ -116,32 +114,6 @@ class ClusterRestartsTest {
             awaitInSync(admin);
             clients.awaitProgress();
         }
-    }
-
-    /** {@code -Dmilena.previous.ear=} names the EAR of an earlier build that can be in a cluster; the cluster is then made by it. */
-    @Test
-    @Order(1)
-    void aClusterIsUpgradedFromThePreviousBuildAndGoesBack() throws Exception {
-        Assumptions.assumeTrue(System.getProperty("milena.previous.ear") != null, "needs -Dmilena.previous.ear");
-        Path previous = Path.of(System.getProperty("milena.previous.ear"));
-        Path current = Path.of(System.getProperty("milena.test.ear"));
-        try (Admin admin = admin(nodes.bootstrap()); DefaultClients clients = new DefaultClients(nodes.bootstrap(), TOPIC, NODES)) {
-            awaitInSync(admin);
-            List<Path> steps = List.of(current, previous, current);
-            for (int step = 0; step < steps.size(); step++) {
-                Path ear = steps.get(step);
-                clients.reset();
-                int brokers = step == steps.size() - 1 ? NODES : NODES - 1; // once all have the new build, its level may shut the previous one out
-                for (int node = 1; node <= brokers; node++) {
-                    replace(node, ear, admin, clients);
-                }
-                assertThat(clients.rebalances()).as("rebalances").isZero();
-                report(ear == current ? "upgrade" : "going back", clients);
-            }
-            await("this build's level is in use", () -> nodes.logged("The cluster now uses feature level " + Membership.LEVEL) > 0);
-            clients.awaitProgress();
-        }
-        assertThat(nodes.logged("not served|The segment cache (can't|cannot|(has )?failed)")).isZero();
     }
 
     @Test

@@ -23,16 +23,16 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.utils.internals.ByteUtils;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.milena.persistence.testing.PostgreSql;
+import org.milena.testing.LongRun;
 import org.milena.testing.Wait;
 import org.milena.testing.process.ExternalProcess;
 import org.milena.testing.server.AppServer;
 import org.milena.testing.server.WildFly;
 
 /** Runs the commands of the Connect tutorial, which download Debezium, and then kills the server while rows are being inserted. */
-@Tag("long")
+@LongRun
 class DebeziumPipelineTest {
 
     private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();

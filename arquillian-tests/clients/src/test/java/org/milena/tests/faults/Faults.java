@@ -127,7 +127,7 @@ final class Faults {
     }
 
     private void withoutDatabase() throws Exception {
-        Wait.until("full ISRs, which cannot change without the database", ExternalProcess.PATIENCE, this::isInSync);
+        Wait.until("full ISRs, which cannot change without the database", ExternalProcess.PATIENCE, () -> isInSync(admin));
         nodes.database(false);
         long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(2);
         do {
@@ -136,7 +136,7 @@ final class Faults {
         nodes.database(true);
     }
 
-    private boolean isInSync() {
+    static boolean isInSync(Admin admin) {
         Set<String> topics = Cluster.get(admin.listTopics(new ListTopicsOptions().listInternal(true)).names());
         return Cluster.get(admin.describeTopics(topics).allTopicNames()).values().stream().flatMap(topic -> topic.partitions().stream())
                 .allMatch(partition -> partition.isr().size() == partition.replicas().size());

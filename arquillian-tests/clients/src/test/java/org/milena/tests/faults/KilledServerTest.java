@@ -11,22 +11,20 @@ import org.junit.jupiter.api.Test;
 import org.milena.broker.faults.Load;
 import org.milena.broker.history.Checker;
 import org.milena.broker.history.Workload;
-import org.milena.testing.NeedsMachine;
-import org.milena.testing.SecondTier;
+import org.milena.testing.LongRun;
 import org.milena.testing.Seeds;
 import org.milena.testing.process.ExternalProcess;
 import org.milena.tests.broker.Cluster;
 import org.milena.tests.broker.Standalone;
 
 /**
- * {@code kill -9} of WildFly under two loads, after a number of transactions that the seed decides: 3 times, or 20 times with {@code -Plong}.
+ * {@code kill -9} of WildFly under two loads, after a number of transactions that the seed decides: 5 times, or as often as {@code -Dkills} says.
  *
  * <p>Idempotent producers send with acks=all and a group commits offsets: every acknowledged record is there once, in order and at its offset, and
  * so is every acknowledged commit. Transactional clients read and write: no committed transaction is lost or torn, no aborted one is visible, and
  * the group's offsets agree with what it wrote.
  */
-@SecondTier
-@NeedsMachine
+@LongRun
 class KilledServerTest {
     private static final int PARTITIONS = 4;
     private static final int TRANSACTIONS = 100;
@@ -37,7 +35,7 @@ class KilledServerTest {
     void acknowledgedRecordsOffsetsAndTransactionsSurvive() throws Exception {
         long seed = Seeds.one();
         Random random = new Random(seed);
-        int kills = Seeds.isLongRun() ? 20 : 3;
+        int kills = Integer.getInteger("kills", 5);
         try (Standalone server = new Standalone("killed")) {
             String bootstrap = server.bootstrap();
             try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap))) {

@@ -8,9 +8,9 @@ import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.faults.Load;
+import org.milena.testing.LongRun;
 import org.milena.testing.NeedsMachine;
 import org.milena.tests.broker.Cluster;
 import org.milena.tests.broker.Nodes;
@@ -19,7 +19,7 @@ import org.milena.tests.broker.Nodes;
  * Three Payara servers that are one cluster. What clients then see is the same as with WildFly, where {@link ClusterFaultsTest} looks at it more
  * closely: this is about what the server does with a broker that has others beside it.
  */
-@Tag("long")
+@LongRun
 @NeedsMachine
 class PayaraClusterTest {
 

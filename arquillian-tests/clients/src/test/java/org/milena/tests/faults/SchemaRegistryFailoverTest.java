@@ -21,15 +21,15 @@ import java.util.concurrent.Future;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.milena.testing.LongRun;
 import org.milena.testing.NeedsMachine;
 import org.milena.testing.Wait;
 import org.milena.tests.broker.Cluster;
 import org.milena.tests.broker.Nodes;
 
 /** Clients register schemas on three servers at once, while the leader of {@code _schemas} is killed with {@code kill -9}. */
-@Tag("long")
+@LongRun
 @NeedsMachine
 class SchemaRegistryFailoverTest {
 

@@ -32,7 +32,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.milena.client.Cluster;
 import org.milena.client.ResourceManager;
-import org.milena.testing.SecondTier;
 import org.milena.testing.Wait;
 import org.milena.tests.broker.Standalone;
 
@@ -40,7 +39,6 @@ import org.milena.tests.broker.Standalone;
  * Opens a data directory of format 1 as the first release, 0.1, left it when it was killed: logs, internal topics, metadata database and
  * settings. {@link ReleaseWriter} filled it.
  */
-@SecondTier
 class DataFormatTest {
 
     private static Standalone server;

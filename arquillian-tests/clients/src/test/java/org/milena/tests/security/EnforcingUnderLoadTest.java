@@ -38,7 +38,6 @@ import org.milena.broker.platform.JvmPlatform;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.time.BrokerClock;
 import org.milena.testing.CertificateAuthority;
-import org.milena.testing.SecondTier;
 import org.milena.testing.Wait;
 import org.milena.tests.broker.Cluster;
 
@@ -46,7 +45,6 @@ import org.milena.tests.broker.Cluster;
  * Three embedded brokers go from no ACLs through shadow mode to enforcement under load, with every logger at its finest level. Then everything they
  * have written is searched for secrets. {@link SecuringClusterTest} does this with application servers and restarts.
  */
-@SecondTier
 @Isolated("changes the level of every logger")
 class EnforcingUnderLoadTest {
 

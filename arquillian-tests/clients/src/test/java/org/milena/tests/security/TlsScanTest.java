@@ -11,18 +11,18 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.testing.CertificateAuthority;
+import org.milena.testing.LongRun;
 import org.milena.testing.process.ExternalProcess;
 import org.milena.testing.process.Kdc;
 
 /** testssl.sh scans a listener with the default configs. It makes no DNS lookup, and without {@code --phone-out} contacts only its target. */
-@Tag("long")
+@LongRun
 class TlsScanTest {
 
     private static final Set<String> HARMLESS = Set.of("DEBUG", "OK", "INFO", "LOW");

@@ -18,7 +18,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
-import org.milena.testing.SecondTier;
+import org.milena.testing.LongRun;
 import org.milena.testing.Wait;
 import org.milena.testing.process.ExternalProcess;
 import org.milena.testing.process.Tools;
@@ -29,7 +29,7 @@ import org.milena.tests.broker.Standalone;
  * A transaction that no coordinator knows of any more: since KIP-890 no client can begin one, so the server is killed and loses the log
  * of its transactions, as in a power cut. The broker ends by itself what Apache Kafka leaves to {@code kafka-transactions} (KIP-664).
  */
-@SecondTier
+@LongRun
 class HangingTransactionTest {
     private static final TopicPartition PARTITION = new TopicPartition("t", 0);
     private String bootstrap;

@@ -15,18 +15,18 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.milena.broker.testing.KafkaPeer;
+import org.milena.testing.LongRun;
 import org.milena.tests.broker.BrokerUnderTest;
 import org.milena.tests.broker.Cluster;
 
 /** Every request of {@link DifferentialCases}, in every version we advertise, answered as Apache Kafka answers it. */
-@Tag("long")
+@LongRun
 @Isolated("some requests name the empty group id, which AbsurdStringsTest commits offsets for")
 @ExtendWith(BrokerUnderTest.class)
 class DifferentialTest {

@@ -20,10 +20,10 @@ import org.assertj.core.api.SoftAssertions;
 import org.assertj.core.api.junit.jupiter.InjectSoftAssertions;
 import org.assertj.core.api.junit.jupiter.SoftAssertionsExtension;
 import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.milena.testing.CertificateAuthority;
+import org.milena.testing.LongRun;
 import org.milena.testing.NeedsMachine;
 import org.milena.testing.Wait;
 import org.milena.testing.process.ExternalProcess;
@@ -31,7 +31,7 @@ import org.milena.tests.broker.Cluster;
 import org.milena.tests.broker.Nodes;
 
 /** Three WildFly servers under load go from open to TLS, logins and enforced ACLs, following docs/operate/security/running-cluster.md. */
-@Tag("long")
+@LongRun
 @NeedsMachine
 @ExtendWith(SoftAssertionsExtension.class)
 class SecuringClusterTest {

@@ -25,7 +25,8 @@ public final class Console implements AutoCloseable {
     /** The headless shell comes first, because the full browser builds a window with its controls for each context. */
     private static final List<String> NAMES = List.of("chromium-headless-shell",
             "chromium", "chromium-browser", "google-chrome", "google-chrome-stable", "chrome");
-    private static final double PATIENCE_MS = Wait.TIMEOUT.toMillis();
+    /** One login can hash a password several times, which takes minutes on an overloaded machine. */
+    private static final double PATIENCE_MS = Wait.TIMEOUT.multipliedBy(2).toMillis();
 
     private final String url;
     private final String bootstrap;

@@ -56,7 +56,8 @@ class ClientsIT {
         assertThat(log).anyMatch(line -> line.contains("Milena is ready: listening on [PLAINTEXT://" + bootstrap + "]"))
                 .anyMatch(line -> line.matches(".*Starting Milena \\d\\S+ \\(commit \\S+\\).*"))
                 .anyMatch(line -> line.matches(" *Started in: +\\d+ ms \\(.*configuration .*, listener .*"));
-        assertThat(server.problems(log.stream().takeWhile(line -> !line.contains(welcome)).toList())).isEmpty();
+        assertThat(server.problems(log.stream().takeWhile(line -> !line.contains(welcome)).toList()))
+                .as("warnings, except Netty's on a machine without a network card").allMatch(line -> line.contains("MacAddressUtil"));
     }
 
     @Test

@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.flink.configuration.Configuration;
 import org.apache.flink.configuration.PipelineOptions;
 import org.apache.flink.streaming.api.datastream.DataStream;
@@ -26,6 +28,7 @@ final class ExternalFlink implements FlinkCluster {
     private static final Logger LOG = System.getLogger(ExternalFlink.class.getName());
     private static final Pattern IN_DISTRIBUTION = Pattern.compile(
             "(flink-(?!sql-connector-kafka)|frocksdbjni|kryo|reflectasm|objenesis|minlog|icu4j|slf4j|javassist|async-profiler|snakeyaml).*");
+    private static final Predicate<String> COMMON_JAR = Pattern.compile("/milena-common[^/]*$").asPredicate();
     private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
     private final Settings settings;
@@ -39,9 +42,9 @@ final class ExternalFlink implements FlinkCluster {
         options.setString("rest.address", settings.flinkUrl().getHost());
         options.setString("rest.port", Integer.toString(settings.flinkUrl().getPort()));
         options.setString("security.ssl.rest.enabled", Boolean.toString(settings.flinkUrl().getScheme().equals("https")));
-        if (!options.contains(PipelineOptions.JARS)) {
-            options.set(PipelineOptions.JARS, jobJars(System.getProperty("java.class.path")));
-        }
+        String classPath = System.getProperty("java.class.path");
+        options.set(PipelineOptions.JARS,
+                options.getOptional(PipelineOptions.JARS).map(listed -> withCommonJar(listed, classPath)).orElseGet(() -> jobJars(classPath)));
         rest = new FlinkRest(settings.flinkUrl(), options);
     }
 
@@ -49,6 +52,12 @@ final class ExternalFlink implements FlinkCluster {
         return Arrays.stream(classPath.split(File.pathSeparator)).map(File::new)
                 .filter(jar -> jar.getName().endsWith(".jar") && !IN_DISTRIBUTION.matcher(jar.getName()).matches())
                 .map(jar -> jar.getAbsoluteFile().toURI().toString()).toList();
+    }
+
+    /** A list of jars that an operator wrote for release 0.3 lacks milena-common, which that release did not have. */
+    static List<String> withCommonJar(List<String> listed, String classPath) {
+        return listed.stream().anyMatch(COMMON_JAR) ? listed
+                : Stream.concat(listed.stream(), jobJars(classPath).stream().filter(COMMON_JAR)).toList();
     }
 
     /** Checks the connection first, because Flink's client retries for a minute before it reports an unreachable cluster. */

@@ -19,11 +19,16 @@ class OperationsManualTest {
     private static final Path ROOT = Path.of("../..");
     private static final String TROUBLESHOOTING = "docs/operate/troubleshooting.md";
 
-    /** Each line of a {@code log} block is part of one message, with an ellipsis for its variable parts. */
     @Test
     void everyQuotedMessageIsInTheSources() throws IOException {
-        String sources = sources("ejb-broker/core") + sources("ejb-broker/ejb") + sources("persistence");
-        List<String> fragments = groups("(?s)```log\n(.*?)```", read(TROUBLESHOOTING)).stream().flatMap(Pattern.compile("[\n…]")::splitAsStream)
+        assertQuotes(TROUBLESHOOTING, sources("ejb-broker/core") + sources("ejb-broker/ejb") + sources("persistence"));
+        assertQuotes("docs/operate/troubleshooting-services.md",
+                sources("ecosystem/schema-registry") + sources("ecosystem/connect") + sources("ecosystem/sql") + sources("ecosystem/sql-engine"));
+    }
+
+    /** Each line of a {@code log} block is part of one message, with an ellipsis for its variable parts. */
+    private static void assertQuotes(String page, String sources) throws IOException {
+        List<String> fragments = groups("(?s)```log\n(.*?)```", read(page)).stream().flatMap(Pattern.compile("[\n…]")::splitAsStream)
                 .map(String::strip).toList();
         assertThat(fragments).isNotEmpty().filteredOn(fragment -> !sources.contains(fragment)).isEmpty();
     }

@@ -1,0 +1,18 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!-- Findings that SpotBugsIT ignores. Give each one its reason. -->
+<FindBugsFilter>
+  <!-- Reported for every injected collaborator and every record with a list. -->
+  <Match><Bug pattern="EI_EXPOSE_REP,EI_EXPOSE_REP2"/></Match>
+  <!-- Constructors validate their arguments. The pattern concerns hostile subclasses, and code in the same server is trusted. -->
+  <Match><Bug pattern="CT_CONSTRUCTOR_THROW"/></Match>
+  <!-- Text blocks and generated files end their lines with \n on every platform. -->
+  <Match><Bug pattern="VA_FORMAT_STRING_USES_NEWLINE"/></Match>
+  <!-- These also concern untrusted code, which could take a visible lock. -->
+  <Match><Bug code="USO"/></Match>
+  <!-- Reported for every use of Path.getFileName and Path.getParent. -->
+  <Match><Bug pattern="NP_NULL_ON_SOME_PATH_FROM_RETURN_VALUE"/></Match>
+  <!-- The test support looks for programs and kernel files in their standard places. -->
+  <Match><Class name="~org\.milena\.testing\..*"/><Bug pattern="DMI_HARDCODED_ABSOLUTE_FILENAME"/></Match>
+  <!-- The lambda that reads the field runs inside the synchronized method. -->
+  <Match><Class name="org.milena.broker.metrics.ReadableLag"/><Field name="previous"/><Bug pattern="IS2_INCONSISTENT_SYNC"/></Match>
+</FindBugsFilter>

@@ -338,9 +338,10 @@
                 <goals><goal>run</goal></goals>
                 <configuration>
                   <exportAntProperties>true</exportAntProperties>
-                  <target>
+                  <target xmlns:if="ant:if">
+                    <available file="${maven.multiModuleProjectDirectory}/.git" property="git.present"/>
                     <!-- With an explicit directory, git does not report the commit of a repository around unpacked sources. -->
-                    <exec executable="git" dir="${maven.multiModuleProjectDirectory}" failifexecutionfails="false"
+                    <exec if:set="git.present" executable="git" dir="${maven.multiModuleProjectDirectory}" failifexecutionfails="false"
                           outputproperty="git.output" errorproperty="git.error" resultproperty="git.status">
                       <arg line="--git-dir=.git describe --always --dirty --abbrev=8 --exclude=*"/>
                     </exec>

@@ -38,7 +38,8 @@ class LegalFilesIT {
         RAR("jca-connector/rar/target/milena-connector.rar", "LoggerFactory"),
         CONNECT("ecosystem/connect/target/milena-connect.war", "AppInfoParser", "DeadLetterQueueReporter", "RestServer", "LocalRestClient"),
         SQL("ecosystem/sql/target/milena-sql.war"),
-        TOOLS("ejb-broker/tools/target/milena-transactions.jar");
+        TOOLS("ejb-broker/tools/target/milena-transactions.jar"),
+        SECURE("deploy/setup/target/milena-secure.jar");
 
         private final Path file;
         private final List<String> changed;

@@ -4,10 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_16BE;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.FileInputStream;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -21,14 +22,15 @@ final class InputFiles {
     }
 
     static byte[] bytes(Path file) {
-        try (InputStream in = new FileInputStream(file.toFile())) { // unlike a channel, it also reads pipes such as /dev/stdin
+        // The wrapper keeps readNBytes from seeking, which fails on a pipe such as /dev/stdin.
+        try (InputStream in = new DataInputStream(Files.newInputStream(file))) {
             byte[] content = in.readNBytes(MAX_BYTES + 1);
             if (content.length > MAX_BYTES) {
                 throw new SetupException(file + " is larger than 4 MiB. Check the path.");
             }
             return content;
         } catch (IOException e) {
-            throw new SetupException("Cannot read " + e.getMessage() + ".");
+            throw new SetupException(file + " cannot be read: " + SetupException.reason(e) + ".");
         }
     }
 

@@ -79,6 +79,18 @@ class GivenCertificateTest {
     }
 
     @Test
+    void readsThePasswordFromAPipe() throws Exception {
+        Path pipe = base.path.resolve("pipe");
+        assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
+        Process writer = new ProcessBuilder("sh", "-c", "echo piped > pipe").directory(base.path.toFile()).start();
+        try {
+            assertThat(InputFiles.password(pipe)).isEqualTo("piped");
+        } finally {
+            writer.destroy();
+        }
+    }
+
+    @Test
     void completesTheChainFromTheAuthorities() throws IOException {
         assertThat(base.refusal(given("ec", "ec", "broker.test"))).contains("issued by CN=intermediate, whose certificate is missing");
         base.secure(given("ec", "ec", "broker.test", "--ca", authorities));

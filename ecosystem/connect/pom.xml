@@ -7,7 +7,6 @@
   <packaging>war</packaging>
   <name>Milena: Kafka Connect</name>
   <properties>
-    <milena.first-tier-only>true</milena.first-tier-only>
     <version.kafka.previous>4.3.1</version.kafka.previous>
     <version.jetty>12.0.39</version.jetty>
     <version.jersey>3.1.10</version.jersey>

@@ -5,7 +5,6 @@
   <parent><groupId>org.milena</groupId><artifactId>milena-ecosystem</artifactId><version>0.4.0</version></parent>
   <artifactId>milena-sql-engine</artifactId>
   <name>Milena: SQL, the process that runs Flink</name>
-  <properties><milena.first-tier-only>true</milena.first-tier-only></properties>
   <dependencies>
     <dependency><groupId>org.milena</groupId><artifactId>milena-common</artifactId></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-records</artifactId></dependency>

@@ -6,7 +6,6 @@
   <artifactId>milena-sql</artifactId>
   <packaging>war</packaging>
   <name>Milena: SQL</name>
-  <properties><milena.first-tier-only>true</milena.first-tier-only></properties>
   <dependencies>
     <dependency><groupId>jakarta.platform</groupId><artifactId>jakarta.jakartaee-api</artifactId></dependency>
     <dependency><groupId>org.eclipse.microprofile.config</groupId><artifactId>microprofile-config-api</artifactId></dependency>

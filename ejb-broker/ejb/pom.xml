@@ -6,7 +6,6 @@
   <artifactId>milena-ejb-broker</artifactId>
   <packaging>ejb</packaging>
   <name>Milena: broker, the EJB shell</name>
-  <properties><milena.first-tier-only>true</milena.first-tier-only></properties>
   <dependencies>
     <dependency><groupId>org.milena</groupId><artifactId>milena-broker-api</artifactId></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-broker-core</artifactId></dependency>

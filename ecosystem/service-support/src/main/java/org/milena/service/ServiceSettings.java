@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -15,6 +16,7 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.apache.kafka.common.config.ConfigException;
 import org.milena.common.config.ConfigValues;
+import org.milena.common.config.PropertiesFiles;
 
 /**
  * The settings of one service, from the broker's sources: system properties, environment variables and the application server's MicroProfile
@@ -66,7 +68,9 @@ public final class ServiceSettings {
         Path directory = dataDirectory.toAbsolutePath().normalize();
         Path path = directory.resolve(FILE);
         try {
-            return new ServiceSettings(kind, server, Files.exists(path) ? SettingsFile.parse(Files.readAllBytes(path)) : Map.of(), directory);
+            Properties file = Files.exists(path) ? PropertiesFiles.parseStrictly(Files.readAllBytes(path)) : new Properties();
+            Map<String, String> values = file.stringPropertyNames().stream().collect(Collectors.toMap(key -> key, file::getProperty));
+            return new ServiceSettings(kind, server, values, directory);
         } catch (IOException | IllegalArgumentException e) {
             throw new ConfigException("The configuration file " + path + " cannot be read: " + e.getMessage());
         }

@@ -11,7 +11,6 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.common.config.ConfigValues;
-import org.milena.common.config.PropertiesFiles;
 
 /** Where settings come from, and how invalid ones are refused. */
 class ServiceSettingsTest {
@@ -35,13 +34,13 @@ class ServiceSettingsTest {
 
     @Test
     void theFileIsReadAsTheBrokerReadsIt() throws IOException {
-        String text = "\ufeffmilena.sql.a\u00a0=\u200b하늘\u3000\n# comment\nmilena.sql.b : x\\u00a0\n";
-        for (byte[] bytes : new byte[][] {text.getBytes(StandardCharsets.UTF_8), text.getBytes(StandardCharsets.UTF_16LE),
-                text.getBytes(StandardCharsets.UTF_16BE)}) {
-            assertThat(SettingsFile.parse(bytes)).containsEntry("milena.sql.a", "하늘").isEqualTo(PropertiesFiles.parseStrictly(bytes));
-        }
-        assertThatThrownBy(() -> SettingsFile.parse("milena.sql.admin.password=für".getBytes(StandardCharsets.ISO_8859_1)))
-                .hasMessage("The entry milena.sql.admin.password is not valid UTF-8. Save the file as UTF-8");
+        SettingSource empty = new SettingSource.Plain(Map.of(), Map.of());
+        Files.writeString(dir.resolve("milena.properties"), "\ufeffmilena.sql.admin.user\u00a0=\u200b하늘\u3000\n", StandardCharsets.UTF_16LE);
+        assertThat(ServiceSettings.of(ServiceKind.SQL, empty, dir).find("admin.user")).contains("하늘");
+
+        Files.writeString(dir.resolve("milena.properties"), "milena.sql.admin.password=für", StandardCharsets.ISO_8859_1);
+        assertThatThrownBy(() -> ServiceSettings.of(ServiceKind.SQL, empty, dir))
+                .hasMessageEndingWith("The entry milena.sql.admin.password is not valid UTF-8. Save the file as UTF-8");
     }
 
     @Test

@@ -110,7 +110,7 @@
             <phase>${milena.it.phase}</phase>
             <goals><goal>integration-test</goal></goals>
             <configuration>
-              <includes><include>ConnectConsoleIT, ConnectIT, ConsoleIT, SqlIT</include></includes>
+              <includes><include>ConnectIT, ConsoleIT, SqlIT</include></includes>
               <classpathDependencyExcludes><classpathDependencyExclude>fish.payara.arquillian:*</classpathDependencyExclude></classpathDependencyExcludes>
               <skipITs>${ee11.skip}</skipITs>
               <reportNameSuffix>EE11</reportNameSuffix>

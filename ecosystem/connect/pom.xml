@@ -81,6 +81,11 @@
     <finalName>milena-connect</finalName>
     <plugins>
       <plugin>
+        <!-- Kafka's REST resources carry Swagger's annotations, whose library is left out. -->
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration><compilerArgs combine.children="append"><arg>-Xlint:-classfile</arg></compilerArgs></configuration>
+      </plugin>
+      <plugin>
         <!-- Kafka 4.4 moved these utilities, and plugins built for an earlier Kafka use their former names. -->
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>

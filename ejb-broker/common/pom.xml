@@ -6,6 +6,7 @@
   <artifactId>milena-common</artifactId>
   <name>Milena: HTTP, backoff and config keys</name>
   <description>Code that every archive needs. It depends only on the JDK, and the package config also on kafka-clients.</description>
+  <properties><milena.first-tier-only>true</milena.first-tier-only></properties>
   <dependencies>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><scope>provided</scope></dependency>

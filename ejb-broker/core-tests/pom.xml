@@ -44,11 +44,7 @@
     </plugins>
   </build>
   <profiles>
-    <profile><!-- ClassLoaderTest needs the optimizing compiler -->
-      <id>second-tier</id>
-      <properties><milena.test.jit.level>4</milena.test.jit.level></properties>
-    </profile>
-    <profile>
+    <profile><!-- ClassLoaderTest needs the optimizing compiler, and the simulations gain from it. -->
       <id>long</id>
       <properties><milena.test.jit.level>4</milena.test.jit.level></properties>
     </profile>

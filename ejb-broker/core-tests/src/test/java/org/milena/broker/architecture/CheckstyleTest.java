@@ -17,8 +17,10 @@ import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.testing.AddedSources;
+import org.milena.testing.SecondTier;
 
 /** Runs Checkstyle on the sources of all modules that were added since the first release; older files are left as they stand. */
+@SecondTier
 class CheckstyleTest {
 
     private static final String FIRST_RELEASE = "5d2ac41";

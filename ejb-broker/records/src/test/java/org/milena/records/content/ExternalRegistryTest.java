@@ -275,7 +275,7 @@ class ExternalRegistryTest {
 
         assertThat(reader.decode(Content.ofKey(stored), Format.AUTO)).isEqualTo(new Shown(Format.SCHEMA, "-33", "Avro, schema 5", null));
         assertThat(reader.decode(Content.ofValue(stored), Format.AUTO)).isEqualTo(new Shown(Format.SCHEMA, "\"ok\"", "Avro", null));
-        assertThat(new RecordMatcher(new Filter("33", "", "", "", "value == 'ok'"), reader, () -> false).matches(0, stored)).isTrue();
+        assertThat(new RecordMatcher(new Filter("33", "", "", "", "value == 'ok'"), reader, () -> false, () -> 0).matches(0, stored)).isTrue();
     }
 
     @Test
@@ -301,7 +301,7 @@ class ExternalRegistryTest {
         assertThat(reader.decode(Content.of(bytes), Format.AUTO)).isEqualTo(expected);
         assertThat(reader.decode(new Content(HexFormat.of().parseHex("0805120141"), 5, HexFormat.of().parseHex("00000000140202")), Format.AUTO))
                 .as("with the message indexes in the header").isEqualTo(expected);
-        assertThat(new RecordMatcher(new Filter("", "", "", "", "value.id == 5"), reader, () -> false)
+        assertThat(new RecordMatcher(new Filter("", "", "", "", "value.id == 5"), reader, () -> false, () -> 0)
                 .matches(0, Records.record(0, Instant.EPOCH, null, bytes))).isTrue();
         assertThatThrownBy(() -> schema.encode("{}", "Order")).hasMessageContaining("Its messages are shop.Ping, shop.Order");
     }

@@ -9,12 +9,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.kafka.common.config.ConfigException;
+import org.milena.common.config.services.ServiceKeys;
 import org.milena.common.http.HttpResponse;
 
 /** A Milena broker on another server, reached through its REST API with an administrator's token. */
 final class RemoteBroker implements BrokerLink {
 
-    private static final String TOKEN = "milena.token";
+    private static final String TOKEN = ServiceKeys.MILENA_TOKEN;
+    private static final String URL = ServiceKeys.MILENA_URL;
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final TypeReference<Map<String, Object>> MAP = new TypeReference<>() { };
 
@@ -27,7 +29,7 @@ final class RemoteBroker implements BrokerLink {
         this.settings = settings;
         this.console = console;
         authorization = "Bearer " + settings.find(TOKEN).filter(token -> token.matches("\\p{Graph}+")).orElseThrow(() -> new ConfigException(
-                settings.fullKey("milena.url") + " is set, so " + settings.fullKey(TOKEN) + " must be the API token of an administrator"));
+                settings.fullKey(URL) + " is set, so " + settings.fullKey(TOKEN) + " must be the API token of an administrator"));
     }
 
     @Override
@@ -45,7 +47,7 @@ final class RemoteBroker implements BrokerLink {
         }
         return (response.isSuccess() ? parse(response.body()) : Optional.<Map<String, Object>>empty())
                 .orElseThrow(() -> new BrokerUnavailableException(console + " returned HTTP " + response.status() + " and no result. Check that "
-                        + settings.fullKey("milena.url") + " is the URL of the console, and that the broker is running and not an older version."));
+                        + settings.fullKey(URL) + " is the URL of the console, and that the broker is running and not an older version."));
     }
 
     private static Optional<Map<String, Object>> parse(String body) {

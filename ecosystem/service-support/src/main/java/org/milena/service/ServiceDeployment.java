@@ -3,6 +3,7 @@ package org.milena.service;
 import jakarta.servlet.ServletContext;
 import java.lang.System.Logger.Level;
 import org.milena.common.Build;
+import org.milena.common.config.services.ServiceKeys;
 
 /** Connects a service's WAR to its application server. */
 public final class ServiceDeployment {
@@ -22,7 +23,7 @@ public final class ServiceDeployment {
         CertificateProbe probe = new CertificateProbe(war.getContextPath());
         war.addListener(probe);
         LocalTls.use(probe);
-        boolean remote = settings.find("bootstrap.servers").or(() -> settings.find("milena.url")).isPresent();
+        boolean remote = settings.find(ServiceKeys.BOOTSTRAP_SERVERS).or(() -> settings.find(ServiceKeys.MILENA_URL)).isPresent();
         return remote ? ServiceOperations.of(settings) : new MilenaOperations(settings, LocalBroker.inJndi(settings).notifying(listener));
     }
 }

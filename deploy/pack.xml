@@ -13,7 +13,7 @@
     <attribute name="to" default="archives"/>
     <sequential>
       <copy file="${root}/@{module}/target/@{archive}" todir="${stage}/@{to}"/>
-      <copy todir="${stage}/licenses/@{archive}"><fileset dir="${root}/@{module}/target/legal" erroronmissingdir="false"/></copy>
+      <copy todir="${stage}/licenses/@{archive}"><fileset dir="${root}/@{module}/target/legal"/></copy>
     </sequential>
   </macrodef>
 
@@ -41,7 +41,7 @@
     <ship module="ear" archive="milena.ear"/>
     <ship module="jca-connector/rar" archive="milena-connector.rar"/>
     <ship module="ejb-broker/tools" archive="milena-transactions.jar" to="lib"/>
-    <copy todir="${stage}/lib"><fileset dir="${deploy}" includes="setup/target/milena-secure.jar"/><flattenmapper/></copy>
+    <ship module="deploy/setup" archive="milena-secure.jar" to="lib"/>
     <copy file="${root}/jca-connector/api/target/milena-connector-api-${project.version}.jar" todir="${stage}/archives"/>
 
     <loadproperties prefix="ear"><zipentry zipfile="${stage}/archives/milena.ear" name="META-INF/MANIFEST.MF"/></loadproperties>

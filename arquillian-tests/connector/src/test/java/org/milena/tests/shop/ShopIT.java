@@ -11,12 +11,14 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.milena.testing.AlsoOnPayara;
 import org.milena.testing.LongRun;
 import org.milena.testing.server.AppServer;
 import org.milena.testing.server.DeploymentException;
 import org.milena.tests.server.Servers;
 
 /** The shop as an EAR that embeds the adapter, beside the broker on the shared server. */
+@AlsoOnPayara
 class ShopIT extends ShopContract {
 
     private static AppServer server;

@@ -28,6 +28,7 @@
     <module>order-service</module>
     <module>benchmark</module>
     <module>connector</module>
+    <module>acceptance</module>
     <module>kafka-libs</module>
     <module>clients</module>
     <module>kafka-compat</module>

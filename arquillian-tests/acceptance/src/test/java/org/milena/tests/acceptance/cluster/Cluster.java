@@ -1,0 +1,190 @@
+package org.milena.tests.acceptance.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.milena.persistence.testing.PostgreSql;
+import org.milena.testing.CheapJvm;
+import org.milena.testing.Ports;
+import org.milena.testing.process.ExternalProcess;
+import org.milena.testing.server.ServerStarts;
+
+/**
+ * Three servers of one installation with one PostgreSQL, configured by the production checklist and by {@code bin/milena secure}. Their directory
+ * is a temporary one, because the servers' account may be unable to enter the checkout. Closing copies the logs to {@code target/servers}.
+ *
+ * <p>With {@code -Dacceptance.keep=DIRECTORY}, everything is left running in that directory, and the next run with it uses the same servers.
+ */
+public final class Cluster implements AutoCloseable {
+
+    /** Only ends a test that hangs. It covers the start of three servers on an overloaded machine. */
+    public static final Duration TIMEOUT = Duration.ofSeconds(Long.getLong("acceptance.timeout", 480));
+    public static final int TIMEOUT_MS = (int) TIMEOUT.toMillis();
+    public static final int SIZE = 3;
+
+    private static final String KEEP = System.getProperty("acceptance.keep");
+
+    private final Path directory;
+    private final Installation installation;
+    private final List<Server> servers = new ArrayList<>();
+    private PostgreSql postgreSql;
+    private Database database;
+    private Administrator administrator;
+
+    public Cluster() throws IOException {
+        directory = (KEEP == null ? Files.createTempDirectory("milena-acceptance") : Files.createDirectories(Path.of(KEEP))).toRealPath();
+        installation = new Installation(Installation.handOver(directory).resolve("read only"));
+    }
+
+    /** Creates everything but starts no server. Returns false if an earlier run has left it in place. */
+    public boolean install() throws Exception {
+        Path portsFile = directory.resolve("ports");
+        boolean fresh = !Files.exists(portsFile);
+        if (fresh) {
+            postgreSql = PostgreSql.startOrSkip();
+            Files.writeString(portsFile, postgreSql.port() + "\n" + Ports.reserveBlock(SIZE * Server.PORTS) + "\n");
+        }
+        List<Integer> ports = Files.readAllLines(portsFile).stream().map(Integer::valueOf).toList();
+        for (int id = 1; id <= SIZE; id++) {
+            servers.add(new Server(installation, directory.resolve("base " + id), id, ports.get(1) + (id - 1) * Server.PORTS));
+        }
+        database = new Database(ports.get(0), "postgres", security().resolve("ca.pem"));
+        if (fresh) {
+            installation.unpack();
+            for (Server server : servers) {
+                configure(server);
+                secure(server);
+            }
+            Database.requireTls(postgreSql, security().resolve("broker.pem"));
+            try (Connection connection = database.connect()) {
+                Files.createSymbolicLink(directory.resolve("postgresql.pid"), Database.dataDirectory(connection).resolve("postmaster.pid"));
+            }
+        }
+        return fresh;
+    }
+
+    private void configure(Server server) throws IOException {
+        server.run("milena", "init");
+        server.configure("node.id=" + server.id(), "listeners=PLAINTEXT://" + server.kafkaAddress(),
+                "milena.datasource.url=" + database.url(), "milena.datasource.user=" + Database.SUPERUSER,
+                "default.replication.factor=3", "min.insync.replicas=2", "auto.create.topics.enable=false", "milena.metrics.login=true",
+                "offsets.topic.num.partitions=3", "transaction.state.log.num.partitions=3");
+        server.setVariable("MILENA_WEB_ADDRESS", Server.HOST);
+        int offset = server.httpsPort() - 8443;
+        server.setVariable("MILENA_PORT_OFFSET", offset);
+        server.setVariable("MILENA_SERVICES", applicationServers().contains(server) ? "connect sql" : "none");
+        server.setVariable("JAVA_OPTS", jvmOptions() + " -Xms1g -Xmx1g -Djboss.management.http.port=" + (server.managementPort() - offset));
+    }
+
+    private void secure(Server server) throws IOException {
+        if (server.id() == 1) {
+            server.run("milena", "secure", "--host", Server.HOST);
+        } else {
+            server.run("milena", "secure", "--host", Server.HOST, "--join", security().resolve("cluster").toString());
+        }
+    }
+
+    /** Options that make a large JVM cheap to start. */
+    public static String jvmOptions() {
+        return String.join(" ", CheapJvm.OPTIONS) + " -XX:ReservedCodeCacheSize=160m -XX:MetaspaceSize=384m -XX:+UnlockDiagnosticVMOptions"
+                + " -XX:-BytecodeVerificationRemote";
+    }
+
+    /** Starts the servers that are not running, all at once, and waits until every broker is ready. */
+    public void start() throws Exception {
+        List<Server> stopped = servers.stream().filter(server -> server.jvm().isEmpty()).toList();
+        for (Server server : stopped) {
+            ServerStarts.record("start", "wildfly", "acceptance-" + server);
+        }
+        runOnAll(stopped, "start");
+        if (administrator == null) {
+            administrator = new Administrator(servers, security());
+        }
+        servers.forEach(server -> administrator.user().expect(server, "GET", "/milena/health/ready", null, 200));
+    }
+
+    /** Stops one server after the other, unless they are to be kept. */
+    public void stop() throws IOException {
+        if (KEEP == null) {
+            for (Server server : servers) {
+                server.run("milena", "stop");
+                assertThat(server.jvm()).as("the JVM of %s", server).isEmpty();
+                assertThat(server.log().lines()).as("an orderly shutdown of %s", server).anyMatch(line -> line.contains("WFLYSRV0050"));
+            }
+        }
+    }
+
+    private static void runOnAll(List<Server> targets, String command) throws IOException {
+        List<ExternalProcess> processes = new ArrayList<>();
+        try {
+            for (Server server : targets) {
+                processes.add(server.milena(command));
+            }
+            processes.forEach(process -> process.awaitSuccess(TIMEOUT.multipliedBy(2)));
+        } finally {
+            processes.forEach(ExternalProcess::close);
+        }
+    }
+
+    public List<Server> servers() {
+        return List.copyOf(servers);
+    }
+
+    /** The two servers that run Connect, SQL and applications. One of them is killed. */
+    public List<Server> applicationServers() {
+        return servers().subList(0, 2);
+    }
+
+    /** One of {@link #applicationServers} that is running now. */
+    public Server liveServer() {
+        return applicationServers().stream().filter(server -> server.jvm().isPresent()).findFirst().orElseThrow();
+    }
+
+    public Administrator administrator() {
+        return administrator;
+    }
+
+    /** The metadata database. */
+    public Database database() {
+        return database;
+    }
+
+    /** A directory that all servers can write, as if they had mounted it. */
+    public Path sharedDirectory(String name) throws IOException {
+        return Installation.handOver(Files.createDirectories(directory.resolve(name)));
+    }
+
+    /** Makes the name of a user, topic or job differ from those of earlier runs on the same servers. */
+    public static String unique(String name) {
+        return KEEP == null ? name : name + "_" + ProcessHandle.current().pid();
+    }
+
+    private Path security() {
+        return servers.get(0).base().resolve("security");
+    }
+
+    @Override
+    public void close() throws IOException, InterruptedException {
+        if (administrator != null) {
+            administrator.close();
+        }
+        if (KEEP != null) {
+            return;
+        }
+        try (PostgreSql stopping = postgreSql) {
+            servers.forEach(Server::kill);
+            for (Server server : servers) {
+                Files.writeString(Files.createDirectories(Path.of("target", "servers")).resolve(server + ".log"), server.log());
+            }
+        } finally {
+            Installation.run("chmod", "-R", "u+w", directory);
+            Installation.run("rm", "-r", directory);
+        }
+    }
+}

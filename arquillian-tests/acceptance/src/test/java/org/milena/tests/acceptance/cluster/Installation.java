@@ -1,0 +1,79 @@
+package org.milena.tests.acceptance.cluster;
+
+import java.io.IOException;
+import java.net.JarURLConnection;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.milena.testing.process.ExternalProcess;
+
+/** The distribution with its add-on, unpacked read-only, and a Java runtime without a compiler. If the test is root, another account runs them. */
+public final class Installation {
+
+    public static final Path CHECKOUT = Path.of(System.getProperty("milena.test.checkout")).normalize();
+    public static final String VERSION = System.getProperty("milena.test.version");
+
+    private static final boolean ROOT = "root".equals(System.getProperty("user.name"));
+    private static final String NOBODY = "65534";
+    private static final String JRE_MODULES = "java.se,jdk.unsupported,jdk.management,jdk.crypto.ec,jdk.naming.dns,jdk.security.auth,"
+            + "jdk.security.jgss,jdk.zipfs,jdk.net,jdk.charsets,jdk.httpserver,jdk.xml.dom,jdk.sctp,jdk.jfr";
+
+    private final Path directory;
+
+    Installation(Path directory) {
+        this.directory = directory;
+    }
+
+    void unpack() throws IOException {
+        Files.createDirectories(directory);
+        for (String archive : List.of("deploy/distribution/target/milena-", "deploy/services/target/milena-services-")) {
+            run("tar", "-xf", CHECKOUT.resolve(archive + VERSION + ".tar.gz"), "-C", directory);
+        }
+        run(Path.of(System.getProperty("java.home"), "bin", "jlink"), "-J-XX:TieredStopAtLevel=1", "--add-modules", JRE_MODULES, "--output", jre());
+        run("chmod", "-R", "a-w", directory);
+    }
+
+    public Path home() {
+        return directory.resolve("milena-" + VERSION);
+    }
+
+    public Path jre() {
+        return directory.resolve("jre");
+    }
+
+    /** Starts a program of {@code bin} as the servers' account, with none of the test's environment. */
+    ExternalProcess start(Path base, String program, String... arguments) throws IOException {
+        List<String> command = new ArrayList<>(ROOT ? List.of("setpriv", "--reuid", NOBODY, "--regid", NOBODY, "--clear-groups") : List.of());
+        command.add(home().resolve("bin").resolve(program).toString());
+        command.addAll(List.of(arguments));
+        ProcessBuilder builder = new ProcessBuilder(command).directory(home().toFile());
+        builder.environment().clear();
+        builder.environment().putAll(Map.of("PATH", "/usr/bin:/bin", "JAVA_HOME", jre().toString(), "MILENA_BASE", base.toString()));
+        ExternalProcess process = new ExternalProcess(base.getFileName() + ": " + program + " " + String.join(" ", arguments), builder.start());
+        process.closeInput();
+        return process;
+    }
+
+    /** Makes the servers' account the owner of a file that the test has created. */
+    static Path handOver(Path file) throws IOException {
+        return ROOT ? Files.setAttribute(file, "unix:uid", Integer.valueOf(NOBODY)) : file;
+    }
+
+    /** Runs a command as the test's own account, and returns its output. */
+    public static List<String> run(Object... command) {
+        try (ExternalProcess process = ExternalProcess.start(Stream.of(command).map(Object::toString).toList(), Map.of())) {
+            return process.awaitSuccess(Cluster.TIMEOUT);
+        }
+    }
+
+    /** The jar on the test's class path that has this class, which is not loaded. */
+    public static Path jarOf(String className) throws IOException, URISyntaxException {
+        URL resource = Installation.class.getResource("/" + className.replace('.', '/') + ".class");
+        return Path.of(((JarURLConnection) resource.openConnection()).getJarFileURL().toURI());
+    }
+}

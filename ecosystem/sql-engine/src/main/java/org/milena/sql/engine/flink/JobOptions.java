@@ -49,7 +49,7 @@ public final class JobOptions {
         options.setString("execution.checkpointing.externalized-checkpoint-retention", "RETAIN_ON_CANCELLATION");
         options.setString("execution.state-recovery.claim-mode", "CLAIM");
         if (restore != null) {
-            options.setString("execution.state-recovery.path", restore.toUri().toString());
+            options.setString("execution.state-recovery.path", location(restore));
         }
         return options;
     }
@@ -58,8 +58,13 @@ public final class JobOptions {
         Configuration options = planning(settings);
         options.addAll(cluster.clientOptions());
         options.setString("execution.checkpointing.storage", "filesystem");
-        options.setString("execution.checkpointing.dir", checkpoints.toUri().toString());
+        options.setString("execution.checkpointing.dir", location(checkpoints));
         options.setString("execution.checkpointing.create-subdir", "false");
         return options;
+    }
+
+    /** A directory as Flink's options and REST API take it. It looks like a URI, but Flink does not decode escapes such as {@code %20}. */
+    static String location(Path directory) {
+        return new org.apache.flink.core.fs.Path(directory.toUri()).toString();
     }
 }

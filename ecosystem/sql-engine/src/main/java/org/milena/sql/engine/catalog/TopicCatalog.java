@@ -23,6 +23,10 @@ final class TopicCatalog extends GenericInMemoryCatalog {
     }
 
     private Optional<TopicTable> find(ObjectPath path) {
+        // The planner tries the first part of a qualified name as a table. Describing that topic would record a denial, and listing does not.
+        if (NAME.equals(path.getObjectName()) && !topics.names().contains(NAME)) {
+            return Optional.empty();
+        }
         return DATABASE.equals(path.getDatabaseName()) ? topics.table(path.getObjectName()) : Optional.empty();
     }
 

@@ -44,7 +44,7 @@ public final class TestEngine implements AutoCloseable {
     public static synchronized TestEngine shared() {
         if (shared == null) {
             try {
-                shared = start(Files.createTempDirectory(Files.createDirectories(Path.of("target")), "engine"), Map.of("maxInteractive", 10));
+                shared = start(Files.createTempDirectory(Files.createDirectories(Path.of("target")), "an engine"), Map.of("maxInteractive", 10));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

@@ -83,7 +83,7 @@ public final class FlinkRest {
     /** Takes a savepoint, commits its output and ends the job. Returns false if that failed, in which case the job may still run. */
     public boolean stopWithSavepoint(String job, Path directory) {
         String body = Json.MAPPER.createObjectNode().put("drain", false).put("formatType", "NATIVE")
-                .put("targetDirectory", directory.toUri().toString()).toString();
+                .put("targetDirectory", JobOptions.location(directory)).toString();
         String operation = "/jobs/" + job + "/savepoints/" + send("POST", "/jobs/" + job + "/stop", body, 0).path("request-id").asText();
         await("take a savepoint of job " + job, () -> get(operation).at("/status/id").asText().equals("COMPLETED"));
         return get(operation).at("/operation/location").isTextual();

@@ -7,7 +7,7 @@ import jakarta.servlet.http.HttpSession;
 import org.milena.web.login.PublicAddress;
 
 /**
- * Adds {@code Secure} to the session cookie behind a TLS proxy, where the application server sees plain HTTP and omits it. The cookie is set again
+ * Adds {@code Secure} to the session cookie over HTTPS. WildFly omits it, and so does any server behind a TLS proxy. The cookie is set again
  * in the first request that returns it, normally the redirect after the login: only then is its value known, to which the server may add a route.
  */
 final class SecureSessionCookie {
@@ -19,7 +19,7 @@ final class SecureSessionCookie {
     }
 
     static void setIfNeeded(HttpServletRequest request, HttpServletResponse response) {
-        HttpSession session = !request.isSecure() && PublicAddress.isHttps(request) ? request.getSession(false) : null;
+        HttpSession session = PublicAddress.isHttps(request) ? request.getSession(false) : null;
         if (session == null || request.getCookies() == null) {
             return;
         }

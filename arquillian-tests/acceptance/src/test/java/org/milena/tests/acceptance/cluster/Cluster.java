@@ -40,6 +40,9 @@ public final class Cluster implements AutoCloseable {
     public Cluster() throws IOException {
         directory = (KEEP == null ? Files.createTempDirectory("milena-acceptance") : Files.createDirectories(Path.of(KEEP))).toRealPath();
         installation = new Installation(Installation.handOver(directory).resolve("read only"));
+        if (KEEP == null) { // The servers are detached, so Ctrl-C does not reach them.
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> servers.forEach(Server::kill)));
+        }
     }
 
     /** Creates everything but starts no server. Returns false if an earlier run has left it in place. */
@@ -102,7 +105,7 @@ public final class Cluster implements AutoCloseable {
         for (Server server : stopped) {
             ServerStarts.record("start", "wildfly", "acceptance-" + server);
         }
-        runOnAll(stopped, "start");
+        launch(stopped);
         if (administrator == null) {
             administrator = new Administrator(servers, security());
         }
@@ -120,11 +123,11 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
-    private static void runOnAll(List<Server> targets, String command) throws IOException {
+    private static void launch(List<Server> targets) throws IOException {
         List<ExternalProcess> processes = new ArrayList<>();
         try {
             for (Server server : targets) {
-                processes.add(server.milena(command));
+                processes.add(server.milena("start"));
             }
             processes.forEach(process -> process.awaitSuccess(TIMEOUT.multipliedBy(2)));
         } finally {

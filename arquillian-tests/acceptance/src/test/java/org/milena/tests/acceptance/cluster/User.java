@@ -70,10 +70,13 @@ public record User(String name, String password, Map<String, Object> clientConfi
                 + URLEncoder.encode(password, StandardCharsets.UTF_8);
         HttpResponse<String> login = https.send(Https.request(server, "/milena/login").header("Origin", "https://" + server.webAddress())
                 .header("Content-Type", "application/x-www-form-urlencoded").POST(BodyPublishers.ofString(form)));
-        String cookie = login.headers().allValues("Set-Cookie").stream().filter(each -> each.startsWith("JSESSIONID="))
-                .reduce((first, second) -> second).orElseThrow(() -> new AssertionError("The login has failed: " + login.body()));
-        assertThat(cookie).containsIgnoringCase("; secure");
-        Wait.untilAsserted(path, () -> assertThat(https.send(Https.request(server, path).header("Cookie", cookie.split(";")[0])).body())
-                .contains(texts));
+        HttpRequest.Builder page = Https.request(server, path).header("Cookie", sessionCookie(login).split(";")[0]);
+        assertThat(sessionCookie(https.send(page))).as("the cookie that a browser keeps").contains("; Secure");
+        Wait.untilAsserted(path, () -> assertThat(https.send(page).body()).contains(texts));
+    }
+
+    private static String sessionCookie(HttpResponse<String> response) {
+        return response.headers().allValues("Set-Cookie").stream().filter(cookie -> cookie.startsWith("JSESSIONID="))
+                .reduce((first, second) -> second).orElseThrow(() -> new AssertionError(response + " sets no session cookie: " + response.body()));
     }
 }

@@ -66,11 +66,7 @@ public final class ConnectStep extends Step {
     private void create(String name, Map<String, String> config) {
         Server worker = cluster.applicationServers().get(Math.floorMod(sources.indexOf(name), 2)); // one of them has to forward the request
         user.expect(worker, "PUT", CONNECTORS + name + "/config", config, 200, 201);
-        closeLater(() -> delete(name));
-    }
-
-    private void delete(String name) {
-        administrator().user().expect(cluster.liveServer(), "DELETE", CONNECTORS + name, null, 204, 404);
+        closeLater(() -> user.send(cluster.liveServer(), "DELETE", CONNECTORS + name, null));
     }
 
     @Override
@@ -80,7 +76,7 @@ public final class ConnectStep extends Step {
         createSink(name, name);
         Wait.forValue("the failure of " + name, Cluster.TIMEOUT, () -> task(name),
                 task -> task.path("trace").asText().contains("TopicAuthorizationException"));
-        delete(name);
+        user.expect(cluster.liveServer(), "DELETE", CONNECTORS + name, null, 204, 404);
     }
 
     @Override

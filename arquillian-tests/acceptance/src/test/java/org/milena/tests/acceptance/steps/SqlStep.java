@@ -12,6 +12,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.milena.testing.Seeds;
 import org.milena.testing.Wait;
+import org.milena.tests.acceptance.cluster.Administrator;
 import org.milena.tests.acceptance.cluster.Cluster;
 import org.milena.tests.acceptance.cluster.Database;
 import org.milena.tests.acceptance.cluster.Https;
@@ -57,7 +58,7 @@ public final class SqlStep extends Step {
         administrator().allow(user, "topic", source, "read");
         administrator().allow(user, "topic", result, "create", "write", "read");
         createQuery(result, 201, 409);
-        closeLater(() -> user.expect(cluster.liveServer(), "DELETE", API + "/queries/" + result, null, 204, 404));
+        closeLater(() -> user.send(cluster.liveServer(), "DELETE", API + "/queries/" + result, null));
     }
 
     private Https.Reply createQuery(String table, Integer... statuses) {
@@ -67,7 +68,9 @@ public final class SqlStep extends Step {
     }
 
     @Override
-    public void assertDenial() {
+    public void assertDenial() throws IOException {
+        assertThat(administrator().user().get(cluster.liveServer(), Administrator.API + "/security/denials").findValuesAsText("principal"))
+                .as("denials after a permitted statement").doesNotContain("User:" + user.name());
         assertThat(createQuery("payroll", 403).body()).contains("payroll");
     }
 
@@ -89,7 +92,11 @@ public final class SqlStep extends Step {
     }
 
     private void awaitTotals() {
-        feed.awaitProgress("totals", () -> totals.poll().size());
+        feed.awaitProgress("totals", () -> {
+            JsonNode query = user.get(cluster.liveServer(), API + "/queries/" + result);
+            assertThat(query.path("state").asText()).as("%s", query).isNotEqualTo("failed");
+            return totals.poll().size();
+        });
     }
 
     /** The active server. */

@@ -45,7 +45,7 @@ final class TopicReader implements AutoCloseable {
 
     /** Polls once, and returns all values so far. */
     List<String> poll() throws IOException {
-        for (ConsumerRecord<String, byte[]> record : consumer.poll(Duration.ofMillis(500))) {
+        for (ConsumerRecord<String, byte[]> record : consumer.poll(Duration.ofSeconds(1))) {
             values.add(decoder.decode(record.value()));
         }
         return values;

@@ -1,5 +1,7 @@
 package org.milena.connect.converter;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -29,6 +31,7 @@ import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.data.Time;
 import org.apache.kafka.connect.data.Timestamp;
 import org.apache.kafka.connect.errors.DataException;
+import org.milena.common.AvroTypeNames;
 
 /** Translates one Avro schema to Connect's, and reads its binary encoding directly into Connect's values. */
 final class AvroDecoder implements Decoder {
@@ -63,10 +66,20 @@ final class AvroDecoder implements Decoder {
     /** @param references the texts of the schemas that it refers to, each after its own references */
     AvroDecoder(String text, Iterable<String> references) {
         var parser = new org.apache.avro.Schema.Parser(NameValidator.NO_VALIDATION).setValidateDefaults(false);
-        references.forEach(parser::parse);
-        org.apache.avro.Schema avro = parser.parse(text);
+        references.forEach(reference -> parser.parse(withPlainNames(reference)));
+        org.apache.avro.Schema avro = parser.parse(withPlainNames(text));
         rawBytes = avro.getType() == Type.BYTES;
         root = draft(avro, 0).finish();
+    }
+
+    private static String withPlainNames(String text) {
+        try {
+            Object json = JsonDecoder.JSON.readerFor(Object.class).with(JsonReadFeature.ALLOW_JAVA_COMMENTS).readValue(text);
+            Object plain = AvroTypeNames.unwrap(json);
+            return Objects.equals(plain, json) ? text : JsonDecoder.JSON.writeValueAsString(plain);
+        } catch (JsonProcessingException e) {
+            return text; // Avro's parser reports it
+        }
     }
 
     @Override

@@ -44,6 +44,14 @@ class AvroConverterTest extends ConverterContract {
     }
 
     @Test
+    void aNameInsideAnObjectMeansTheNamedType() throws Exception {
+        AvroDecoder decoder = new AvroDecoder("""
+                {"type": "record", "name": "Shirt", "fields": [{"name": "size", "type": {"type": "Size"}}]}""", List.of("""
+                {"type": "enum", "name": "Size", "symbols": ["S", "M"]}"""));
+        assertThat(((Struct) decoder.decode(new byte[] {2}, 0).value()).get("size")).isEqualTo("M");
+    }
+
+    @Test
     void avrosLibraryReadsWhatItWrites() throws IOException {
         Schema schema = SchemaBuilder.struct().name("shop.Order").field("note", SchemaBuilder.string().optional().defaultValue("none").build())
                 .field("sizes", SchemaBuilder.map(Schema.STRING_SCHEMA, Schema.OPTIONAL_INT16_SCHEMA).build()).build();

@@ -1,6 +1,7 @@
 package org.milena.records.schema;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import java.nio.ByteBuffer;
@@ -9,11 +10,13 @@ import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.apache.avro.NameValidator;
 import org.apache.avro.Schema;
+import org.milena.common.AvroTypeNames;
 
 /** An Avro schema, parsed by Avro's own library. */
 final class AvroSchema implements ParsedSchema {
@@ -42,17 +45,27 @@ final class AvroSchema implements ParsedSchema {
             for (Dependency dependency : dependencies) {
                 // Two versions of one type make a new schema ambiguous, and Avro refuses them. In a stored schema, clients use the first.
                 if ((names.add(dependency.name()) || strict) && texts.add(dependency.text())) {
-                    lenient.parse(dependency.text());
+                    lenient.parse(withPlainNames(dependency.text()));
                 }
             }
             List<Schema> referenced = List.copyOf(lenient.getTypes().values());
-            Schema schema = (strict ? new Schema.Parser().addTypes(referenced) : lenient).parse(text);
+            Schema schema = (strict ? new Schema.Parser().addTypes(referenced) : lenient).parse(withPlainNames(text));
             if (strict) {
                 expandedSize(schema, new IdentityHashMap<>(), 0);
             }
             return new AvroSchema(schema, referenced);
         } catch (RuntimeException e) { // Avro reports some mistakes, such as an undefined top-level name, as a NullPointerException
             throw invalid(reason(e, text), text, e);
+        }
+    }
+
+    private static String withPlainNames(String text) {
+        try {
+            Object json = JsonTrees.MAPPER.readerFor(Object.class).with(JsonReadFeature.ALLOW_JAVA_COMMENTS).readValue(text);
+            Object plain = AvroTypeNames.unwrap(json);
+            return Objects.equals(plain, json) ? text : JsonTrees.MAPPER.writeValueAsString(plain);
+        } catch (JsonProcessingException e) {
+            return text; // Avro's parser reports it
         }
     }
 

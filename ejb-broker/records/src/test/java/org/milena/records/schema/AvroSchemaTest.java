@@ -30,6 +30,15 @@ class AvroSchemaTest {
         return avro(record("{'name':'f','type':" + type + "}"));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', value = {"%s", "['null',%s]", "{'type':'array','items':%s}", "{'type':'map','values':%s}"})
+    void aNameInsideAnObjectMeansTheNamedType(String place) throws Exception {
+        String fields = "{'name':'a','type':{'type':'enum','name':'Size','symbols':['S']}},{'name':'d','type':'double','default':1.50},"
+                + "{'name':'m','type':{'type':'map','values':'string'},'default':{'type':'Size'}},{'name':'b','type':" + place + "}";
+        assertThat(avro(record(fields.formatted("{'type':'Size','doc':'ignored'}"))).canonicalText())
+                .isEqualTo(avro(record(fields.formatted("'Size'"))).canonicalText()).contains("\"default\":{\"type\":\"Size\"}");
+    }
+
     @Test
     void formattingDoesNotChangeTheIdentityButDefaultsDo() throws Exception {
         assertThat(avro(" { 'type' : 'string' } ").canonicalText()).isEqualTo("\"string\"");

@@ -14,8 +14,10 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.milena.testing.SecondTier;
 
 /** The command {@code install-plugin} with files. {@code DebeziumPipelineTest} runs it with Maven coordinates. */
+@SecondTier // it needs unzip
 class InstallPluginTest {
 
     private static final String MANIFEST = "META-INF/services/org.apache.kafka.connect.source.SourceConnector";

@@ -8,6 +8,8 @@
   <name>Milena :: tests :: what was skipped</name>
   <!-- Every module with tests, so that this one is built last. -->
   <dependencies>
+    <dependency><groupId>org.milena</groupId><artifactId>milena-acceptance-tests</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-broker-core-tests</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-client</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>

@@ -12,9 +12,11 @@ import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.milena.testing.SecondTier;
 import org.milena.testing.Seeds;
 
 /** A burst of changes: what each costs must not grow with those before it, and space is used again only where that is safe. */
+@SecondTier
 class H2GrowthTest {
 
     private static final int CHANGES = 300;

@@ -12,6 +12,7 @@ import javax.security.sasl.Sasl;
 import org.apache.kafka.common.security.authenticator.SaslClientCallbackHandler;
 import org.apache.kafka.common.security.scram.ScramLoginModule;
 import org.junit.jupiter.api.Test;
+import org.milena.common.config.ConfigKeys;
 import org.slf4j.Logger;
 
 /** Two deployments with a copy of kafka-clients each, beside an application that has a third. */
@@ -43,7 +44,7 @@ class SaslProvidersTest {
     }
 
     private static URLClassLoader deployment() {
-        return new URLClassLoader(Arrays.stream(new Class<?>[] {SaslProviders.class, ScramLoginModule.class, Logger.class})
+        return new URLClassLoader(Arrays.stream(new Class<?>[] {SaslProviders.class, ConfigKeys.class, ScramLoginModule.class, Logger.class})
                 .map(type -> type.getProtectionDomain().getCodeSource().getLocation()).toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
     }
 

@@ -38,6 +38,7 @@ import org.milena.testing.Seeds;
 import org.milena.testing.Wait;
 
 /** The worker fails only itself, says why, recovers when the cause is gone and leaves no threads behind. */
+@SecondTier
 class SupervisionTest {
     private final InMemoryMetadataStore metadata = new InMemoryMetadataStore();
     private final InMemoryAccessStore users = InMemoryAccessStore.withAdministrator("anna");
@@ -113,7 +114,6 @@ class SupervisionTest {
     }
 
     @Test
-    @SecondTier
     void waitsForTheBrokerFollowsItToAnotherPortAndStopsWithoutIt() throws Exception {
         PluginJar.installNumberSource(directory);
         AtomicReference<EmbeddedBroker> current = new AtomicReference<>();

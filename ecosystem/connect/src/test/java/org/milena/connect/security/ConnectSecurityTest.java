@@ -23,9 +23,11 @@ import org.milena.broker.api.access.User;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.connect.testing.TestWorker;
 import org.milena.connect.testing.TestWorker.Reply;
+import org.milena.testing.SecondTier;
 import org.milena.testing.Wait;
 
 /** Two workers behind the users of a broker, through the REST API. Each test has connectors and users of its own. */
+@SecondTier
 class ConnectSecurityTest {
 
     @TempDir

@@ -12,9 +12,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.api.access.Role;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.connect.testing.TestWorker;
+import org.milena.testing.SecondTier;
 import org.milena.testing.Wait;
 
 /** A connector that keeps running while its brokers are upgraded. */
+@SecondTier
 class LoginSwitchTest {
 
     @Test

@@ -69,7 +69,7 @@
             <configuration>
               <skip>${skipTests}</skip>
               <target>
-                <java classname="org.milena.testing.report.TestReport" classpath="${project.basedir}/../support/target/classes" taskname="tests" failonerror="true">
+                <java classname="org.milena.testing.report.TestReport" classpath="${project.basedir}/../support/target/classes" taskname="tests" fork="true" failonerror="true">
                   <arg file="${milena.test.journal}"/>
                 </java>
                 <echo level="info" taskname="tests">Not selected: tests tagged ${excludedGroups}. docs/internals/testing.md describes the tiers.</echo>

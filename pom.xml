@@ -525,8 +525,9 @@
       </properties>
     </profile>
     <profile>
-      <!-- mvn test -Pbuilt runs unit and integration tests on the classes and archives of an earlier build, and changes none of them. -->
+      <!-- mvn test -Dbuilt runs unit and integration tests on the classes and archives of an earlier build, and changes none of them. -->
       <id>built</id>
+      <activation><property><name>built</name></property></activation>
       <properties>
         <maven.main.skip>true</maven.main.skip>
         <milena.test.compile.skip>true</milena.test.compile.skip>

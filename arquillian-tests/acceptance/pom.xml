@@ -19,10 +19,6 @@
       <groupId>org.milena</groupId><artifactId>milena-services</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
-    <dependency>
-      <groupId>org.milena</groupId><artifactId>milena-order-service-ear</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
     <!-- starts PostgreSQL -->
     <dependency>
       <groupId>org.milena</groupId><artifactId>milena-persistence</artifactId><type>test-jar</type><scope>test</scope>
@@ -60,4 +56,17 @@
       </plugin>
     </plugins>
   </build>
+  <profiles>
+    <profile>
+      <!-- These dependencies only order the build. -->
+      <id>archives-first</id>
+      <activation><property><name>!built</name></property></activation>
+      <dependencies>
+        <dependency>
+          <groupId>org.milena</groupId><artifactId>milena-order-service-ear</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -90,15 +90,10 @@
 
   <profiles>
     <profile>
-      <!-- no address given: a stock WildFly with the EAR of this build -->
-      <id>wildfly</id>
-      <activation><property><name>!milena.bootstrap</name></property></activation>
-      <properties>
-        <milena.test.wildfly>${milena.servers}/wildfly-${version.wildfly}</milena.test.wildfly>
-        <milena.test.ear>${project.basedir}/../../ear/target/milena.ear</milena.test.ear>
-      </properties>
+      <!-- These dependencies only order the build. -->
+      <id>archives-first</id>
+      <activation><property><name>!built</name></property></activation>
       <dependencies>
-        <!-- only so that the EAR is built before -->
         <dependency>
           <groupId>org.milena</groupId><artifactId>milena-ear</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
           <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
@@ -112,6 +107,15 @@
           <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
         </dependency>
       </dependencies>
+    </profile>
+    <profile>
+      <!-- no address given: a stock WildFly with the EAR of this build -->
+      <id>wildfly</id>
+      <activation><property><name>!milena.bootstrap</name></property></activation>
+      <properties>
+        <milena.test.wildfly>${milena.servers}/wildfly-${version.wildfly}</milena.test.wildfly>
+        <milena.test.ear>${project.basedir}/../../ear/target/milena.ear</milena.test.ear>
+      </properties>
     </profile>
     <profile>
       <!-- every advertised API in every version, compared with Apache Kafka's answers: minutes, not seconds -->

@@ -13,20 +13,6 @@
 
   <dependencies>
     <dependency><groupId>org.milena</groupId><artifactId>milena-app-servers</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope></dependency>
-    <!-- the EAR under test, built before -->
-    <dependency>
-      <groupId>org.milena</groupId><artifactId>milena-ear</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency>
-      <groupId>org.milena</groupId><artifactId>milena-connector</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <!-- the sample -->
-    <dependency>
-      <groupId>org.milena</groupId><artifactId>milena-order-service-ear</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-connector-api</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-persistence</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <!-- Milena's broker, and Apache Kafka, in JVMs of their own -->
@@ -152,4 +138,25 @@
       </plugin>
     </plugins>
   </build>
+  <profiles>
+    <profile>
+      <!-- These dependencies only order the build. -->
+      <id>archives-first</id>
+      <activation><property><name>!built</name></property></activation>
+      <dependencies>
+        <dependency>
+          <groupId>org.milena</groupId><artifactId>milena-ear</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+        <dependency>
+          <groupId>org.milena</groupId><artifactId>milena-connector</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+        <dependency>
+          <groupId>org.milena</groupId><artifactId>milena-order-service-ear</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -12,20 +12,6 @@
 
   <dependencies>
     <dependency><groupId>org.milena</groupId><artifactId>milena-app-servers</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope></dependency>
-    <!-- the EAR under test, built before -->
-    <dependency>
-      <groupId>org.milena</groupId><artifactId>milena-ear</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <!-- the optional deployments, built before -->
-    <dependency>
-      <groupId>org.milena</groupId><artifactId>milena-connect</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency>
-      <groupId>org.milena</groupId><artifactId>milena-sql</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-broker-api</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-client</artifactId><scope>test</scope></dependency>
     <!-- the source cluster of a migration -->
@@ -131,6 +117,25 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- These dependencies only order the build. -->
+      <id>archives-first</id>
+      <activation><property><name>!built</name></property></activation>
+      <dependencies>
+        <dependency>
+          <groupId>org.milena</groupId><artifactId>milena-ear</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+        <dependency>
+          <groupId>org.milena</groupId><artifactId>milena-connect</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+        <dependency>
+          <groupId>org.milena</groupId><artifactId>milena-sql</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
     <profile>
       <id>long</id>
       <properties><version.keycloak>26.7.3</version.keycloak></properties>

@@ -9,9 +9,9 @@
   <description>milena-VERSION.tar.gz: WildFly, the EAR, the connector, the launcher and the tools.</description>
   <profiles>
     <profile>
-      <!-- These dependencies only order the build. With -Dmilena.dist.phase the archives exist, and this module can be built alone. -->
+      <!-- These dependencies only order the build. With -Dbuilt the archives exist, and this module can be built alone. -->
       <id>archives-first</id>
-      <activation><property><name>!milena.dist.phase</name></property></activation>
+      <activation><property><name>!built</name></property></activation>
       <dependencies>
         <dependency>
           <groupId>org.milena</groupId><artifactId>milena-ear</artifactId><version>${project.version}</version><type>pom</type>

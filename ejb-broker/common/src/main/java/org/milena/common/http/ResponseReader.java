@@ -37,7 +37,7 @@ final class ResponseReader {
         int status;
         Map<String, String> headers;
         do {
-            Matcher statusLine = match(STATUS_LINE, readLine(), "the response is not HTTP");
+            Matcher statusLine = match(STATUS_LINE, nextLine(), "the response is not HTTP");
             status = Integer.parseInt(statusLine.group(2));
             headers = readHeaders();
             persistent = statusLine.group(1).equals("1") && !headers.getOrDefault("connection", "").toLowerCase(Locale.ROOT).contains("close");
@@ -55,7 +55,7 @@ final class ResponseReader {
     private Map<String, String> readHeaders() throws IOException {
         Map<String, String> headers = new HashMap<>();
         String name = null;
-        for (String line = readLine(); !line.isEmpty(); line = readLine()) {
+        for (String line = nextLine(); !line.isEmpty(); line = nextLine()) {
             int colon = line.indexOf(':');
             if (name != null && Character.isWhitespace(line.charAt(0))) {
                 headers.merge(name, line.strip(), (start, folded) -> (start + " " + folded).strip());
@@ -91,13 +91,13 @@ final class ResponseReader {
         String problem = "the response has an invalid chunk";
         while (true) {
             headerBytes = 0;
-            long size = Long.parseLong(match(CHUNK_SIZE, readLine(), problem).group(1), 16);
+            long size = Long.parseLong(match(CHUNK_SIZE, nextLine(), problem).group(1), 16);
             if (size == 0) {
                 readHeaders(); // the trailer
                 return;
             }
             readExactly(size);
-            if (!readLine().isEmpty()) {
+            if (!nextLine().isEmpty()) {
                 throw new ProtocolException(problem);
             }
         }
@@ -114,7 +114,7 @@ final class ResponseReader {
         body.writeBytes(bytes);
     }
 
-    private String readLine() throws IOException {
+    private String nextLine() throws IOException {
         StringBuilder line = new StringBuilder();
         for (int next = in.read(); next != '\n'; next = in.read()) {
             if (next < 0) {

@@ -65,6 +65,8 @@ final class WildFlyConfiguration {
         https.removeAttribute("redirect-socket");
         https.setAttribute("socket-binding", "https");
         https.setAttribute("ssl-context", NAME);
+        // With HTTP/2, the listener's read timeout of 90 s also ends a request that waits for its response, such as a SQL query.
+        https.setAttribute("enable-http2", "false");
         if (find("socket-binding", "name", "https").isEmpty()) {
             Element next = require("socket-binding", "name", "http");
             insertBefore(next, create(next, "socket-binding", "name", "https", "port", "${jboss.https.port:8443}"));

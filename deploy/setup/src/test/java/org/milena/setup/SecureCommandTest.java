@@ -52,7 +52,8 @@ class SecureCommandTest {
                 .containsEntry("advertised.listeners", "SASL_SSL://xn--bcher-kva.test:9092").containsEntry("milena.metrics.login", "true")
                 .containsEntry("milena.sql.advertised.url", "https://xn--bcher-kva.test:8543/milena-sql");
         assertThat(base.read("server.env")).contains("MILENA_WEB_ADDRESS=0.0.0.0\n");
-        assertThat(base.read(TestBase.XML)).contains("<https-listener", "max-post-size=\"99\"", "for large uploads").doesNotContain("<http-listener");
+        assertThat(base.read(TestBase.XML)).contains("<https-listener", "max-post-size=\"99\"", "for large uploads", "enable-http2=\"false\"")
+                .doesNotContain("<http-listener");
         String password = base.configs().getProperty("milena.admin.password");
         assertThat(output).doesNotContain(password);
         assertThat(base.files().values()).filteredOn(file -> file.contains(password) || file.contains("PRIVATE KEY")).hasSize(7)

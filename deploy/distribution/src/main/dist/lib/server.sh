@@ -122,10 +122,17 @@ start_server() {
 print_addresses() {
     root=$(command_line | sed -n 's|.*-Dmilena.web.context.root=/*\([^ ]*\).*|\1|p')
     awk -v root="${root:-milena}" '
-        /WFLYSRV0049/ { lines = "" }
-        /WFLYUT0006/ { lines = lines "  Console:        " (/HTTPS/ ? "https" : "http") "://" $NF "/" root "/\n" }
-        /Milena is ready/ { sub(/.*told \[/, ""); sub(/\]$/, ""); lines = lines "  Kafka clients:  " $0 "\n" }
-        END { printf "%s", lines }' "$server/log/server.log" 2> /dev/null || true
+        /WFLYSRV0049/ { web = clients = "" }
+        /WFLYUT0006/ { scheme = /HTTPS/ ? "https" : "http"; web = $NF }
+        /Milena is ready/ { sub(/.*told \[/, ""); sub(/\]$/, ""); clients = $0 }
+        END {
+            # The certificate names the advertised host, not the bind address.
+            if (scheme == "https" && clients) {
+                host = clients; sub(/^[^\/]*\/\//, "", host); sub(/:[0-9]+(,.*)?$/, "", host); sub(/.*:/, host ":", web)
+            }
+            if (web) print "  Console:        " scheme "://" web "/" root "/"
+            if (clients) print "  Kafka clients:  " clients
+        }' "$server/log/server.log" 2> /dev/null || true
 }
 
 run_server() {

@@ -87,8 +87,8 @@ record SecurityDirectory(Path path) {
             }
         }
         if (!trusted.isEmpty() || Files.exists(keystore())) {
-            throw new SetupException("A new certificate is needed, but the key of the cluster's CA is not in " + file + ". Name a copy of the first "
-                    + "broker's security/cluster with --join, or give a certificate of your own CA with --cert.");
+            throw new SetupException("A new certificate is needed, but the key of the cluster's CA is not in " + file + ". Give one of your own "
+                    + "CA with --cert. For a generated CA, name a copy of the first broker's security/cluster with --join.");
         }
         Authority generated = Authority.generate(now);
         changes.put(file, PemFiles.format(generated.root()));

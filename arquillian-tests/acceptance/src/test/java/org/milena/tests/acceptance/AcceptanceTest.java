@@ -22,6 +22,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
+import org.milena.testing.NeedsMachine;
 import org.milena.testing.Wait;
 import org.milena.tests.acceptance.cluster.Administrator;
 import org.milena.tests.acceptance.cluster.Cluster;
@@ -44,6 +45,7 @@ import org.milena.tests.acceptance.steps.XaBeanStep;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@NeedsMachine
 class AcceptanceTest {
 
     private final List<Step> steps = new ArrayList<>();

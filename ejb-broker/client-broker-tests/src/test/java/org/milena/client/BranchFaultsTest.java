@@ -31,10 +31,12 @@ import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.testing.Logged;
 import org.milena.connector.OutboundRecord;
 import org.milena.protocol.PrivateApiKey;
+import org.milena.testing.SecondTier;
 import org.milena.testing.Wait;
 
 /** Brokers that go and come within a branch, and transaction managers that end one while it is used. */
 @Timeout(120)
+@SecondTier
 class BranchFaultsTest {
 
     @TempDir

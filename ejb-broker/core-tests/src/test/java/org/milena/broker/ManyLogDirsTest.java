@@ -28,8 +28,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.testing.SecondTier;
 
 /** Several log directories, and very many partitions, against the whole broker. */
+@SecondTier
 class ManyLogDirsTest {
 
     @TempDir

@@ -24,9 +24,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.connect.testing.TestWorker;
+import org.milena.testing.SecondTier;
 import org.milena.testing.Wait;
 
 /** A sink passes a failed record only after its dead letter is written. */
+@SecondTier
 class DeadLetterQueueTest {
     private final long began = System.currentTimeMillis();
     private final long produced = began - Duration.ofDays(1).toMillis();

@@ -31,8 +31,10 @@ import org.milena.broker.log.AppendOrigin;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.UnderusedBrokers;
 import org.milena.broker.replication.Partition;
+import org.milena.testing.SecondTier;
 
 /** Two brokers join three, and get their share of the partitions by one operation; another operation empties a broker. */
+@SecondTier
 class GrowingClusterTest {
 
     private static final Caller ANNA = new Caller("anna", Caller.Origin.CONSOLE, "192.0.2.7");

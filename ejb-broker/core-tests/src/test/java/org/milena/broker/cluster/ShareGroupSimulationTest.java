@@ -7,11 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.milena.testing.SecondTier;
 
 /**
  * The histories of {@link ReplicationSimulationTest} with a share group whose members acknowledge plainly and in XA branches. {@code -Dseed=},
  * {@code -Dseeds=} and {@code -Dtrace=true} work as they do there.
  */
+@SecondTier
 class ShareGroupSimulationTest {
 
     private static final boolean LONG = Boolean.getBoolean("milena.long");

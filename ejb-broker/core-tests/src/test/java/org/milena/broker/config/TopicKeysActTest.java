@@ -16,12 +16,14 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.milena.common.config.ConfigKey;
+import org.milena.testing.SecondTier;
 
 /**
  * Every topic key, and every broker key that is its default, changes what comes of the same steps: set with the topic, changed on a
  * living topic, changed for all brokers or this one without a restart, and set in the broker's own configuration.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SecondTier
 class TopicKeysActTest {
 
     static final List<LogEffect> EFFECTS = Stream.concat(LogEffects.all().stream(), MessageEffects.all().stream()).toList();

@@ -31,9 +31,11 @@ import org.milena.broker.replication.AppendGate;
 import org.milena.broker.replication.PartitionFollower;
 import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.testing.Serial;
+import org.milena.testing.SecondTier;
 import org.milena.testing.Seeds;
 
 /** The process dies, or the power fails, at any step of the disk while a topic is made, grows or is deleted: afterwards there is all of it, or nothing. */
+@SecondTier
 class TopicCreationCrashTest {
 
     /** A long run tries every pair of two crash points, and other runs a diagonal sample. */

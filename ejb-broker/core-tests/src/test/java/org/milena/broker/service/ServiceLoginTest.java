@@ -38,9 +38,11 @@ import org.milena.broker.api.security.AclMode;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.testing.CertificateAuthority;
+import org.milena.testing.SecondTier;
 import org.milena.testing.Wait;
 
 /** Kafka's clients with the logins that the service operations hand out, and other clients beside them. */
+@SecondTier
 class ServiceLoginTest {
 
     private static final String CONFIGS = "_milena-connect-configs";

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.milena.broker.transaction.TransactionFixture.FakeMarkers.Marker;
 import org.milena.broker.transaction.TransactionFixture.Producer;
+import org.milena.testing.SecondTier;
 
 /** What the coordinator does by itself. */
 class TimeAndExpiryTest {
@@ -169,6 +170,7 @@ class TimeAndExpiryTest {
     }
 
     @Test
+    @SecondTier
     void manyIdsExpireInRounds() {
         for (int i = 0; i < 2_500; i++) {
             f.init(initRequest("id-" + i, -1, -1));

@@ -32,6 +32,7 @@ import org.milena.testing.SecondTier;
 import org.postgresql.Driver;
 
 /** No text in any column keeps an audit entry, or those behind it, out of a real database. */
+@SecondTier
 class AuditInputTest {
 
     private static final Caller ADMIN = new Caller("admin", Caller.Origin.REST, null);
@@ -45,7 +46,6 @@ class AuditInputTest {
     }
 
     @Test
-    @SecondTier
     void postgreSqlStoresAnyTextInAnyEncoding() throws Exception {
         try (PostgreSql server = PostgreSql.startOrSkip()) {
             storesAnyText(DatabaseSettings.url(server.url(), server.user(), ""));

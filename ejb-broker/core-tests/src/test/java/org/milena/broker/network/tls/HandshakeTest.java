@@ -30,9 +30,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.milena.broker.config.Proves;
 import org.milena.broker.testing.Logged;
 import org.milena.testing.CertificateAuthority;
+import org.milena.testing.SecondTier;
 import org.milena.testing.Wait;
 
 /** Which clients a listener accepts, under which principal, and what it reports about the others. */
+@SecondTier
 class HandshakeTest {
 
     private static final String PROVIDER = "milena.tls.provider";

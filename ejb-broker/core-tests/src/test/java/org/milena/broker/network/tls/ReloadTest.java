@@ -29,8 +29,10 @@ import org.milena.broker.metadata.MetadataImages;
 import org.milena.broker.testing.Logged;
 import org.milena.broker.time.BrokerClock;
 import org.milena.testing.CertificateAuthority;
+import org.milena.testing.SecondTier;
 
 /** A running listener follows its files and its dynamic config, and warns before its certificate expires. */
+@SecondTier
 class ReloadTest {
 
     private static final String LOCATION = "ssl.keystore.location";

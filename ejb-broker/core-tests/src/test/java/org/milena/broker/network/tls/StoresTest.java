@@ -35,8 +35,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.milena.broker.config.Proves;
 import org.milena.protocol.tls.Pem;
 import org.milena.testing.CertificateAuthority;
+import org.milena.testing.SecondTier;
 
 /** The formats of keystores and truststores, and the errors at the start. */
+@SecondTier
 class StoresTest {
 
     private static final String LOCATION = "ssl.keystore.location";

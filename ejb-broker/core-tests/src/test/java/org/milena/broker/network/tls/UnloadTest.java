@@ -18,12 +18,14 @@ import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.testing.OtherClassLoader;
 import org.milena.testing.CertificateAuthority;
+import org.milena.testing.SecondTier;
 import org.milena.testing.Wait;
 import org.milena.testing.process.ExternalProcess;
 import org.milena.testing.process.Jvm;
 
 /** The thread that started and stopped a broker can end after BoringSSL has been unloaded; see {@link NativeCalls}. A failure crashes the JVM. */
 @EnabledOnOs(OS.LINUX)
+@SecondTier
 class UnloadTest {
 
     /** Runs within the other class loader. A member of a cluster also loads the library for its connections to other brokers. */

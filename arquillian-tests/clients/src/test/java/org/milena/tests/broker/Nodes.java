@@ -16,7 +16,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
-import org.milena.testing.Seeds;
 import org.milena.testing.server.AppServer;
 import org.milena.testing.server.ServerStarts;
 
@@ -26,12 +25,6 @@ public final class Nodes implements AutoCloseable {
     /** The root of this checkout. */
     public static final Path THIS_BUILD = Path.of("../..").toAbsolutePath().normalize();
     private static final Path SCRIPT = Path.of("../cluster/nodes").toAbsolutePath().normalize();
-    /** Shorter waits and fewer idle partitions than by default. Each of three brokers still coordinates groups and transactions. */
-    private static final String SHORT_RUN = Stream.of("group.initial.rebalance.delay.ms=0", "group.consumer.heartbeat.interval.ms=1000",
-            "group.consumer.min.heartbeat.interval.ms=1000", "group.share.heartbeat.interval.ms=1000", "group.share.min.heartbeat.interval.ms=1000",
-            "group.share.session.timeout.ms=15000", "group.share.min.session.timeout.ms=15000",
-            "offsets.topic.num.partitions=6", "transaction.state.log.num.partitions=6")
-            .map(config -> " -Dmilena." + config).collect(Collectors.joining());
 
     private final Path dir;
     private final int count;
@@ -211,7 +204,7 @@ public final class Nodes implements AutoCloseable {
         ProcessBuilder process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
         process.environment().put("SERVER", server);
         process.environment().put("HOSTS", "1");
-        process.environment().put("NODE_OPTS", "-Dmilena.min.insync.replicas=2" + (Seeds.isLongRun() ? "" : SHORT_RUN) + serviceOptions());
+        process.environment().put("NODE_OPTS", "-Dmilena.min.insync.replicas=2" + serviceOptions());
         process.environment().put("BUILD", build.toString());
         process.environment().put("SERVICES", String.join(" ", services));
         process.environment().put("MILENA_TEST_STARTS", ServerStarts.FILE.toString());

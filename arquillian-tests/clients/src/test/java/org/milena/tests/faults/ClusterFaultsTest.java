@@ -27,6 +27,7 @@ import org.milena.tests.broker.Nodes;
  * {@code -Dmilena.cluster.minutes=60} goes on for an hour; see also {@link SegmentCaches}.
  */
 @NeedsMachine
+@LongRun
 class ClusterFaultsTest {
 
     private static final int NODES = 3;
@@ -34,17 +35,9 @@ class ClusterFaultsTest {
     private final Random random = Seeds.random();
 
     @Test
-    void whatWasAcknowledgedSurvivesSomeFaults() throws Exception {
-        run(List.of(Fault.KILL_LEADER, Fault.SPLIT, Fault.BROKEN_DISK), 0);
-    }
-
-    @LongRun
-    @Test
     void whatWasAcknowledgedSurvivesWhateverFails() throws Exception {
-        run(List.of(Fault.values()), Long.getLong("milena.cluster.minutes", 0));
-    }
-
-    private void run(List<Fault> faults, long minutes) throws Exception {
+        List<Fault> faults = List.of(Fault.values());
+        long minutes = Long.getLong("milena.cluster.minutes", 0);
         Assumptions.assumeTrue(System.getProperty("milena.bootstrap", "").isEmpty(), "only servers of our own are killed");
         Path dir = Path.of(System.getProperty("milena.test.target", "target"), "cluster-" + System.currentTimeMillis()); // of this run alone
         try (Nodes nodes = new Nodes(dir, NODES); Admin admin = Admin.create(Map.of("bootstrap.servers", nodes.bootstrap()))) {

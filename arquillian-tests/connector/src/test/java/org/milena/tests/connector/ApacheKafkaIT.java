@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.testing.KafkaPeer;
+import org.milena.testing.LongRun;
 import org.milena.testing.Ports;
 import org.milena.testing.Wait;
 import org.milena.testing.server.AppServer;
@@ -41,6 +42,7 @@ import org.milena.tests.server.Servers;
 
 /** Apache Kafka in Milena's place: the connector works with the transactions that Kafka has, and refuses those that it has not. The adapter stands alone. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@LongRun
 class ApacheKafkaIT {
 
     private static final int PORT = Ports.reserve();

@@ -35,7 +35,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.milena.testing.AlsoOnPayara;
 import org.milena.testing.LongRun;
 import org.milena.testing.Seeds;
 import org.milena.testing.Wait;
@@ -129,7 +128,6 @@ class XaIT {
     @ParameterizedTest
     @Order(1)
     @CsvSource({"commit, topic", "commit, database", "rollback, topic", "rollback, database", "throw, topic", "throw, database"})
-    @AlsoOnPayara
     void bothOrNeither(String end, String first) throws Exception {
         accounts.awaitReady();
         String id = end + "-" + first;
@@ -141,7 +139,6 @@ class XaIT {
     /** The row can't be committed without its record, even if the bean goes on as if nothing had happened. */
     @Test
     @Order(2)
-    @AlsoOnPayara
     void aSendThatFailsRollsTheDatabaseBack() throws Exception {
         accounts.awaitReady();
         accounts.call("id=refused&end=refused");
@@ -267,7 +264,6 @@ class XaIT {
     @ParameterizedTest
     @Order(5)
     @MethodSource("pointsOfADelivery")
-    @AlsoOnPayara
     void afterTheServerWasHaltedInADelivery(String when, int at, String first) throws Exception {
         String id = "delivered-" + when + "-" + at + "-" + first;
         accounts.useBookings(true);
@@ -303,7 +299,6 @@ class XaIT {
 
     @Test
     @Order(7)
-    @AlsoOnPayara
     void aRecordWithoutATransactionIsSentAtOnce() throws Exception {
         assertThat(accounts.call("id=outside&end=outside").statusCode()).isEqualTo(200);
         assertThat(read(Accounts.TOPIC)).endsWith("outside");

@@ -13,10 +13,12 @@ import org.jboss.byteman.agent.submit.Submit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.milena.testing.LongRun;
 import org.milena.testing.server.AppServer;
 import org.milena.tests.server.Recovery;
 
 /** The database is a file of the server's H2: it dies with the server. What it holds in doubt it tells nobody outside. */
+@LongRun
 class OrderServiceOnH2IT extends OrderService {
 
     @BeforeAll

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.milena.testing.LongRun;
-import org.milena.testing.SecondTier;
 import org.milena.testing.process.Jdks;
 import org.milena.testing.server.AppServer;
 import org.milena.testing.server.WildFly;
@@ -74,7 +73,7 @@ class BootIT {
 
     @Test
     @EnabledIfSystemProperty(named = "milena.test.server", matches = "wildfly", disabledReason = "it is WildFly that has a full configuration")
-    @SecondTier
+    @LongRun
     void theSameEarServesOnJdk25InTheFullConfiguration() throws Exception {
         Optional<Path> jdk = Jdks.jdk25();
         Assumptions.assumeTrue(jdk.isPresent(), "SKIPPED: no JDK 25 found; set JDK25_HOME");

@@ -28,12 +28,10 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.milena.testing.AlsoOnPayara;
 import org.milena.testing.Wait;
 import org.milena.testing.server.AppServer;
 
 /** From outside: a topic is made, written, and read by a group of either protocol that then goes on where it stopped. */
-@AlsoOnPayara
 @Order(Servers.BEFORE_SERVICES)
 class ClientsIT {
 

@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.testing.EmbeddedBroker;
-import org.milena.testing.AlsoOnPayara;
 import org.milena.testing.SecondTier;
 import org.milena.testing.Wait;
 import org.milena.testing.server.AppServer;
@@ -65,7 +64,6 @@ class ConnectIT {
     /** Runs last, because it restarts the worker. */
     @Test
     @Order(2)
-    @AlsoOnPayara
     void runsConnectorsBehindMilenasLoginAndHidesTheServerFromPlugins(@TempDir Path scratch) throws Exception {
         assertThat(server.get("/milena-connect/connectors").statusCode()).isEqualTo(401);
         assertThat(server.get("/milena-connect/health").body()).contains("\"status\"");

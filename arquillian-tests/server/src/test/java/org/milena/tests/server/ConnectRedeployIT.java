@@ -8,16 +8,15 @@ import java.time.Duration;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.milena.persistence.testing.PostgreSql;
-import org.milena.testing.SecondTier;
-import org.milena.testing.Seeds;
+import org.milena.testing.LongRun;
 import org.milena.testing.Wait;
 import org.milena.testing.server.AppServer;
 
 /** Connect's WAR and the EAR come and go independently, connectors resume each time, and an undeployment releases everything. */
-@SecondTier
+@LongRun
 class ConnectRedeployIT {
     private static final String PASSWORD = "test-password-1";
-    private static final int ROUNDS = Seeds.isLongRun() ? 5 : 1;
+    private static final int ROUNDS = Integer.getInteger("milena.test.redeploys", 5);
     /** Well above the 60 s after which idle threads of WildFly's pools end: until then one may hold what it was started for. */
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
     /** An enum, whose constants exist once per class loader. */

@@ -8,7 +8,6 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
-import org.milena.testing.AlsoOnPayara;
 import org.milena.testing.SecondTier;
 import org.milena.testing.oidc.MockOidcProvider;
 import org.milena.testing.server.AppServer;
@@ -49,7 +48,6 @@ class ConsoleIT {
     }
 
     @TestFactory
-    @AlsoOnPayara
     Stream<DynamicTest> pages() {
         Map<String, PageTests.PageTest> tests = AppServer.isWildFly() ? PageTests.all() : PageTests.smoke();
         return tests.entrySet().stream().map(test -> DynamicTest.dynamicTest(test.getKey(), () -> test.getValue().run(console)));

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.milena.testing.AlsoOnPayara;
 import org.milena.testing.SecondTier;
 import org.milena.testing.Wait;
 import org.milena.testing.server.AppServer;
@@ -80,7 +79,6 @@ class SqlIT {
     }
 
     @Test
-    @AlsoOnPayara
     void aRowIsLookedUpAndAnErrorHasItsPosition() throws Exception {
         Map<String, Object> client = Map.of("bootstrap.servers", server.bootstrap());
         try (Admin admin = Admin.create(client);

@@ -3,6 +3,7 @@ package org.milena.records.schema;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -74,7 +75,8 @@ class AvroCompatibilityPropertyTest {
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
             new GenericDatumWriter<>(writer).write(sample(writer, random), EncoderFactory.get().directBinaryEncoder(bytes, null));
             before.validate(ByteBuffer.wrap(bytes.toByteArray()));
-            reader.read(null, DecoderFactory.get().binaryDecoder(bytes.toByteArray(), null));
+            // With a decoder that knows its length, Avro 1.12.2 refuses a collection whose elements are larger in the reader's schema.
+            reader.read(null, DecoderFactory.get().directBinaryDecoder(new ByteArrayInputStream(bytes.toByteArray()), null));
         }
     }
 

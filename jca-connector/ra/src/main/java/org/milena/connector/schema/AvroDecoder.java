@@ -1,5 +1,6 @@
 package org.milena.connector.schema;
 
+import java.io.ByteArrayInputStream;
 import java.lang.reflect.Modifier;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -57,12 +58,19 @@ final class AvroDecoder implements SchemaReader.Decoder {
                 : avro.create("org.apache.avro.generic.GenericDatumReader");
         avro.call(reader, "setSchema", schema);
         AvroLengths lengths = new AvroLengths(avro, schema);
+        boolean evolved = generated && !schema.equals(ownSchema());
         return payload -> {
             lengths.check(payload);
-            Object decoder = avro.call(decoders, "binaryDecoder", payload.array(), payload.position(), payload.remaining(), null);
+            Object decoder = evolved ? unsizedDecoder(payload)
+                    : avro.call(decoders, "binaryDecoder", payload.array(), payload.position(), payload.remaining(), null);
             Object value = avro.call(reader, "read", null, decoder);
             return checked(value instanceof CharSequence text ? text.toString() : value);
         };
+    }
+
+    /** Avro 1.12.2 estimates a collection's size by the reader's schema and refuses valid data, unless the decoder hides how much is left. */
+    private Object unsizedDecoder(ByteBuffer payload) {
+        return avro.call(decoders, "directBinaryDecoder", new ByteArrayInputStream(payload.array(), payload.position(), payload.remaining()), null);
     }
 
     /** The parser remembers the named types of the references, and refuses to see one twice. */

@@ -13,6 +13,7 @@ import org.apache.avro.generic.GenericDatumWriter;
 import org.apache.avro.io.Encoder;
 import org.apache.avro.io.EncoderFactory;
 import org.apache.avro.util.RandomData;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -42,6 +43,19 @@ class AvroLengthsTest {
             out.flush();
 
             assertThat(read(ALL_TYPES, bytes.toByteArray())).isEqualTo(value);
+        }
+    }
+
+    @Test
+    void aGeneratedClassReadsAnArrayWhoseElementsHaveGrown() {
+        var writer = new RegistryClient.Schema("AVRO", AvroPrices.SCHEMA$.toString().replace("double", "int"), List.of());
+        AvroDecoder decoder = new AvroDecoder(new Library(Schema.class.getClassLoader()), null, "value", AvroPrices.class);
+        try {
+            AvroPrices read = (AvroPrices) decoder.forWriter(writer).apply(ByteBuffer.wrap(HexFormat.of().parseHex("04020400")));
+
+            assertThat(read.get(0)).hasToString("[1.0, 2.0]");
+        } finally {
+            decoder.close();
         }
     }
 

@@ -1,5 +1,6 @@
 package org.milena.sql.engine.format;
 
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -9,6 +10,7 @@ import org.apache.avro.SchemaCompatibility;
 import org.apache.avro.generic.GenericData;
 import org.apache.avro.generic.GenericDatumReader;
 import org.apache.avro.generic.GenericDatumWriter;
+import org.apache.avro.io.Decoder;
 import org.apache.avro.io.DecoderFactory;
 import org.apache.avro.io.EncoderFactory;
 import org.milena.records.schema.InvalidPayloadException;
@@ -54,8 +56,9 @@ final class AvroEvolution {
         writer.validate(ByteBuffer.wrap(bytes).position(from)); // Avro's reader allocates whatever length the data claims.
         try {
             ByteArrayOutputStream resolved = new ByteArrayOutputStream();
-            rewriting.write(resolving.read(null, DecoderFactory.get().binaryDecoder(bytes, from, bytes.length - from, null)),
-                    EncoderFactory.get().directBinaryEncoder(resolved, null));
+            // Avro 1.12.2 estimates a collection's size by the reader's schema and refuses valid data, unless the decoder hides how much is left.
+            Decoder data = DecoderFactory.get().directBinaryDecoder(new ByteArrayInputStream(bytes, from, bytes.length - from), null);
+            rewriting.write(resolving.read(null, data), EncoderFactory.get().directBinaryEncoder(resolved, null));
             return reader.decode(resolved.toByteArray(), 0);
         } catch (IOException | AvroRuntimeException e) {
             throw new InvalidPayloadException(String.valueOf(e.getMessage()));

@@ -27,6 +27,17 @@ class AvroEvolutionTest {
                 .isEqualTo(Map.of("link", "a/b", "titles", Map.of("de_CH", "Seite"), "state", "new"));
     }
 
+    @Test
+    void readsCollectionsWhoseElementsHaveGrown() throws Exception {
+        String fields = """
+                {"name": "list", "type": {"type": "array", "items": "%s"}}, {"name": "map", "type": {"type": "map", "values": "%<s"}}""";
+        ParsedSchema writer = schema(fields.formatted("int"));
+        byte[] data = writer.encode("{\"list\": [1, 2], \"map\": {\"a\": 3}}", null);
+
+        assertThat(new AvroEvolution(writer, schema(fields.formatted("double"))).decode(data, 0))
+                .isEqualTo(Map.of("list", List.of(1.0, 2.0), "map", Map.of("a", 3.0)));
+    }
+
     private static ParsedSchema schema(String fields) throws InvalidSchemaException {
         return Schemas.parseStored(SchemaType.AVRO, "{\"type\": \"record\", \"name\": \"Page\", \"fields\": [" + fields + "]}", List.of());
     }

@@ -7,7 +7,9 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
+import java.util.concurrent.ExecutionException;
 import java.util.function.IntPredicate;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListTransactionsOptions;
@@ -87,14 +89,25 @@ public final class TopicContents {
 
     /** Waits until the markers of every transaction that ended before this call are written, in the whole cluster. */
     public static void awaitMarkers(Admin admin) {
-        ListTransactionsOptions ending = new ListTransactionsOptions()
-                .filterStates(List.of(TransactionState.PREPARE_COMMIT, TransactionState.PREPARE_ABORT));
         List<Collection<TransactionListing>> listings = new ArrayList<>();
         // Other producers may keep ending transactions, so only those count that were in every listing.
         Wait.forValue("the markers of all ended transactions", () -> {
-            listings.add(admin.listTransactions(ending).all().get());
+            listings.add(Wait.forValue("the transactions of all brokers", () -> endingTransactions(admin), Optional::isPresent).orElseThrow());
             return listings.get(0).stream().filter(each -> listings.stream().allMatch(listing -> listing.contains(each))).toList();
         }, List::isEmpty);
+    }
+
+    /** Empty if a restarted broker is missing from the admin client's cached metadata, for which the client throws "Unexpected key set". */
+    private static Optional<Collection<TransactionListing>> endingTransactions(Admin admin) throws ExecutionException, InterruptedException {
+        try {
+            return Optional.of(admin.listTransactions(new ListTransactionsOptions()
+                    .filterStates(List.of(TransactionState.PREPARE_COMMIT, TransactionState.PREPARE_ABORT))).all().get());
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof IllegalArgumentException) {
+                return Optional.empty();
+            }
+            throw e;
+        }
     }
 
     static void awaitMarkers(Properties client) {

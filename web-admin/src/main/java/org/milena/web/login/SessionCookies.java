@@ -4,7 +4,10 @@ import jakarta.servlet.ServletContextEvent;
 import jakarta.servlet.ServletContextListener;
 import jakarta.servlet.annotation.WebListener;
 
-/** Keeps the session's cookie out of requests that other sites make. WildFly reads it here; Payara in {@code glassfish-web.xml}. */
+/**
+ * Keeps the session's cookie out of requests that other sites make. WildFly 39 reads it here, WildFly 38 in {@code undertow-handlers.conf}, and
+ * Payara in {@code glassfish-web.xml}.
+ */
 @WebListener
 public class SessionCookies implements ServletContextListener {
 

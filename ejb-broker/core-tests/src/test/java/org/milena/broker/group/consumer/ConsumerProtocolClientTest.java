@@ -29,6 +29,7 @@ import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InvalidRegularExpression;
+import org.apache.kafka.common.errors.RebalanceInProgressException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
@@ -130,6 +131,16 @@ class ConsumerProtocolClientTest {
         return all.size() == partitions && sum == partitions;
     }
 
+    /** A cooperative consumer keeps its partitions while it rejoins, but cannot commit then. */
+    private static boolean commits(Consumer<String, String> consumer) {
+        try {
+            consumer.commitSync();
+            return true;
+        } catch (RebalanceInProgressException e) {
+            return false;
+        }
+    }
+
     private GroupType typeOf(String group) throws Exception {
         return admin.listGroups(new ListGroupsOptions()).all().get(30, TimeUnit.SECONDS).stream().filter(listing -> listing.groupId().equals(group))
                 .findFirst().orElseThrow().type().orElseThrow();
@@ -197,8 +208,7 @@ class ConsumerProtocolClientTest {
         b.subscribe(List.of("m"));
         pollUntil("two classic consumers", values, () -> shared(6, a, b) && values.size() == 60, a, b);
         assertThat(typeOf("up")).isEqualTo(GroupType.CLASSIC);
-        a.commitSync();
-        b.commitSync();
+        pollUntil("both have committed", values, () -> commits(a) && commits(b), a, b);
 
         var c = consumer("up", "consumer");
         c.subscribe(List.of("m"));
@@ -206,9 +216,7 @@ class ConsumerProtocolClientTest {
         assertThat(typeOf("up")).isEqualTo(GroupType.CONSUMER);
         produce("m", 60, 120);
         pollUntil("new records", values, () -> values.size() == 120, a, b, c);
-        a.commitSync();
-        b.commitSync();
-        c.commitSync();
+        pollUntil("all three have committed", values, () -> commits(a) && commits(b) && commits(c), a, b, c);
 
         close(c);
         pollUntil("two classic consumers again", values, () -> shared(6, a, b), a, b);

@@ -83,6 +83,7 @@ class InboundOffsetTest {
                 }
             }
         }
+        broker.awaitMarkers();
     }
 
     @ParameterizedTest

@@ -26,10 +26,28 @@ class QueryLoginsTest extends ServiceTestBase {
         ((RegisteredBrokers) broker.broker().topics().securityLevel()).update(new ClusterView(1, 1, 1, level, List.of()), Map.of());
     }
 
+    /** A new cluster reaches the level half a minute after its start, when the first statements are under way. */
+    @Test
+    void aRequestThatIsUnderWayKeepsItsLogin() throws Exception {
+        setFeatureLevel(LevelGate.RELEASE_0_4 - 1);
+        TestServer server = server();
+        server.run(ADMIN, "SELECT * FROM a");
+        JsonNode unbound = server.awaitRequest("query", 1);
+
+        setFeatureLevel(LevelGate.RELEASE_0_4);
+        for (int number = 2; number <= 3; number++) { // the second login ends after a whole round of maintenance
+            String result = server.run(ADMIN, "SELECT * FROM a").json().get("id").asText();
+            JsonNode bound = server.awaitRequest("query", number);
+            server.call(ADMIN, "DELETE /results/" + result);
+            Wait.until("the bound login has ended", () -> !accepts(bound));
+        }
+        assertThat(accepts(unbound)).isTrue();
+    }
+
     @Test
     void aRunningQuerySwitchesToALoginThatEndsWithIt() throws Exception {
         setFeatureLevel(LevelGate.RELEASE_0_4 - 1);
-        TestServer server = server();
+        TestServer server = server("one", Map.of("interactive.timeout.ms", "1000"));
         server.run(ADMIN, "INSERT INTO b SELECT * FROM a").expect(201);
         JsonNode unbound = server.awaitRequest("start", 1);
         assertThat(accepts(unbound)).isTrue();

@@ -21,7 +21,7 @@ import org.milena.sql.store.StoredQuery;
 
 /**
  * Ends the logins of this server's interactive queries, and those that a crashed server or a failed creation has left. After an upgrade it has the
- * brokers refuse unbound logins, once no persistent query runs with one. {@link QueryJob} ends the login of a dropped query. Thread-safe.
+ * brokers refuse unbound logins, once no request or query can still use one. {@link QueryJob} ends the login of a dropped query. Thread-safe.
  */
 public final class QueryLogins implements AutoCloseable {
 
@@ -34,18 +34,23 @@ public final class QueryLogins implements AutoCloseable {
     private final ThisServer server;
     /** How long another server can use a login that belongs to no stored query. */
     private final Duration longestUse;
+    /** How long unbound logins stay valid after the switch, for the requests that any server has under way. */
+    private final Duration switchGrace;
     /** Whether each interactive query still runs, by its job. */
     private final Map<String, BooleanSupplier> interactive = new ConcurrentHashMap<>();
     private final Map<String, Long> unknownSinceNanos = new HashMap<>();
     private final Thread thread;
     private volatile boolean closed;
     private long sweptNanos = System.nanoTime();
+    /** When this server first saw the switch; null before that. */
+    private Long switchedNanos;
 
     public QueryLogins(JobLogins logins, QueryStore store, ThisServer server, SqlSettings settings, Threads threads) {
         this.logins = logins;
         this.store = store;
         this.server = server;
         longestUse = settings.interactiveTimeout().plus(Engine.TIMEOUT.multipliedBy(2));
+        switchGrace = settings.interactiveTimeout();
         thread = threads.start("logins", this::run);
     }
 
@@ -83,10 +88,10 @@ public final class QueryLogins implements AutoCloseable {
     }
 
     private void maintain(StoreState state) {
-        if (logins.bind() == JobLogins.Stage.SWITCHING && (server.runsWithBoundLogins() || state.all().stream().allMatch(StoredQuery::isAtRest))) {
-            logins.refuseUnbound();
-        }
         long now = System.nanoTime();
+        if (logins.bind() == JobLogins.Stage.SWITCHING) {
+            completeSwitch(state, now);
+        }
         if (now - sweptNanos < SWEEP.toNanos()) {
             return;
         }
@@ -100,6 +105,15 @@ public final class QueryLogins implements AutoCloseable {
             if (now - unknownSinceNanos.computeIfAbsent(job, first -> now) > longestUse.toNanos()) {
                 logins.end(job);
             }
+        }
+    }
+
+    private void completeSwitch(StoreState state, long now) {
+        if (switchedNanos == null) {
+            switchedNanos = now;
+        }
+        if (now - switchedNanos > switchGrace.toNanos() && (server.runsWithBoundLogins() || state.all().stream().allMatch(StoredQuery::isAtRest))) {
+            logins.refuseUnbound();
         }
     }
 

@@ -22,13 +22,8 @@ public final class BrokerStatus {
         }
     }
 
-    /**
-     * The result of one check.
-     *
-     * @param data     what an operator needs to know, in English
-     * @param warnings if not empty, the content of {@code data} as codes
-     */
-    public record Check(boolean up, Map<String, String> data, List<HealthWarning> warnings) {
+    /** The result of one check, with what an operator needs to know, in English. */
+    public record Check(boolean up, Map<String, String> data) {
 
         /** The key in {@link #data} for a problem that requires an operator's attention although the broker is ready. */
         public static final String WARNING = "warning";
@@ -37,8 +32,13 @@ public final class BrokerStatus {
         /** The key in {@link #data} for the address of the metadata database. */
         public static final String DATABASE = "database";
 
-        public Check(boolean up, Map<String, String> data) {
-            this(up, data, List.of());
+        public Check(boolean up, Map<String, String> data, List<HealthWarning> warnings) {
+            this(up, new WarningData(data, warnings));
+        }
+
+        /** If not empty, the content of {@link #data} as codes. */
+        public List<HealthWarning> warnings() {
+            return data instanceof WarningData coded ? coded.warnings() : List.of();
         }
 
         public static Check up(Map<String, String> data) {

@@ -92,8 +92,8 @@ class MoreReplicasTest {
             get(topics.create(ANNA, new NewTopic("pairs", 1, 2, Map.of())));
             new BrokerReport(cluster.node(1).metadata(), null, null, null, new Pulse(BrokerClock.SYSTEM), List.of()).register(status);
             assertThat(status.readiness().get("topics")).isEqualTo(new BrokerStatus.Check(true, Map.of(
-                    "replication factor 1, so one disk failure loses their records", "bills. " + SingleCopies.ADVICE),
-                    List.of(new HealthWarning(HealthWarning.Code.SINGLE_REPLICA, "bills"))));
+                    "replication factor 1, so one disk failure loses their records", "bills. " + SingleCopies.ADVICE)));
+            assertThat(status.readiness().get("topics").warnings()).containsExactly(new HealthWarning(HealthWarning.Code.SINGLE_REPLICA, "bills"));
             cluster.world.advance(40_000);
             SimNode other = cluster.node(cluster.node(1).image().controllerId() % 3 + 1);
             other.kill();

@@ -236,12 +236,12 @@ class XaIT {
         }
     }
 
-    private static void deliver(String booking) throws Exception {
-        send(Bookings.TOPIC, booking);
+    private static String booking(String id, String first, String when, int at) {
+        return String.join(",", id, first, when, String.valueOf(at), server.directory().resolve(id).toString());
     }
 
     private static void enqueue(String id, String first, String when, int at) throws Exception {
-        send(QueuedBookings.TOPIC, String.join(",", id, first, when, String.valueOf(at), server.directory().resolve(id).toString()));
+        send(QueuedBookings.TOPIC, booking(id, first, when, at));
     }
 
     private static void awaitQueued(String id) throws Exception {
@@ -271,7 +271,7 @@ class XaIT {
             enqueue(HELD, "topic", Halt.HOLD, 2);
             server.awaitLog(Halt.HOLDING);
         }
-        deliver(id + "," + first + "," + when + "," + at);
+        send(Bookings.TOPIC, booking(id, first, when, at));
         server.awaitExit();
         accounts.start();
         server.await("recovery of " + id, () -> nothingIsOpen() && allIsDelivered() && rows().contains(id));

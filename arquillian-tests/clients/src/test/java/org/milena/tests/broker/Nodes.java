@@ -209,7 +209,8 @@ public final class Nodes implements AutoCloseable {
         process.environment().put("SERVICES", String.join(" ", services));
         process.environment().put("MILENA_TEST_STARTS", ServerStarts.FILE.toString());
         // The optimizing compiler alone would take half of the machine after each start.
-        process.environment().put("JAVA_TOOL_OPTIONS", String.join(" ", AppServer.SHORT_LIVED_JVM) + " -XX:MetaspaceSize=512m");
+        process.environment().put("JAVA_TOOL_OPTIONS", String.join(" ", AppServer.SHORT_LIVED_JVM) + " -XX:MetaspaceSize=512m"
+                + " -XX:SoftRefLRUPolicyMSPerMB=0"); // soft references to an undeployed class loader are no leak
         process.environment().put("MIN_HEAP", "512m");
         if (!services.isEmpty()) {
             process.environment().put("HEAP", "1g");

@@ -38,6 +38,9 @@ public final class Payara extends AppServer {
         Files.writeString(configurationFile(), xml.replace("0.0.0.0", "127.0.0.1").replace(";AUTO_SERVER=TRUE", "")
                 .replaceAll("<network-listener (?=port.*\"http-listener)", "$0address=\"\\${milena.test.address}\" ")
                 .replaceAll("<network-listener (?=port)", "$0address=\"127.0.0.1\" "));
+        // Payara would add this service with the host "localhost", which it binds to all addresses.
+        editConfiguration("<transaction-service ", "<jms-service default-jms-host=\"default_JMS_host\" type=\"EMBEDDED\">"
+                + "<jms-host name=\"default_JMS_host\" host=\"127.0.0.1\" port=\"" + Ports.reserve() + "\" /></jms-service>$0");
         editConfiguration("<hazelcast-runtime-configuration ", "$0interface=\"127.0.0.1\" das-public-address=\"127.0.0.1\" ");
         editConfiguration("<payara-executor-service-configuration />", "$0<phone-home-runtime-configuration enabled=\"false\" />");
         FileTrees.replaceFirst(this.directory.resolve("config/logging.properties"), "(GFFileHandler.rotationLimitInBytes)=\\d+", "$1=0");

@@ -32,7 +32,10 @@ final class Differential {
     static final Map<String, String> DELIBERATE = Map.of(
         "DESCRIBE_TOPIC_PARTITIONS: topic ''", "Kafka fails with UNKNOWN_SERVER_ERROR; we say INVALID_TOPIC_EXCEPTION as in Metadata",
         "INCREMENTAL_ALTER_CONFIGS: unknown operation", "Kafka fails with UNKNOWN_SERVER_ERROR; we say INVALID_REQUEST",
-        "DESCRIBE_CONFIGS: resource type 16, unknown name", "client metrics can't be configured here, so we don't show configs of them");
+        "CONSUMER_GROUP_HEARTBEAT: unknown member", "with no group, Kafka's GROUP_ID_NOT_FOUND ends a consumer; UNKNOWN_MEMBER_ID lets it rejoin");
+    /** Topic configs of Kafka 4.4, which the peer predates. */
+    private static final Set<String> NEWER_CONFIGS =
+        Set.of("errors.deadletterqueue.group.enable", "max.decompressed.message.bytes", "remote.copy.lag.bytes", "remote.copy.lag.ms");
 
     private Differential() { }
 
@@ -107,6 +110,7 @@ final class Differential {
     private static JsonNode configs(JsonNode all, JsonNode ours) {
         Set<String> names = new TreeSet<>(ours.findValuesAsText("name"));
         names.remove("min.insync.replicas");
+        names.removeIf(name -> name.startsWith("milena.") || NEWER_CONFIGS.contains(name));
         ArrayNode shown = JsonNodeFactory.instance.arrayNode();
         all.forEach(config -> {
             if (names.contains(config.path("name").asText())) shown.add(config);

@@ -2,6 +2,7 @@ package org.milena.sql.engine.expression;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -32,13 +33,23 @@ final class Calls extends RexShuttle {
     private static final Set<SqlKind> NEVER_FAILING = Set.of(SqlKind.AND, SqlKind.OR, SqlKind.NOT, SqlKind.IS_NULL, SqlKind.IS_NOT_NULL,
             SqlKind.SEARCH, SqlKind.CASE, SqlKind.LIKE);
     private static final Set<String> IGNORING_INVALID_REGEX = Set.of("REGEXP", "REGEXP_EXTRACT", "REGEXP_REPLACE");
+    private static final Set<Replacement> NULL_FOR_BAD_TEXT = EnumSet.of(Replacement.TO_TIMESTAMP, Replacement.TO_DATE, Replacement.UNIX_TIMESTAMP,
+            Replacement.DATE_FORMAT, Replacement.CONVERT_TZ);
 
     private final RelOptCluster cluster;
     private final RexBuilder builder;
+    private final TimeCalls times;
+    private final Set<Replacement> lenient = EnumSet.noneOf(Replacement.class);
 
     Calls(RelOptCluster cluster) {
         this.cluster = cluster;
+        this.times = new TimeCalls(cluster);
         this.builder = cluster.getRexBuilder();
+    }
+
+    /** Returns the functions seen so far that return NULL for text that is no time. */
+    Set<Replacement> lenientFunctions() {
+        return lenient;
     }
 
     /** Returns false only if the expression has a value for every row. */
@@ -71,10 +82,16 @@ final class Calls extends RexShuttle {
             RelDataType text = ShortcutUtils.unwrapTypeFactory(cluster).createFieldTypeFromLogicalType(VarCharType.STRING_TYPE);
             return builder.makeCall(call.getType(), SqlStdOperatorTable.CAST, List.of(call.clone(text, call.getOperands())));
         }
+        RexNode withFraction = times.withFraction(call);
         Replacement replacement = replacement(name, call);
-        if (replacement == null) {
-            return new TimeCalls(cluster).correct(call);
+        if (withFraction != null) {
+            return withFraction;
+        } else if (replacement == null) {
+            return times.correct(call);
         } else if (type(call).getChildren().isEmpty()) {
+            if (NULL_FOR_BAD_TEXT.contains(replacement) || replacement == Replacement.TO_TIMESTAMP_LTZ && call.getOperands().size() > 1) {
+                lenient.add(replacement);
+            }
             return ReplacementModule.call(cluster, replacement, call.getType(), call.getOperands());
         }
         RexNode composite = call.getOperands().get(0);

@@ -2,6 +2,7 @@ package org.milena.sql.engine.expression;
 
 import java.util.List;
 import org.apache.calcite.plan.RelOptCluster;
+import org.apache.calcite.rel.RelNode;
 import org.apache.flink.api.dag.Transformation;
 import org.apache.flink.table.api.TableEnvironment;
 import org.apache.flink.table.api.internal.TableEnvironmentImpl;
@@ -39,8 +40,17 @@ public final class ExpressionStep implements PlanStep {
     @Override
     public void extend(FlinkChainedProgram<StreamOptimizeContext> optimizer) {
         optimizer.addBefore(FlinkStreamProgram.PHYSICAL(), "exact_sums", (plan, unused) -> Plans.rewrite(plan, Sums::correct));
-        optimizer.addLast("exact_calls",
-                (plan, unused) -> Plans.rewrite(plan, new PlanCalls(plan.getCluster(), context.settings().bounded())::correct));
+        optimizer.addBefore(FlinkStreamProgram.PHYSICAL_REWRITE(), "lossy_keys",
+                (plan, flink) -> LossyKeys.correct(plan, flink, context.persistent()));
+        optimizer.addLast("exact_calls", (plan, unused) -> replaceCalls(plan));
+    }
+
+    private RelNode replaceCalls(RelNode plan) {
+        Calls calls = new Calls(plan.getCluster());
+        RelNode corrected = Plans.rewrite(plan, new PlanCalls(plan.getCluster(), calls, context.settings().bounded())::correct);
+        calls.lenientFunctions().forEach(function -> context.warn("NULL_FOR_BAD_TIME", function + " returns NULL for text that is no time, and "
+                + "reports no error. To apply onError to such rows, read the text with PARSE_TIMESTAMP or PARSE_DATE."));
+        return corrected;
     }
 
     @Override

@@ -46,10 +46,10 @@ final class PlanCalls {
     private final Calls calls;
     private final boolean bounded;
 
-    PlanCalls(RelOptCluster cluster, boolean bounded) {
+    PlanCalls(RelOptCluster cluster, Calls calls, boolean bounded) {
         this.cluster = cluster;
         this.builder = cluster.getRexBuilder();
-        this.calls = new Calls(cluster);
+        this.calls = calls;
         this.bounded = bounded;
     }
 

@@ -24,7 +24,7 @@ import org.milena.sql.engine.expression.function.ReplacementDefinition;
 final class ReplacementModule implements Module {
 
     private static final Map<String, FunctionDefinition> FUNCTIONS = Stream.of(Replacement.values())
-            .flatMap(function -> (function.isStatistic() ? Stream.of(function.storedName(), function.name()) : Stream.of(function.storedName()))
+            .flatMap(function -> (function.isCallable() ? Stream.of(function.storedName(), function.name()) : Stream.of(function.storedName()))
                     .map(name -> Map.entry(name, new ReplacementDefinition(function))))
             .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
 

@@ -12,6 +12,7 @@ import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.sql.engine.TestEngine;
 import org.milena.sql.engine.catalog.TestTopics;
 import org.milena.sql.protocol.Session;
+import org.milena.testing.LongRun;
 import org.milena.testing.SecondTier;
 
 /** Sums and variances of values that cancel each other in floating-point arithmetic. */
@@ -57,6 +58,7 @@ class ExactTotalsTest {
                 + "VAR_SAMP(v) FILTER (WHERE _offset = 0) FROM seconds")).hasToString("[[6.0, 3.0, 9, 3.000000, null]]");
     }
 
+    @LongRun
     @Test
     void varianceIsExactInWindowsAndStoredPlans() {
         assertThat(engine.select(session, "SELECT VAR_POP(v) OVER (ORDER BY v) AS s FROM seconds ORDER BY s")).hasToString("[[0.0], [2.25], [6.0]]");
@@ -65,6 +67,7 @@ class ExactTotalsTest {
                 .at("/columns/0/type").asText()).isEqualTo("DOUBLE");
     }
 
+    @LongRun
     @Test
     void distinctValuesAreSummedInHoppingWindows() {
         assertThat(engine.select(session, "SELECT DISTINCT SUM(DISTINCT CAST(v - FLOOR(v) AS DECIMAL(4, 2))) FROM HOP(TABLE seconds, "

@@ -88,6 +88,7 @@ class FailedRowsTest {
         assertThat(letter.headers().lastHeader("milena.sql.offset").value()).asString(StandardCharsets.UTF_8).isEqualTo("1");
     }
 
+    @LongRun
     @Test
     void aFailedUpdateLeavesNoStaleRow() {
         TestEngine.Query query = persist("CREATE TABLE counted AS SELECT _key, CAST(qty AS INT) AS n FROM stock", Map.of("deadLetterTopic", "rows"));

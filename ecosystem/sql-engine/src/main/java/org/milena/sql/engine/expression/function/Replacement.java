@@ -11,10 +11,11 @@ import org.apache.flink.table.types.logical.LogicalTypeFamily;
 /** The functions that take the place of Flink's. The constants' names and the aggregates' accumulators are stored formats. */
 public enum Replacement {
     ADD, SUBTRACT, MULTIPLY, DIVIDE, NEGATE, ABS, ROUND,
-    CAST, TRY_CAST,
+    CAST, TRY_CAST, DISTINCT_KEY, UNCHANGED,
     LIKE, SIMILAR, REGEX, ASCII, INITCAP, LPAD, RPAD, OVERLAY,
-    FLOOR_DAY, CEIL_DAY, TIME_OF_DAY,
+    FLOOR_DAY, CEIL_DAY, TIME_OF_DAY, TO_TIME, TRY_TO_TIME, TIME_TO_TEXT,
     TO_TIMESTAMP, TO_TIMESTAMP_LTZ, UNIX_TIMESTAMP, TO_DATE, DATE_FORMAT, CONVERT_TZ, FROM_EPOCH,
+    PARSE_TIMESTAMP, PARSE_DATE,
     SUM, SUM0, AVG,
     STDDEV, STDDEV_POP, STDDEV_SAMP, VARIANCE, VAR_POP, VAR_SAMP;
 
@@ -27,6 +28,11 @@ public enum Replacement {
         return compareTo(STDDEV) >= 0;
     }
 
+    /** Whether a statement can call the function by its name. The others only replace calls. */
+    public boolean isCallable() {
+        return isStatistic() || this == PARSE_TIMESTAMP || this == PARSE_DATE;
+    }
+
     UserDefinedFunction implementation(SpecializedContext context) {
         CallContext call = context.getCallContext();
         LogicalType result = call.getOutputDataType().orElseThrow().getLogicalType();
@@ -36,7 +42,11 @@ public enum Replacement {
                     decimal ? new DecimalArithmetic(this, context) : new IntegerArithmetic(this, context);
             case CAST, TRY_CAST -> new CheckedCast(this, context);
             case LIKE, SIMILAR, REGEX -> new PatternMatch(this, context);
-            case TO_TIMESTAMP, TO_TIMESTAMP_LTZ, UNIX_TIMESTAMP, TO_DATE, DATE_FORMAT, CONVERT_TZ -> new TimeOfText(this, context);
+            case TO_TIMESTAMP, TO_TIMESTAMP_LTZ, UNIX_TIMESTAMP, TO_DATE, DATE_FORMAT, CONVERT_TZ, PARSE_TIMESTAMP, PARSE_DATE ->
+                    new TimeOfText(this, context);
+            case TO_TIME, TRY_TO_TIME, TIME_TO_TEXT -> new TimeOfDay(this, context);
+            case DISTINCT_KEY -> new DistinctKey(this, context);
+            case UNCHANGED -> new Unchanged(this, context);
             case ASCII, INITCAP, LPAD, RPAD, OVERLAY -> new UnicodeText(this, context);
             case FLOOR_DAY, CEIL_DAY, TIME_OF_DAY -> new DayPart(this, context);
             case FROM_EPOCH -> new TimeOfNumber(this, context);

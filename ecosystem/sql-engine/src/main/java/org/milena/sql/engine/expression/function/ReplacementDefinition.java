@@ -1,18 +1,24 @@
 package org.milena.sql.engine.expression.function;
 
+import java.util.Collections;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.apache.flink.table.api.DataTypes;
 import org.apache.flink.table.api.ValidationException;
 import org.apache.flink.table.catalog.DataTypeFactory;
 import org.apache.flink.table.functions.FunctionKind;
 import org.apache.flink.table.functions.SpecializedFunction;
 import org.apache.flink.table.functions.UserDefinedFunction;
+import org.apache.flink.table.types.DataType;
+import org.apache.flink.table.types.inference.ArgumentTypeStrategy;
 import org.apache.flink.table.types.inference.InputTypeStrategies;
+import org.apache.flink.table.types.inference.InputTypeStrategy;
 import org.apache.flink.table.types.inference.TypeInference;
+import org.apache.flink.table.types.inference.TypeStrategies;
 import org.apache.flink.table.types.logical.LogicalTypeFamily;
 import org.apache.flink.table.types.logical.utils.LogicalTypeMerging;
 
-/** The planner's view of a {@link Replacement}. A statement can call only a statistic. The others take their types from the replaced call. */
+/** The planner's view of a {@link Replacement}. One that a statement cannot call takes its types from the replaced call. */
 public final class ReplacementDefinition extends UserDefinedFunction implements SpecializedFunction {
     private static final long serialVersionUID = 1;
 
@@ -38,9 +44,21 @@ public final class ReplacementDefinition extends UserDefinedFunction implements 
             return TypeInference.newBuilder().inputTypeStrategy(InputTypeStrategies.sequence(InputTypeStrategies.logical(LogicalTypeFamily.NUMERIC)))
                     .outputTypeStrategy(call -> Optional.of(DataTypes.of(
                             LogicalTypeMerging.findAvgAggType(call.getArgumentDataTypes().get(0).getLogicalType()).copy(true)))).build();
+        } else if (function == Replacement.PARSE_TIMESTAMP) {
+            return parser(3, DataTypes.TIMESTAMP_LTZ(3));
+        } else if (function == Replacement.PARSE_DATE) {
+            return parser(2, DataTypes.DATE());
         }
         return TypeInference.newBuilder().outputTypeStrategy(call -> {
             throw new ValidationException("The function " + function.storedName() + " is internal.");
         }).build();
+    }
+
+    private static TypeInference parser(int maxArguments, DataType result) {
+        InputTypeStrategy[] texts = IntStream.rangeClosed(1, maxArguments).mapToObj(count -> InputTypeStrategies.sequence(
+                Collections.nCopies(count, InputTypeStrategies.logical(LogicalTypeFamily.CHARACTER_STRING)).toArray(ArgumentTypeStrategy[]::new)))
+                .toArray(InputTypeStrategy[]::new);
+        return TypeInference.newBuilder().inputTypeStrategy(InputTypeStrategies.or(texts)).outputTypeStrategy(TypeStrategies.explicit(result))
+                .build();
     }
 }

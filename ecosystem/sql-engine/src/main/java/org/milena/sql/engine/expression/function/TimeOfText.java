@@ -13,7 +13,7 @@ import org.apache.flink.table.data.TimestampData;
 import org.apache.flink.table.functions.SpecializedFunction.SpecializedContext;
 import org.apache.flink.table.utils.DateTimeUtils;
 
-/** The functions that read a time from text. For text that is no time, each does what Flink documents, which is usually to return NULL. */
+/** The functions that read a time from text. For text that is no time, Flink's return NULL, and those named PARSE fail the row. */
 public final class TimeOfText extends ScalarReplacement {
     private static final long serialVersionUID = 1;
     private static final String DEFAULT_PATTERN = "yyyy-MM-dd HH:mm:ss";
@@ -45,16 +45,19 @@ public final class TimeOfText extends ScalarReplacement {
         try {
             return switch (function) {
                 case UNIX_TIMESTAMP -> readStart(text, pattern, ZoneOffset.UTC).toEpochSecond();
-                case TO_DATE -> pattern == null ? IsoTimes.epochDay(text) : (int) readStart(text, pattern, ZoneOffset.UTC).toLocalDate().toEpochDay();
+                case TO_DATE, PARSE_DATE ->
+                        pattern == null ? IsoTimes.epochDay(text) : (int) readStart(text, pattern, ZoneOffset.UTC).toLocalDate().toEpochDay();
                 case DATE_FORMAT -> StringData.fromString(DateTimeUtils.formatTimestampMillis(
                         readStart(text, null, ZoneOffset.UTC).toInstant().toEpochMilli(), pattern, DateTimeUtils.UTC_ZONE));
                 default -> IsoTimes.timestamp(read(text, pattern, zone == null ? ZoneOffset.UTC : zone(zone)), type);
             };
         } catch (DateTimeException e) {
-            if (function == Replacement.TO_TIMESTAMP_LTZ && pattern == null) {
+            if (function.isCallable() && pattern != null) {
+                throw new DateTimeException("'" + text + "' is not a time with the pattern '" + pattern + "'" + (zone == null ? "" : " in " + zone));
+            } else if (function.isCallable() || function == Replacement.TO_TIMESTAMP_LTZ && pattern == null || !type.isNullable()) {
                 throw e;
             }
-            return function == Replacement.UNIX_TIMESTAMP ? Long.valueOf(Long.MIN_VALUE) : null;
+            return null;
         }
     }
 

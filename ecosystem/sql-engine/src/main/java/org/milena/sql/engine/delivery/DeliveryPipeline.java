@@ -23,7 +23,9 @@ public record DeliveryPipeline(Delivery delivery, boolean compacted, RecordEncod
         // After a shuffle, Flink leaves the parallelism open.
         int parallelism = rows.getParallelism() > 0 ? rows.getParallelism() : rows.getExecutionEnvironment().getParallelism();
         TypeInformation<RowData> type = InternalTypeInfo.of(Outgoing.TYPE.getLogicalType());
-        DataStream<RowData> records = rows.transform("Encode", type, new EncodeOperator(delivery, encoder)).uid("result-encode")
+        DataStream<RowData> checked = delivery.fullJoinKey().isEmpty() ? rows : rows.map(new NullKeyCheck(delivery.fullJoinKey()), rows.getType())
+                .name("NullKeys").uid("result-null-keys").setParallelism(parallelism);
+        DataStream<RowData> records = checked.transform("Encode", type, new EncodeOperator(delivery, encoder)).uid("result-encode")
                 .setParallelism(parallelism);
         boolean merged = delivery.ordered() || delivery.changes() != Delivery.Changes.APPENDED;
         if (merged) {

@@ -141,7 +141,7 @@ public record ResultPlanner(TableEnvironmentInternal environment, TopicCatalog c
                     + topic + " to " + delay + "."));
         }
         return new Delivery(partitions, plan.changes(), target.ordered() && !inOrder, target.copyOf(), partitions <= from,
-                plan.updating() || plan.combines(), limits, topicTypes);
+                plan.updating() || plan.combines(), limits, topicTypes, target.primaryKey().isEmpty() ? plan.fullJoinKey() : List.of());
     }
 
     /** The table is given as resolved, because Flink would refuse a primary key that allows NULL. */

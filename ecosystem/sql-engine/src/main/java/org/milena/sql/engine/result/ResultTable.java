@@ -24,6 +24,7 @@ import org.milena.sql.engine.format.Encoding;
 import org.milena.sql.engine.format.Format;
 import org.milena.sql.engine.format.RawValues;
 import org.milena.sql.engine.format.Shape;
+import org.milena.sql.message.Warning;
 
 /**
  * Defines the result of {@code CREATE TABLE AS}: its key, its formats and its schemas. The key is the one that the statement names. Otherwise it is
@@ -68,6 +69,8 @@ public final class ResultTable {
         if (changes.updating() && changes.key().isEmpty() && primaryKey.isEmpty() && options.keyColumns().isEmpty()
                 && planner.catalog().requireKeys()) {
             // COALESCE(key, ...) identifies a row only if a NULL key is unreadable, as in release 0.3.
+            planner.warnings().add(new Warning("NULL_KEY_UNREADABLE", "The selected columns identify a row only if no source record has NULL in "
+                    + "its key, so such a record is unreadable. To accept it, name the result's key with the option 'key.columns'."));
             return new ResultTable(planner, (CreateTableASOperation) planner.environment().getParser().parse(text).get(0)).compile(text);
         }
         boolean upsert = changes.updating() || !primaryKey.isEmpty() || options.compacted().orElse(false);

@@ -59,6 +59,21 @@ public final class SinkPlan {
         return sink.path("inputUpsertKey").valueStream().map(JsonNode::asInt).toList();
     }
 
+    /** Returns the {@link #upsertKey} if the query ends with a FULL JOIN, and otherwise nothing. */
+    List<Integer> fullJoinKey() {
+        JsonNode node = inputOf(sink);
+        while (node.required("type").asText().startsWith("stream-exec-calc")) {
+            node = inputOf(node);
+        }
+        return node.at("/joinSpec/joinType").asText().equals("FULL") && updating() ? upsertKey() : List.of();
+    }
+
+    private JsonNode inputOf(JsonNode node) {
+        JsonNode source = plan.required("edges").valueStream().filter(edge -> edge.get("target").equals(node.get("id"))).findFirst().orElseThrow()
+                .get("source");
+        return plan.required("nodes").valueStream().filter(each -> each.get("id").equals(source)).findFirst().orElseThrow();
+    }
+
     Delivery.Changes changes() {
         return !updating() ? Delivery.Changes.APPENDED
                 : forwards() && !sink.path("requireUpsertMaterialize").asBoolean() ? Delivery.Changes.FORWARDED : Delivery.Changes.COMPUTED;

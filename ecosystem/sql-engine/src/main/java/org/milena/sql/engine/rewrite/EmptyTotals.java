@@ -18,7 +18,6 @@ import org.apache.calcite.rel.core.Values;
 import org.apache.calcite.rel.logical.LogicalValues;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexBuilder;
-import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
@@ -27,7 +26,6 @@ import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.type.SqlTypeUtil;
 import org.apache.calcite.util.ImmutableBitSet;
-import org.apache.flink.table.catalog.ContextResolvedTable;
 import org.apache.flink.table.planner.plan.nodes.physical.stream.StreamPhysicalExpand;
 import org.apache.flink.table.planner.plan.nodes.physical.stream.StreamPhysicalGroupAggregate;
 import org.apache.flink.table.planner.plan.nodes.physical.stream.StreamPhysicalSink;
@@ -49,11 +47,15 @@ record EmptyTotals(PlanContext context, StreamPhysicalSink sink) {
 
     RelNode add() {
         // A live SELECT shows the changes of its total, and needs the empty one only to join it.
-        return add(sink, context.settings().bounded() || context.persistent(), false);
+        return add(sink, context.settings().bounded() || context.persistent(), ImmutableBitSet.of());
     }
 
-    private RelNode add(RelNode original, boolean wanted, boolean divided) {
-        RelNode node = Plans.withInputs(original, input -> add(input, wanted || original instanceof Join, divided || divides(original)));
+    /** @param divisors the node's columns that a later operator divides by */
+    private RelNode add(RelNode original, boolean wanted, ImmutableBitSet divisors) {
+        boolean followed = !context.settings().bounded() && Plans.nodes(original).anyMatch(StreamPhysicalGroupAggregate.class::isInstance);
+        List<RelNode> inputs = IntStream.range(0, original.getInputs().size()).mapToObj(i -> add(original.getInput(i),
+                wanted || original instanceof Join, followed ? EmptyDivisors.ofInput(original, i, divisors) : divisors)).toList();
+        RelNode node = inputs.equals(original.getInputs()) ? original : original.copy(original.getTraitSet(), inputs);
         if (!wanted || !(node instanceof StreamPhysicalGroupAggregate aggregate)
                 || Plans.calls(aggregate).stream().anyMatch(call -> call.getAggregation().getKind() == SqlKind.SINGLE_VALUE)) {
             return node;
@@ -61,38 +63,23 @@ record EmptyTotals(PlanContext context, StreamPhysicalSink sink) {
         RelNode input = aggregate.getInput() instanceof Exchange exchange ? exchange.getInput() : aggregate.getInput();
         List<List<RexNode>> groups = aggregate.grouping().length == 0 ? List.of(List.of()) : expansions(input).stream()
                 .filter(row -> Arrays.stream(aggregate.grouping()).allMatch(column -> row.get(column) instanceof RexLiteral)).toList();
-        return groups.isEmpty() || !context.settings().bounded() && mayFail(aggregate, divided) ? node : seeded(aggregate, input, groups);
+        return groups.isEmpty() || !context.settings().bounded() && mayFail(aggregate, divisors) ? node : seeded(aggregate, input, groups);
     }
 
     /** A query without an end computes the empty total before its first record, and must not fail on it. */
-    private boolean mayFail(StreamPhysicalGroupAggregate aggregate, boolean divided) {
+    private boolean mayFail(StreamPhysicalGroupAggregate aggregate, ImmutableBitSet divisors) {
         List<AggregateCall> calls = Plans.calls(aggregate);
-        if (divided && calls.stream().anyMatch(call -> !call.getType().isNullable())) {
-            context.warn("NO_EMPTY_TOTAL", "A total has no row while its input is empty, because the query might divide by a count of 0. "
+        int keys = aggregate.grouping().length;
+        if (IntStream.range(0, calls.size()).anyMatch(i -> divisors.get(keys + i) && !calls.get(i).getType().isNullable())) {
+            context.warn("NO_EMPTY_TOTAL", "A total has no row while its input is empty, because the query would divide by a count of 0. "
                     + "To get that row, divide by NULLIF(divisor, 0).");
             return true;
-        } else if (writesExistingTopic() && calls.stream().anyMatch(call -> call.getType().isNullable())) {
-            context.warn("NO_EMPTY_TOTAL", "A total has no row while its input is empty, because the topic might not accept its NULL. "
-                    + "To get that row, use CREATE TABLE ... AS SELECT.");
+        } else if (calls.stream().anyMatch(call -> call.getType().isNullable()) && !NullFields.areAccepted(sink, context.connection())) {
+            context.warn("NO_EMPTY_TOTAL", "A total has no row while its input is empty, because the topic does not accept its NULL. "
+                    + "To get that row, replace NULL with COALESCE.");
             return true;
         }
         return false;
-    }
-
-    private boolean writesExistingTopic() {
-        ContextResolvedTable table = sink.contextResolvedTable();
-        return table.getCatalog().filter(catalog -> catalog.tableExists(table.getIdentifier().toObjectPath())).isPresent();
-    }
-
-    private static boolean divides(RelNode node) {
-        return node instanceof Join join && divides(join.getCondition())
-                || node instanceof Calc calc && (divides(Plans.condition(calc)) || Plans.projects(calc).stream().anyMatch(EmptyTotals::divides));
-    }
-
-    /** NULLIF is a CASE by now. */
-    private static boolean divides(RexNode value) {
-        return value instanceof RexCall call && (call.getOperands().stream().anyMatch(EmptyTotals::divides)
-                || call.isA(Set.of(SqlKind.DIVIDE, SqlKind.MOD)) && !call.getOperands().get(1).isA(Set.of(SqlKind.LITERAL, SqlKind.CASE)));
     }
 
     /** Returns the node's row for each grouping set, as expressions. A HAVING clause that was pushed below the aggregate may exclude a set. */

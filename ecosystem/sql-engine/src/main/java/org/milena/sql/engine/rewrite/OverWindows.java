@@ -43,7 +43,7 @@ final class OverWindows {
                 for (RexNode part : RelOptUtil.conjunctions(RexUtil.expandSearch(node.getCluster().getRexBuilder(), null, Plans.condition(calc)))) {
                     if (part instanceof RexCall call && call.isA(SqlKind.BINARY_COMPARISON) && call.getOperands().contains(number)) {
                         boolean first = call.getOperands().get(0).equals(number);
-                        checkBound(first ? call.getKind() : call.getKind().reverse(), call.getOperands().get(first ? 1 : 0), window.groups.get(0));
+                        checkBound(first ? call.getKind() : call.getKind().reverse(), call.getOperands().get(first ? 1 : 0));
                     }
                 }
             }
@@ -51,16 +51,11 @@ final class OverWindows {
         return root;
     }
 
-    private static void checkBound(SqlKind comparison, RexNode bound, Window.Group window) {
+    private static void checkBound(SqlKind comparison, RexNode bound) {
         if (bound instanceof RexLiteral && bound.getType().getScale() > 0) {
             throw refusal("Compare ROW_NUMBER() with a whole number, without a decimal point.");
-        } else if (bound instanceof RexInputRef column) {
-            if (comparison == SqlKind.LESS_THAN || comparison == SqlKind.EQUALS) {
-                throw refusal("A column can limit ROW_NUMBER() only with <=.");
-            } else if (comparison == SqlKind.LESS_THAN_OR_EQUAL && !window.keys.get(column.getIndex())) {
-                throw refusal("A top-N reads its size only from the first row of a partition. Add the column that limits ROW_NUMBER() to "
-                        + "PARTITION BY.");
-            }
+        } else if (bound instanceof RexInputRef && (comparison == SqlKind.LESS_THAN || comparison == SqlKind.EQUALS)) {
+            throw refusal("A column can limit ROW_NUMBER() only with <=.");
         }
     }
 
@@ -75,6 +70,9 @@ final class OverWindows {
             return over;
         }
         RelNode input = over.getInput();
+        // Without ties, RANGE has the same rows as ROWS, and its operator computes more functions correctly.
+        boolean asRange = window.isRows && !over.requireWatermark()
+                && !window.aggCalls.stream().allMatch(call -> FOR_ROWS.contains(call.getOperator().getName()));
         if (!over.requireWatermark()) {
             Set<ImmutableBitSet> keys = over.getCluster().getMetadataQuery().getUniqueKeys(input);
             checkWithoutTime(window, (keys == null || keys.isEmpty()) && Plans.updates(input));
@@ -85,7 +83,7 @@ final class OverWindows {
             case DENSE_RANK -> TieFunctions.call(TieFunction.Kind.DENSE_RANK, input, order.get(0), call.ordinal);
             default -> call;
         });
-        if (window.isRows || calls.stream().noneMatch(call -> call.isA(SqlKind.LAG))) {
+        if (window.isRows ? !asRange : calls.stream().noneMatch(call -> call.isA(SqlKind.LAG))) {
             return withCalls(over, calls, window.isRows, over.getRowType());
         }
         // With RANGE, which is the default, all tied rows would get the LAG of the last.
@@ -101,7 +99,7 @@ final class OverWindows {
     private static void checkWithoutTime(Window.Group window, boolean retractsDuplicates) {
         for (Window.RexWinAggCall call : window.aggCalls) {
             String name = call.getOperator().getName();
-            if (call.distinct || !FOR_ROWS.contains(name) && (window.isRows || !FOR_RANGE.contains(name))) {
+            if (call.distinct || !FOR_ROWS.contains(name) && !FOR_RANGE.contains(name)) {
                 throw refusal((call.distinct ? "DISTINCT" : name.replace("CHECKED_", ""))
                         + " needs this OVER clause to be ordered by the table's time column, such as "
                         + "_timestamp. COUNT, SUM, MIN, MAX and ROW_NUMBER can have any order.");

@@ -20,7 +20,7 @@ public final class TieFunction extends AggregateFunction<Long, Row> {
     /** What a tie means. */
     enum Kind {
         RANK, DENSE_RANK,
-        /** Fails the query, because LAG would give all tied rows the value of the last. */
+        /** Fails the query, because all tied rows would get the value of the last. */
         NO_TIES;
 
         String storedName() {
@@ -51,8 +51,8 @@ public final class TieFunction extends AggregateFunction<Long, Row> {
             state.setField(RANK, kind == Kind.DENSE_RANK ? getValue(state) + 1 : rows);
             state.setField(PREVIOUS, value);
         } else if (kind == Kind.NO_TIES) {
-            throw new EngineException(ErrorCode.QUERY_FAILED, "Two rows are equal in the ORDER BY of LAG. Order by a unique column, or order by the "
-                    + "time column and compute the other window functions in another subquery.");
+            throw new EngineException(ErrorCode.QUERY_FAILED, "Two rows are equal in the ORDER BY of an OVER clause with LAG or ROWS. Order by a "
+                    + "unique column, or order by the time column and compute LAG in a subquery of its own.");
         }
     }
 

@@ -102,6 +102,7 @@ class CorrectedQueriesTest {
         Wait.untilAsserted("the refusal", () -> assertThatThrownBy(() -> lookUp(session, "orders", "4")).hasMessageContaining("TRUNCATE"));
     }
 
+    @LongRun
     @Test
     void csvIsJoinedWithQuotedKeys() {
         kafka.create("customers", 1, true);
@@ -125,6 +126,7 @@ class CorrectedQueriesTest {
                 + "GROUP BY window_start, window_end")).containsExactlyInAnyOrder("[2026-05-04T10:00:00, 2]", "[2026-05-04T10:01:00, 1]");
     }
 
+    @LongRun
     @Test
     void aResultKeepsAKeyThatDependsOnNotNull() {
         kafka.create("stock", 1, true);

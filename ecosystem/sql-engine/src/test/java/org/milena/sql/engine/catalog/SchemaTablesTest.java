@@ -79,7 +79,7 @@ class SchemaTablesTest {
 
     private static byte[] copy(TopicTable table, byte[] value, String... details) throws UnreadableException {
         RowEncoder encoder = new RowEncoder(table.layout().withDetails(List.of(details)::contains), type(table, details),
-                new Delivery(1, Delivery.Changes.APPENDED, false, null, false, false, null, Map.of()),
+                new Delivery(1, Delivery.Changes.APPENDED, false, null, false, false, null, Map.of(), List.of()),
                 new FailedRows.Policy(Unreadable.STOP, null, kafka.connection()));
         encoder.open(new UnregisteredMetricsGroup());
         try {

@@ -58,6 +58,15 @@ class ResultOrderTest extends ResultFixture {
     }
 
     @Test
+    @LongRun
+    void theOrderOfArrivalKeepsEveryRowAndItsTime() {
+        persist("CREATE TABLE unmerged WITH ('value.format' = 'json', 'order' = 'arrival') AS SELECT _key, id FROM clicks "
+                + "UNION ALL SELECT _key, id FROM visits");
+        assertThat(await("unmerged", 2 * CLICKS)).map(ResultFixture::timeAndValue).containsExactlyInAnyOrderElementsOf(
+                IntStream.range(0, 2 * CLICKS).mapToObj(i -> i / 2 * STEP_MS + " {'id':" + i / 2 + "}").toList());
+    }
+
+    @Test
     void anOuterJoinWritesUpdatesAndRealDeletionsOnly() {
         kafka.create("customers", 1, true);
         kafka.create("orders", 1, true);

@@ -57,7 +57,11 @@ class ResultRecordsTest extends ResultFixture {
     }
 
     private static int avroTopic(String topic, String type) {
-        kafka.create(topic, 1, false);
+        return avroTopic(topic, type, false);
+    }
+
+    private static int avroTopic(String topic, String type, boolean compacted) {
+        kafka.create(topic, 1, compacted);
         return kafka.register(topic + "-value", SchemaType.AVRO, "{'type':'record','name':'V','fields':[{'name':'v','type':" + type + "}]}");
     }
 
@@ -134,6 +138,19 @@ class ResultRecordsTest extends ResultFixture {
                 + "SELECT UPPER(tag) AS label, SUM(amount) AS total FROM events GROUP BY tag");
         await("by-" + format, 2);
         assertThat(engine.select(session, "SELECT total FROM `by-" + format + "` WHERE label IS NULL")).hasToString("[[15]]");
+    }
+
+    @Test
+    @LongRun
+    void anEmptyTotalIsInsertedUnlessItsFieldIsRequired() {
+        avroTopic("optional", "['null','long']", true);
+        avroTopic("required", "'long'", true);
+        String insert = "INSERT INTO %s SELECT 'all', %s FROM events WHERE amount < 0";
+        assertThat(warnings(insert.formatted("required", "SUM(amount)"))).contains("NO_EMPTY_TOTAL");
+        persist(insert.formatted("required", "COALESCE(SUM(amount), 0)"));
+        assertThat(kafka.avro(await("required", 1).get(0).value()).get("v")).isEqualTo(0L);
+        persist(insert.formatted("optional", "SUM(amount)"));
+        assertThat(kafka.avro(await("optional", 1).get(0).value()).get("v")).isNull();
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -18,6 +19,7 @@ import org.milena.sql.protocol.EngineException;
 import org.milena.sql.protocol.EngineRequest;
 import org.milena.sql.protocol.Planned;
 import org.milena.sql.protocol.QueryOptions;
+import org.milena.testing.LongRun;
 import org.milena.testing.SecondTier;
 
 /** What Check accepts and refuses, and what EXPLAIN shows. No job runs. */
@@ -43,13 +45,12 @@ class CheckedPlansTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
-            SELECT UUID() FROM stock                                                                                    | UUID has a new value
-            CREATE TABLE t AS SELECT item, COUNT(*) AS n FROM offers GROUP BY item HAVING MAX(_timestamp) > NOW()       | has a new value
+            SELECT UUID() FROM offers JOIN stock ON item = stock._key                                                   | UUID has a new value
+            SELECT id FROM offers JOIN stock ON item = stock._key AND qty * RAND() > price                              | RAND has a new value
             SELECT COUNT(DISTINCT item) OVER (ORDER BY price) FROM offers                                               | DISTINCT needs
             SELECT COUNT(*) OVER (ORDER BY qty) FROM (SELECT qty FROM stock UNION ALL SELECT low FROM minimum)          | Select the table's key
             SELECT * FROM (SELECT *, ROW_NUMBER() OVER (ORDER BY id) AS rn FROM offers) WHERE rn <= 1.5                 | whole number
             SELECT * FROM (SELECT *, ROW_NUMBER() OVER (ORDER BY id) AS rn FROM offers) WHERE rn < price                | only with <=
-            SELECT * FROM (SELECT *, ROW_NUMBER() OVER (ORDER BY id) AS rn FROM offers) WHERE rn <= price               | to PARTITION BY
             SELECT (SELECT id FROM offers WHERE price > s.qty ORDER BY id LIMIT 1) FROM stock s                         | subquery with LIMIT
             SELECT n FROM stock s, LATERAL (SELECT ROW_NUMBER() OVER (ORDER BY id) n FROM offers WHERE item = s._key)   | OVER cannot follow
             INSERT INTO minimum (_key, high) SELECT * FROM stock                                                        | high
@@ -77,6 +78,7 @@ class CheckedPlansTest {
                 + "LATERAL (SELECT id FROM offers WHERE item = s.item ORDER BY price DESC LIMIT 2)").sources()).containsExactly("offers");
     }
 
+    @LongRun
     @ParameterizedTest
     @ValueSource(strings = {"LEFT JOIN stock FOR SYSTEM_TIME AS OF o._timestamp s ON s._key = o.item",
         "JOIN stock FOR SYSTEM_TIME AS OF o.p s ON s._key = o.item", "CROSS JOIN UNNEST(ARRAY[o.id, o.price]) AS s (qty)",
@@ -91,17 +93,36 @@ class CheckedPlansTest {
         assertThat(check("CREATE TABLE t AS SELECT qty, COUNT(*) AS n, NOW() AS updated FROM stock GROUP BY qty").upsert()).isTrue();
     }
 
+    @LongRun
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            100 / COUNT(*) AS n FROM offers                                                              | true
+            MAX(id) / (SELECT COUNT(*) FROM stock) AS n FROM offers                                      | true
+            100 / NULLIF(COUNT(*), 0) AS n, SUM(id) / COUNT(*) AS m, 1 / (COUNT(*) + 1) AS k FROM offers | false
+            CASE WHEN COUNT(*) = 0 THEN 0 ELSE 100 / COUNT(*) END AS n FROM offers                       | false
+            MAX(id) / MAX(price) + (SELECT COUNT(*) FROM stock) AS n FROM offers                         | false
+            """)
+    void leavesOutAnEmptyTotalOnlyIfItWouldDivideByZero(String select, boolean leftOut) {
+        assertThat(warnings("CREATE TABLE t WITH ('key.columns' = '_key') AS SELECT 'all' AS _key, " + select).contains("NO_EMPTY_TOTAL"))
+                .isEqualTo(leftOut);
+    }
+
+    @LongRun
     @Test
-    void warnsThatATotalWithADivisionHasNoEmptyRow() {
-        String statement = "CREATE TABLE t WITH ('key.columns' = '_key') AS SELECT 'all' AS _key, 100 / %s AS n FROM offers";
-        assertThat(check(statement.formatted("COUNT(*)")).warnings()).extracting(Warning::code).contains("NO_EMPTY_TOTAL");
-        assertThat(check(statement.formatted("NULLIF(COUNT(*), 0)")).warnings()).extracting(Warning::code).doesNotContain("NO_EMPTY_TOTAL");
+    void insertsAnEmptyTotalIntoATopicThatAcceptsNull() {
+        assertThat(warnings("INSERT INTO minimum SELECT 'all', MAX(price) FROM offers")).doesNotContain("NO_EMPTY_TOTAL");
     }
 
     @Test
-    void warnsOfTheNullKeysOfAFullJoin() {
-        assertThat(check("CREATE TABLE t AS SELECT id, qty FROM (SELECT DISTINCT id FROM offers) FULL JOIN (SELECT DISTINCT qty FROM stock) "
-                + "ON id = qty").warnings()).extracting(Warning::code).contains("NULL_KEYS_COLLIDE");
+    void warnsOfFunctionsThatReturnNullForBadTimes() {
+        assertThat(warnings("SELECT TO_TIMESTAMP(item, 'dd.MM.yyyy') FROM offers")).containsExactly("NULL_FOR_BAD_TIME");
+        assertThat(warnings("SELECT PARSE_TIMESTAMP(item, 'dd.MM.yyyy'), TO_TIMESTAMP_LTZ(item), TO_DATE('2026-05-04') FROM offers")).isEmpty();
+    }
+
+    @LongRun
+    @Test
+    void warnsThatAKeyWithCoalesceMustNotBeNull() {
+        assertThat(warnings("CREATE TABLE t AS SELECT COALESCE(_key, 'none') AS item, qty FROM stock")).contains("NULL_KEY_UNREADABLE");
     }
 
     @Test
@@ -111,6 +132,7 @@ class CheckedPlansTest {
                 .contains("WindowRank", "rightInputSpec=[NoUniqueKey]");
     }
 
+    @LongRun
     @Test
     void doesNotFlagACorrectedPlan() {
         String statement = "CREATE TABLE audited WITH ('key.columns' = 'id') AS SELECT id, LAG(id) OVER (ORDER BY price) AS earlier, "
@@ -144,6 +166,10 @@ class CheckedPlansTest {
 
     private static Planned check(String statement) {
         return TestEngine.shared().call(new EngineRequest.Check(warehouse.session(), statement, QueryOptions.DEFAULT));
+    }
+
+    private static List<String> warnings(String statement) {
+        return check(statement).warnings().stream().map(Warning::code).toList();
     }
 
     private static String explain(String statement) {

@@ -73,6 +73,14 @@ class CorrectedPlansTest {
         "SELECT id, label FROM offers o, LATERAL (SELECT o.item || _key AS label FROM minimum WHERE low = o.id) t",
         "SELECT _key, LAG(qty, 1) OVER (ORDER BY _key) FROM stock",
         "SELECT 120 / COUNT(*) FROM offers",
+        "SELECT id, CAST(VAR_POP(price * 1.0) OVER (ORDER BY id ROWS UNBOUNDED PRECEDING) * 3600 + 0.1 AS INT) FROM offers",
+        "SELECT _key, FIRST_VALUE(qty) OVER (ORDER BY _key ROWS UNBOUNDED PRECEDING) FROM stock",
+        "SELECT id FROM (SELECT *, ROW_NUMBER() OVER (PARTITION BY item ORDER BY price) AS rn FROM (SELECT item, id, price, "
+                + "CASE item WHEN 'x' THEN 2 ELSE 1 END AS n FROM offers) s) t WHERE rn <= n",
+        "SELECT price FROM (SELECT *, ROW_NUMBER() OVER (PARTITION BY item, n ORDER BY price) AS rn FROM (SELECT id, 1 + MOD(id, 2) AS n, price, "
+                + "item FROM offers) s) t WHERE rn <= n",
+        "SELECT a.price, s._key FROM (SELECT CAST(p AS DECIMAL(30, 0)) AS k, price FROM (SELECT price * 0.01 AS p, MAX(price) AS price FROM offers "
+                + "GROUP BY price * 0.01) g) a JOIN (SELECT _key, CAST(qty - 2 AS DECIMAL(30, 0)) AS k FROM stock) s ON a.k = s.k",
         "SELECT id, (SELECT COUNT(*) + 1 FROM stock WHERE qty = o.id), (SELECT COUNT(*) FROM stock WHERE _key = o.item) FROM offers o",
         "SELECT id FROM offers o WHERE 0 IN (SELECT COUNT(*) FROM stock WHERE qty = o.id)",
         "SELECT id FROM offers o WHERE EXISTS (SELECT 1 FROM stock WHERE qty = o.id HAVING COUNT(*) = 0)",
@@ -86,6 +94,7 @@ class CorrectedPlansTest {
         answersAsADatabase(query);
     }
 
+    @LongRun
     @ParameterizedTest
     @ValueSource(strings = {"SELECT _key FROM stock ORDER BY qty OFFSET 1 ROWS", "SELECT id FROM offers ORDER BY price DESC, id LIMIT 2 OFFSET 1"})
     void skipsOrderedRows(String query) throws SQLException {
@@ -103,6 +112,83 @@ class CorrectedPlansTest {
     @Test
     void failsAtATieThatLagWouldGetWrong() {
         assertThatThrownBy(() -> select("SELECT LAG(id) OVER (ORDER BY price) FROM offers")).hasMessageContaining("Two rows are equal");
+    }
+
+    @LongRun
+    @Test
+    void failsIfAPartitionOfATopNHasTwoSizes() {
+        assertThatThrownBy(() -> select("SELECT id FROM (SELECT *, ROW_NUMBER() OVER (ORDER BY id) AS rn FROM offers) WHERE rn <= price"))
+                .hasMessageContaining("different values in one partition");
+    }
+
+    @LongRun
+    @Test
+    void retractsTheRandomValueOfAReplacedRow() {
+        assertThat(select("SELECT qty, UUID() FROM stock")).map(row -> row.replaceFirst(" [-0-9a-f]{36}$", ""))
+                .containsExactlyInAnyOrder("9", "2", "3");
+    }
+
+    @LongRun
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            SELECT COUNT(DISTINCT u) FROM (SELECT UUID() AS u FROM stock)                                       | 3
+            SELECT n FROM (SELECT SUM(qty) AS n, PROCTIME() AS p FROM stock) WHERE n + RAND() > 1 AND p > NOW() - INTERVAL '1' DAY | 14
+            SELECT COUNT(DISTINCT u) FROM offers JOIN (SELECT _key, UUID() AS u FROM stock) s ON item = s._key  | 2
+            """)
+    void aggregatesOnlyTheRandomValuesOfCurrentRows(String query, String row) {
+        assertThat(select(query)).containsExactly(row);
+    }
+
+    @LongRun
+    @Test
+    void filtersATableByTheClockAndWritesOnlyRealDeletions() {
+        warehouse.topics().create("ages", 1, true);
+        warehouse.change("ages", "days", "x=1 y=1 x=2 y=-1 z=-1 z=5");
+        TestEngine.Query running = persist("CREATE TABLE past AS SELECT _key, days FROM ages "
+                + "WHERE TIMESTAMPADD(DAY, -CAST(days AS INT), CAST(_timestamp AS TIMESTAMP(3))) < LOCALTIMESTAMP");
+        try {
+            await("past", "2", "5");
+            assertThat(warehouse.topics().read("past")).map(record -> record.value() == null).containsExactly(false, false, false, true, false);
+        } finally {
+            engine.drop(running);
+        }
+    }
+
+    @LongRun
+    @Test
+    void failsWhenTheNullKeysOfAFullJoinCollide() {
+        for (String table : List.of("lefts", "rights")) {
+            warehouse.topics().create(table, 1, true);
+            warehouse.change(table, "qty", "x=1");
+        }
+        warehouse.change("lefts", "qty", "y=null z=null");
+        TestEngine.Query running = persist("CREATE TABLE sides AS SELECT l.qty AS a, r.qty AS b, l.n FROM (SELECT qty, COUNT(*) AS n FROM lefts "
+                + "GROUP BY qty) l FULL JOIN (SELECT DISTINCT qty FROM rights) r ON l.qty = r.qty");
+        try {
+            await("sides", "1 1 1", "null null 2");
+            engine.pause(running);
+            warehouse.change("rights", "qty", "y=null");
+            engine.start(running, true, false);
+            assertThat(engine.awaitState(running, "FAILED").toString()).contains("Both sides of the FULL JOIN");
+        } finally {
+            engine.drop(running);
+        }
+    }
+
+    @LongRun
+    @Test
+    void failsWhenTheCastOfAResultKeyLosesAPartOfIt() {
+        warehouse.topics().create("halves", 1, true);
+        warehouse.change("halves", "qty", "x=2 y=4");
+        TestEngine.Query running = persist("CREATE TABLE wholes AS SELECT CAST(half AS DECIMAL(30, 0)) AS whole, n "
+                + "FROM (SELECT qty * 0.5 AS half, COUNT(*) AS n FROM halves GROUP BY qty * 0.5)");
+        try {
+            await("wholes", "1 1", "2 1");
+            warehouse.change("halves", "qty", "z=3");
+            assertThat(engine.awaitState(running, "FAILED").toString()).contains("the CAST of its key loses");
+        } finally {
+            engine.drop(running);
+        }
     }
 
     @ParameterizedTest

@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.milena.sql.engine.drop.DropCause;
 import org.milena.sql.message.DroppedRecords;
 
@@ -77,6 +80,7 @@ public final class JobReport {
 
     private final FlinkRest rest;
     private final String path;
+    private final Map<String, Optional<Figure>> figuresById = new ConcurrentHashMap<>();
 
     public JobReport(FlinkRest rest, String job) {
         this.rest = rest;
@@ -138,12 +142,9 @@ public final class JobReport {
         return new Metrics(ids, sums);
     }
 
-    private static Figure figure(Metric metric) {
-        for (Figure figure : Figure.values()) {
-            if (figure.metric.matcher(metric.id()).matches()) {
-                return figure;
-            }
-        }
-        return null;
+    /** A job has hundreds of metrics and is polled every second, so each name is matched only once. */
+    private Figure figure(Metric metric) {
+        return figuresById.computeIfAbsent(metric.id(),
+                id -> Stream.of(Figure.values()).filter(figure -> figure.metric.matcher(id).matches()).findFirst()).orElse(null);
     }
 }

@@ -30,6 +30,8 @@ final class JobFailures {
     private static final Pattern CAUSE = Pattern.compile(
             "(?m)(?:\\A|^Caused by: )(?:org\\.apache\\.flink\\.util\\.SerializedThrowable: )?([\\w.$]+)(?:: (.*))?$");
     private static final Pattern CODED = Pattern.compile("\\[([A-Z_]+)] (.*)");
+    /** The message of Flink's connector, which {@code TopicIdentity} uses too. */
+    private static final Pattern MISSING_TOPIC = Pattern.compile("Failed to get metadata for topics \\[([\\w.-]+)]");
     private static final Pattern TEMPORARY = Pattern.compile(".*(Timeout|Disconnect|Network|NotLeader|NotEnoughReplicas|Coordinator|Connect|Socket"
             + "|Unavailable|NotAvailable|NoResourceAvailable|RemoteTransport|RecipientUnreachable|Checkpoint|ClosedChannel).*");
     /** For causes with a general class: a lost TaskManager, expired checkpoints, exhausted commit retries, and a broker without its DNS name. */
@@ -67,7 +69,8 @@ final class JobFailures {
         if (root.simpleName().equals("DateTimeParseException")) {
             detail += ". Write a time in UTC as '2026-05-04 10:00:20', without T and Z.";
         } else if (root.simpleName().equals("UnknownTopicOrPartitionException")) {
-            detail = "one of its topics does not exist. " + detail;
+            Matcher topic = MISSING_TOPIC.matcher(stackTrace);
+            detail = (topic.find() ? "the topic " + topic.group(1) : "one of its topics") + " does not exist. " + detail;
         }
         if (Problems.isValueError(root.simpleName()) || root.simpleName().equals("RecordTooLargeException")) {
             return diagnosis(ErrorCode.QUERY_FAILED, "The query failed: " + detail, Retry.NEVER);

@@ -5,8 +5,10 @@ import java.util.List;
 import org.apache.flink.runtime.execution.SuppressRestartsException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.milena.sql.engine.catalog.Connection;
 import org.milena.sql.engine.catalog.TableProblem;
 import org.milena.sql.engine.catalog.Topics;
@@ -45,9 +47,13 @@ final class TopicIdentity implements AutoCloseable {
 
     /** Waits for the broker, and throws unless it confirms the id. */
     TopicDescription verify() {
-        TopicDescription description = Topics.await(describe());
-        expect(description.topicId());
-        return description;
+        try {
+            TopicDescription description = Topics.await(describe());
+            expect(description.topicId());
+            return description;
+        } catch (UnknownTopicOrPartitionException e) {
+            throw new KafkaException("Failed to get metadata for topics [" + topic + "].", e);
+        }
     }
 
     /** Checks the response to the previous call, if there is one. It neither waits nor fails during an outage. */

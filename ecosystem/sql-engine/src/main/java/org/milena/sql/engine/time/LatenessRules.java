@@ -13,6 +13,7 @@ import org.apache.flink.streaming.api.operators.StreamOperator;
 import org.apache.flink.table.data.RowData;
 import org.apache.flink.table.data.util.RowDataUtil;
 import org.apache.flink.table.runtime.operators.aggregate.window.processors.AbstractSliceSyncStateWindowAggProcessor;
+import org.apache.flink.table.runtime.operators.aggregate.window.processors.UnsliceSyncStateWindowAggProcessor;
 import org.apache.flink.table.runtime.operators.deduplicate.RowTimeDeduplicateKeepFirstRowFunction;
 import org.apache.flink.table.runtime.operators.join.interval.RowTimeIntervalJoin;
 import org.apache.flink.table.runtime.operators.join.temporal.TemporalRowTimeJoinOperator;
@@ -22,11 +23,14 @@ import org.apache.flink.table.runtime.operators.over.RowTimeRangeBoundedPrecedin
 import org.apache.flink.table.runtime.operators.over.RowTimeRowsBoundedPrecedingFunction;
 import org.apache.flink.table.runtime.operators.over.RowTimeUnboundedPrecedingOverFunctionV2;
 import org.apache.flink.table.runtime.operators.sort.RowTimeSortOperator;
+import org.apache.flink.table.runtime.operators.window.TimeWindow;
+import org.apache.flink.table.runtime.operators.window.groupwindow.assigners.SessionWindowAssigner;
 import org.apache.flink.table.runtime.operators.window.groupwindow.assigners.SlidingWindowAssigner;
 import org.apache.flink.table.runtime.operators.window.groupwindow.operator.WindowOperator;
 import org.apache.flink.table.runtime.operators.window.tvf.common.WindowAggOperator;
 import org.apache.flink.table.runtime.operators.window.tvf.operator.UnalignedWindowTableFunctionOperator;
 import org.apache.flink.table.runtime.operators.window.tvf.slicing.SliceAssigner;
+import org.apache.flink.table.runtime.operators.window.tvf.unslicing.UnsliceAssigners;
 import org.milena.sql.engine.operator.Fields;
 
 /** Defines, for each of Flink's event-time operators, which records are late. Times are compared directly, because the time zone is UTC. */
@@ -42,7 +46,9 @@ final class LatenessRules {
             return Optional.of(() -> List.of(window(operator)));
         } else if (operator instanceof WindowOperator) {
             return Optional.of(() -> List.of(groupWindow(operator)));
-        } else if (operator instanceof UnalignedWindowTableFunctionOperator || operator instanceof CepOperator) {
+        } else if (operator instanceof UnalignedWindowTableFunctionOperator) {
+            return Optional.of(() -> List.of(sessions(operator, operator, timeColumn(operator))));
+        } else if (operator instanceof CepOperator) {
             return Optional.of(() -> List.of(countedBy(operator)));
         } else if (function instanceof RowTimeRowsBoundedPrecedingFunction || function instanceof RowTimeRangeBoundedPrecedingFunction
                 || function instanceof RowTimeUnboundedPrecedingOverFunctionV2 || function instanceof AbstractRowTimeUnboundedPrecedingOver
@@ -70,6 +76,10 @@ final class LatenessRules {
 
     private static Lateness window(StreamOperator<?> operator) {
         Object processor = Fields.get(operator, "windowProcessor");
+        if (processor instanceof UnsliceSyncStateWindowAggProcessor
+                && Fields.<Object>get(processor, "unsliceAssigner") instanceof UnsliceAssigners.SessionUnsliceAssigner assigner) {
+            return sessions(operator, processor, timeColumn(assigner));
+        }
         SliceAssigner slices = processor instanceof AbstractSliceSyncStateWindowAggProcessor ? Fields.get(processor, "sliceAssigner") : null;
         return slices != null && slices.isEventTime() ? new SlicedWindows(operator, slices) : countedBy(operator);
     }
@@ -77,13 +87,39 @@ final class LatenessRules {
     /** Flink overlooks a record that misses only some of its windows, and counts one that falls between two windows. */
     private static Lateness groupWindow(StreamOperator<?> operator) {
         Object assigner = Fields.get(operator, "windowAssigner");
+        if (assigner instanceof SessionWindowAssigner) {
+            return sessions(operator, operator, timeColumn(operator));
+        }
         if (!(assigner instanceof SlidingWindowAssigner hopping)) {
             return countedBy(operator);
         }
-        int time = Fields.get(operator, "rowtimeIndex");
+        int time = timeColumn(operator);
         return (row, watermark) -> hopping.isEventTime() && row.getValue().getLong(time) <= watermark
                 && hopping.assignWindows(row.getValue(), row.getValue().getLong(time)).stream().anyMatch(each -> each.maxTimestamp() <= watermark)
                 ? 1 : 0;
+    }
+
+    /**
+     * Flink drops a record only if its own gap has passed. A later one starts a new session, although it may belong to one that has been written.
+     *
+     * @param owner has the function that merges the sessions
+     * @param time  negative for processing time
+     */
+    private static Lateness sessions(StreamOperator<?> operator, Object owner, int time) {
+        Lateness dropped = countedBy(operator);
+        Object merging = Fields.get(owner, "windowFunction");
+        return (row, watermark) -> {
+            if (time < 0 || row.getValue().isNullAt(time) || row.getValue().getLong(time) > watermark) {
+                return dropped.count(row, watermark);
+            }
+            dropped.count(row, watermark);
+            List<TimeWindow> joined = Fields.get(merging, "reuseActualWindows");
+            return joined.stream().allMatch(session -> session.getStart() == row.getValue().getLong(time)) ? 1 : 0;
+        };
+    }
+
+    private static int timeColumn(Object owner) {
+        return Fields.get(owner, "rowtimeIndex");
     }
 
     /** A sort drops a row unless it is later than the last one that it emitted. */

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.milena.sql.engine.TestEngine;
 import org.milena.testing.LongRun;
 import org.milena.testing.SecondTier;
@@ -98,6 +99,25 @@ class LateRecordsTest {
         topics.event(source, 1200, 3, "a");
         topics.results(source, 2);
         assertLate(ENGINE, query, expected);
+    }
+
+    /** The session from 30 s ends at 90 s. The record at 80 s belongs to it, but comes when the watermark is at 115 s. */
+    @LongRun
+    @ParameterizedTest
+    @ValueSource(strings = {"SELECT MAX(id) AS id FROM " + SESSIONS + BY_WINDOW, "SELECT id, window_start FROM " + SESSIONS,
+        "SELECT MAX(id) AS id FROM # GROUP BY k, SESSION(_timestamp, INTERVAL '1' MINUTE)"})
+    void countsARecordThatSplitsASession(String select) throws Exception {
+        String source = topics.create(1, "delete");
+        topics.event(source, 30, 1, "a");
+        topics.event(source, 100, 2, "b");
+        topics.event(source, 120, 3, "b");
+        TestEngine.Query query = topics.persist(ENGINE, source, select.replace("#", source), Map.of());
+        topics.results(source, 1);
+        topics.event(source, 80, 4, "a");
+        topics.event(source, 110, 5, "b");
+        topics.event(source, 1200, 6, "a");
+        assertThat(topics.results(source, 5)).contains(4);
+        assertLate(ENGINE, query, 1);
     }
 
     @LongRun

@@ -43,6 +43,19 @@ class RecreatedSourceTest {
     }
 
     @LongRun
+    @Test
+    void namesADeletedSource() throws Exception {
+        String source = topics.create(1, "delete");
+        topics.event(source, 1, 1, "a");
+        TestEngine.Query query = topics.persist(ENGINE, source, "SELECT id FROM " + source, Map.of());
+        topics.results(source, 1);
+        ENGINE.stop(query);
+        topics.delete(source);
+        ENGINE.start(query, true, false);
+        assertThat(ENGINE.awaitState(query, "FAILED").toString()).contains("topic " + source + " ");
+    }
+
+    @LongRun
     @ParameterizedTest
     @CsvSource({"false, 50", "false, 2", "false, 0"})
     void failsWithTheReason(boolean stopped, int newRecords) throws Exception {

@@ -39,9 +39,13 @@ final class TimeTopics implements AutoCloseable {
         return name;
     }
 
+    void delete(String topic) throws Exception {
+        topics.admin().deleteTopics(List.of(topic)).all().get();
+    }
+
     /** Deletes a topic, and creates it again with that many records, whose ids start at 100. */
     void replace(String topic, int records) throws Exception {
-        topics.admin().deleteTopics(List.of(topic)).all().get();
+        delete(topic);
         topics.create(topic, 1);
         topics.sendOrders(topic, 100, 100 + records);
     }

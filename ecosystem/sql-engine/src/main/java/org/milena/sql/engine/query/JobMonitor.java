@@ -150,7 +150,7 @@ final class JobMonitor {
         if (!last.equals(incident)) {
             incident = last;
             unresolved = diagnosis.error();
-            restarts++;
+            restarts += diagnosis.retry() == JobFailures.Retry.NEVER ? 0 : 1;
             limit.failed(last.time(), diagnosis.retry());
             LOG.log(Level.WARNING, "The job of query " + query + " failed: " + unresolved.getMessage());
         }

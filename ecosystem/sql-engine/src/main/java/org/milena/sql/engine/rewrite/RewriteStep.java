@@ -2,9 +2,7 @@ package org.milena.sql.engine.rewrite;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
-import org.apache.calcite.plan.RelOptRule;
 import org.apache.flink.api.dag.Transformation;
 import org.apache.flink.configuration.CheckpointingOptions;
 import org.apache.flink.table.api.TableConfig;
@@ -14,19 +12,13 @@ import org.apache.flink.table.api.config.ExecutionConfigOptions;
 import org.apache.flink.table.api.config.OptimizerConfigOptions;
 import org.apache.flink.table.planner.plan.nodes.physical.stream.StreamPhysicalSink;
 import org.apache.flink.table.planner.plan.optimize.program.FlinkChainedProgram;
-import org.apache.flink.table.planner.plan.optimize.program.FlinkOptimizeProgram;
-import org.apache.flink.table.planner.plan.optimize.program.FlinkRuleSetProgram;
 import org.apache.flink.table.planner.plan.optimize.program.FlinkStreamProgram;
 import org.apache.flink.table.planner.plan.optimize.program.StreamOptimizeContext;
-import org.apache.flink.table.planner.plan.rules.logical.CalcRankTransposeRule;
-import org.apache.flink.table.planner.plan.rules.physical.stream.PushCalcPastChangelogNormalizeRule;
 import org.milena.sql.engine.delivery.EncodeOperator;
 import org.milena.sql.engine.operator.Factories;
-import org.milena.sql.engine.operator.Fields;
 import org.milena.sql.engine.plan.PlanContext;
 import org.milena.sql.engine.plan.PlanStep;
 import org.milena.sql.engine.plan.Plans;
-import scala.Tuple2;
 
 /** Adds this package's phases to the optimizer. Most surround {@code PHYSICAL_REWRITE}, in which Flink infers the changes of each operator. */
 public record RewriteStep(PlanContext context) implements PlanStep {
@@ -49,8 +41,7 @@ public record RewriteStep(PlanContext context) implements PlanStep {
     @Override
     public void extend(FlinkChainedProgram<StreamOptimizeContext> optimizer) {
         String inference = FlinkStreamProgram.PHYSICAL_REWRITE();
-        replaceRule(optimizer.get(inference).get(), PushCalcPastChangelogNormalizeRule.INSTANCE, new FilterPushdown());
-        replaceRule(optimizer.get(FlinkStreamProgram.LOGICAL_REWRITE()).get(), CalcRankTransposeRule.INSTANCE, new RankPruning());
+        Rules.correct(optimizer);
         optimizer.addFirst("semi_joins",
                 (root, flink) -> Plans.rewriteSubqueries(root, query -> CorrelatedTotals.asScalar(CorrelatedLimits.rewrite(query))));
         optimizer.addBefore(FlinkStreamProgram.DECORRELATE(), "correlated_limits", (root, flink) -> CorrelatedLimits.rewrite(root));
@@ -71,14 +62,6 @@ public record RewriteStep(PlanContext context) implements PlanStep {
         optimizer.addLast("volatile_values", (root, flink) -> VolatileValues.correct(root, context));
         optimizer.addLast("empty_totals", (root, flink) -> new EmptyTotals(context, (StreamPhysicalSink) root).add());
         optimizer.addLast("retracting_aggregates", (root, flink) -> RetractingAggregate.replace(root));
-    }
-
-    private static void replaceRule(FlinkOptimizeProgram<?> group, RelOptRule original, RelOptRule replacement) {
-        for (Tuple2<?, ?> phase : Fields.<List<Tuple2<?, ?>>>get(group, "programs")) {
-            if (phase._1() instanceof FlinkRuleSetProgram<?> rules) {
-                Collections.replaceAll(Fields.get(rules, "rules"), original, replacement);
-            }
-        }
     }
 
     /** A plan of release 0.3, which has no {@link EncodeOperator}, goes on as it did. */

@@ -53,6 +53,7 @@ class CorrectedPlansTest {
     @ValueSource(strings = {
         "SELECT SUM(price), MAX(price) FROM (SELECT *, ROW_NUMBER() OVER (PARTITION BY item ORDER BY price) AS rn FROM offers) t WHERE rn = 1",
         "SELECT id, RANK() OVER (ORDER BY price), DENSE_RANK() OVER (ORDER BY price) FROM offers",
+        "SELECT item FROM (SELECT item, price FROM offers EXCEPT ALL SELECT _key, qty * 10 FROM stock) t",
         "SELECT COUNT(*), SUM(qty), MAX(_key), COUNT(DISTINCT qty) FROM stock WHERE qty = 1",
         "SELECT _key, n, m FROM stock s, LATERAL (SELECT COUNT(*) AS n, MAX(id) AS m FROM offers WHERE item = s._key) t",
         "SELECT _key, (SELECT price FROM offers WHERE item = s._key ORDER BY id DESC LIMIT 1) FROM stock s"})
@@ -73,6 +74,8 @@ class CorrectedPlansTest {
         "SELECT id, label FROM offers o, LATERAL (SELECT o.item || _key AS label FROM minimum WHERE low = o.id) t",
         "SELECT _key, LAG(qty, 1) OVER (ORDER BY _key) FROM stock",
         "SELECT 120 / COUNT(*) FROM offers",
+        "SELECT item FROM (SELECT item, price FROM offers INTERSECT ALL SELECT _key, qty * 10 FROM stock) t",
+        "SELECT COUNT(*) FROM (SELECT id FROM offers EXCEPT ALL SELECT qty FROM stock) t",
         "SELECT id, CAST(VAR_POP(price * 1.0) OVER (ORDER BY id ROWS UNBOUNDED PRECEDING) * 3600 + 0.1 AS INT) FROM offers",
         "SELECT _key, FIRST_VALUE(qty) OVER (ORDER BY _key ROWS UNBOUNDED PRECEDING) FROM stock",
         "SELECT id FROM (SELECT *, ROW_NUMBER() OVER (PARTITION BY item ORDER BY price) AS rn FROM (SELECT item, id, price, "

@@ -1,0 +1,46 @@
+package org.milena.sql.engine.rewrite;
+
+import java.util.Collections;
+import java.util.List;
+import org.apache.calcite.plan.RelOptRule;
+import org.apache.calcite.rel.logical.LogicalProject;
+import org.apache.calcite.rel.logical.LogicalUnion;
+import org.apache.calcite.rel.rules.CoreRules;
+import org.apache.calcite.rel.rules.ProjectSetOpTransposeRule;
+import org.apache.flink.table.planner.plan.optimize.program.FlinkChainedProgram;
+import org.apache.flink.table.planner.plan.optimize.program.FlinkGroupProgram;
+import org.apache.flink.table.planner.plan.optimize.program.FlinkRuleSetProgram;
+import org.apache.flink.table.planner.plan.rules.logical.CalcRankTransposeRule;
+import org.apache.flink.table.planner.plan.rules.physical.stream.PushCalcPastChangelogNormalizeRule;
+import org.milena.sql.engine.operator.Fields;
+import scala.Tuple2;
+
+/** Replaces the optimizer's faulty rules, in every phase and at the same position. */
+final class Rules {
+
+    private Rules() {
+    }
+
+    static void correct(FlinkChainedProgram<?> optimizer) {
+        for (String name : optimizer.getProgramNames()) {
+            Object phase = optimizer.get(name).get();
+            replace(phase, PushCalcPastChangelogNormalizeRule.INSTANCE, new FilterPushdown());
+            replace(phase, CalcRankTransposeRule.INSTANCE, new RankPruning());
+            replace(phase, CoreRules.PROJECT_SET_OP_TRANSPOSE, unionPruning());
+        }
+    }
+
+    /** The original also removes unused columns before EXCEPT ALL and INTERSECT ALL, which then take different rows for equal. */
+    private static RelOptRule unionPruning() {
+        return ProjectSetOpTransposeRule.Config.DEFAULT.withOperandSupplier(project -> project.operand(LogicalProject.class)
+                .oneInput(union -> union.operand(LogicalUnion.class).anyInputs())).toRule();
+    }
+
+    private static void replace(Object phase, RelOptRule original, RelOptRule replacement) {
+        if (phase instanceof FlinkRuleSetProgram) {
+            Collections.replaceAll(Fields.get(phase, "rules"), original, replacement);
+        } else if (phase instanceof FlinkGroupProgram) {
+            Fields.<List<Tuple2<?, ?>>>get(phase, "programs").forEach(part -> replace(part._1(), original, replacement));
+        }
+    }
+}

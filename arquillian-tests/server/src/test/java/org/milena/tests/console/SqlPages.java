@@ -203,6 +203,23 @@ public final class SqlPages {
         }
     }
 
+    /** Resumes a query that has failed because its checkpoint is outdated. */
+    public static void duplicatesAreAccepted(Console console, String query) {
+        Page page = console.admin();
+        try {
+            page.navigate(console.url() + "/sql-query?name=" + query);
+            console.looksRight(page);
+            page.click("[id='duplicates:resume']");
+            assertThat(page.locator("[role=alert]")).isVisible();
+            assertThat(page.locator("#query .badge")).hasText("Failed");
+            page.check("[name='duplicates:accepted']");
+            page.click("[id='duplicates:resume']");
+            eventually(page.locator("#query .badge"), "Running");
+        } finally {
+            page.context().close();
+        }
+    }
+
     private static void eventually(Locator element, String text) {
         assertThat(element).containsText(text, new ContainsTextOptions().setTimeout(ENGINE_MS));
     }

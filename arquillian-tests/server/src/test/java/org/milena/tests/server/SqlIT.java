@@ -5,8 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonObject;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -16,9 +20,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.milena.testing.LongRun;
 import org.milena.testing.SecondTier;
 import org.milena.testing.Wait;
 import org.milena.testing.server.AppServer;
+import org.milena.testing.server.FileTrees;
 import org.milena.tests.console.Console;
 import org.milena.tests.console.SqlPages;
 
@@ -26,6 +33,7 @@ import org.milena.tests.console.SqlPages;
 @SecondTier
 class SqlIT {
 
+    private static final String BOOKED = "/queries/sql_booked";
     private static AppServer server;
     private static SqlOnServer sql;
     private static int logStart;
@@ -76,6 +84,62 @@ class SqlIT {
             SqlPages.aTopicIsQueried(console);
             SqlPages.aPersistentQueryIsOperated(console);
         }
+    }
+
+    /** Each restore of the backup needs its own consent: first by REST, and then in the console. */
+    @LongRun
+    @Test
+    void anOutdatedCheckpointResumesOnlyIfDuplicatesAreAccepted(@TempDir Path backup) throws Exception {
+        Map<String, Object> client = Map.of("bootstrap.servers", server.bootstrap());
+        try (Admin admin = Admin.create(client);
+                KafkaProducer<String, String> producer = new KafkaProducer<>(client, new StringSerializer(), new StringSerializer())) {
+            admin.createTopics(List.of(new NewTopic("sql_payments", 1, (short) 1))).all().get();
+            producer.send(new ProducerRecord<>("sql_payments", "{\"id\":1}")).get();
+            sql.run(201, "CREATE TABLE sql_booked AS SELECT id FROM sql_payments");
+            pauseWhenBooked(1);
+            Path checkpoints;
+            try (Stream<Path> queries = Files.list(server.data().resolve("sql").resolve("checkpoints"))) {
+                checkpoints = queries.filter(query -> query.getFileName().toString().startsWith("sql_booked")).findAny().orElseThrow();
+            }
+            FileTrees.copy(checkpoints, backup);
+            producer.send(new ProducerRecord<>("sql_payments", "{\"id\":2}")).get();
+            sql.send("POST", BOOKED + "/resume", "");
+            pauseWhenBooked(1, 2);
+
+            refusesToResumeFrom(backup, checkpoints);
+            sql.send("POST", BOOKED + "/resume?acceptDuplicates=true", "");
+            pauseWhenBooked(1, 2, 2);
+            refusesToResumeFrom(backup, checkpoints);
+            if (AppServer.isWildFly()) {
+                Console.requireChromium();
+                try (Console console = new Console(server.url() + "/milena", server.bootstrap(), Servers.ADMIN_PASSWORD)) {
+                    SqlPages.duplicatesAreAccepted(console, "sql_booked");
+                }
+                pauseWhenBooked(1, 2, 2, 2);
+            }
+        } finally {
+            sql.send("DELETE", BOOKED, "");
+        }
+    }
+
+    private static void pauseWhenBooked(int... ids) throws Exception {
+        Wait.until("the results", SqlOnServer.TIMEOUT, () -> sql.get(BOOKED).get("state").getAsString().equals("running")
+                && sql.select("SELECT id FROM sql_booked").size() >= ids.length);
+        sql.send("POST", BOOKED + "/pause", "");
+        awaitBooked("paused");
+        assertThat(sql.select("SELECT id FROM sql_booked")).isEqualTo(IntStream.of(ids).mapToObj(id -> "[" + id + "]").toList());
+    }
+
+    private static void refusesToResumeFrom(Path backup, Path checkpoints) throws Exception {
+        FileTrees.delete(checkpoints);
+        FileTrees.copy(backup, Files.createDirectory(checkpoints));
+        sql.send("POST", BOOKED + "/resume", "");
+        awaitBooked("failed");
+        assertThat(sql.get(BOOKED).get("checkpointOutdated").getAsBoolean()).isTrue();
+    }
+
+    private static void awaitBooked(String state) {
+        Wait.until("the query is " + state, SqlOnServer.TIMEOUT, () -> sql.get(BOOKED).get("state").getAsString().equals(state));
     }
 
     @Test

@@ -10,10 +10,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The file operations that prepare a server's directory. */
-final class FileTrees {
+public final class FileTrees {
     private FileTrees() { }
 
-    static void delete(Path root) throws IOException {
+    public static void delete(Path root) throws IOException {
         if (Files.exists(root)) {
             try (Stream<Path> paths = Files.walk(root)) {
                 for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
@@ -24,7 +24,7 @@ final class FileTrees {
     }
 
     /** Copies the content of {@code from} into the existing directory {@code to}. */
-    static void copy(Path from, Path to) throws IOException {
+    public static void copy(Path from, Path to) throws IOException {
         try (Stream<Path> paths = Files.walk(from)) {
             for (Path path : paths.skip(1).toList()) {
                 Files.copy(path, to.resolve(from.relativize(path)));

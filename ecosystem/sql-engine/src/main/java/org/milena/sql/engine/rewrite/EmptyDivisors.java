@@ -36,6 +36,15 @@ final class EmptyDivisors {
 
     /** Returns such columns of one input of a node, given those of the node itself. */
     static ImmutableBitSet ofInput(RelNode node, int input, ImmutableBitSet above) {
+        ImmutableBitSet found = follow(node, input, above);
+        if (node instanceof Calc || !(node.getInput(input) instanceof StreamPhysicalGroupAggregate total)) {
+            return found;
+        }
+        // Without a projection, which may have COALESCE, a sum of no rows stays NULL.
+        return ImmutableBitSet.of(found.asList().stream().filter(i -> !total.getRowType().getFieldList().get(i).getType().isNullable()).toList());
+    }
+
+    private static ImmutableBitSet follow(RelNode node, int input, ImmutableBitSet above) {
         int width = node.getInput(input).getRowType().getFieldCount();
         if (node instanceof Calc calc) {
             List<RexNode> columns = Plans.projects(calc);

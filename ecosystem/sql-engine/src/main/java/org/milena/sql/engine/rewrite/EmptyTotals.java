@@ -70,8 +70,8 @@ record EmptyTotals(PlanContext context, StreamPhysicalSink sink) {
     private boolean mayFail(StreamPhysicalGroupAggregate aggregate, ImmutableBitSet divisors) {
         List<AggregateCall> calls = Plans.calls(aggregate);
         int keys = aggregate.grouping().length;
-        if (IntStream.range(0, calls.size()).anyMatch(i -> divisors.get(keys + i) && !calls.get(i).getType().isNullable())) {
-            context.warn("NO_EMPTY_TOTAL", "A total has no row while its input is empty, because the query would divide by a count of 0. "
+        if (divisors.nextSetBit(keys) >= 0) {
+            context.warn("NO_EMPTY_TOTAL", "A total has no row while its input is empty, because the query might divide by 0. "
                     + "To get that row, divide by NULLIF(divisor, 0).");
             return true;
         } else if (calls.stream().anyMatch(call -> call.getType().isNullable()) && !NullFields.areAccepted(sink, context.connection())) {

@@ -97,6 +97,7 @@ class CheckedPlansTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             100 / COUNT(*) AS n FROM offers                                                              | true
+            COUNT(*) / COALESCE(SUM(id), 0) AS n FROM offers                                             | true
             MAX(id) / (SELECT COUNT(*) FROM stock) AS n FROM offers                                      | true
             100 / NULLIF(COUNT(*), 0) AS n, SUM(id) / COUNT(*) AS m, 1 / (COUNT(*) + 1) AS k FROM offers | false
             CASE WHEN COUNT(*) = 0 THEN 0 ELSE 100 / COUNT(*) END AS n FROM offers                       | false

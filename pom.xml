@@ -160,6 +160,8 @@
       <dependency><groupId>org.milena</groupId><artifactId>milena-common</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.milena</groupId><artifactId>milena-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.milena</groupId><artifactId>milena-connector-api</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.milena</groupId><artifactId>milena-connector-spi</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.milena</groupId><artifactId>milena-cdi</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.milena</groupId><artifactId>milena-connector-ra</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.milena</groupId><artifactId>milena-connector</artifactId><version>${project.version}</version><type>rar</type></dependency>
       <dependency><groupId>org.milena</groupId><artifactId>milena-records</artifactId><version>${project.version}</version></dependency>

@@ -8,6 +8,8 @@
   <name>Milena: JCA connector</name>
   <modules>
     <module>api</module>
+    <module>spi</module>
+    <module>cdi</module>
     <module>ra</module>
     <module>rar</module>
     <module>bom</module>

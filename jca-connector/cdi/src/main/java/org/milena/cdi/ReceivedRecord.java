@@ -1,0 +1,26 @@
+package org.milena.cdi;
+
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * A record with its key, headers and position, as the parameter of an {@link OnRecord} method.
+ *
+ * @param <K>           the type of the key
+ * @param <V>           the type of the value
+ * @param key           null if the record has none
+ * @param value         null for a tombstone
+ * @param deliveryCount 1 for the first delivery. After a crash it may be one too high
+ */
+public record ReceivedRecord<K, V>(String topic, int partition, long offset, Instant timestamp, K key, V value, List<Header> headers,
+                                   int deliveryCount) {
+
+    public ReceivedRecord {
+        headers = List.copyOf(headers);
+    }
+
+    /** Returns the text of the last header with this name, or null. */
+    public String header(String name) {
+        return Header.lastText(headers, name);
+    }
+}

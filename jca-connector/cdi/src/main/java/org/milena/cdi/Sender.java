@@ -1,0 +1,36 @@
+package org.milena.cdi;
+
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * Sends records to the topic that {@link Topic} names. Thread-safe.
+ *
+ * <p>Within a JTA transaction, the records commit or roll back with it, and a failed send marks it for rollback. Outside of one, they are in the
+ * topic when the method returns. Every method waits for the broker, and throws {@link SendException} if it fails.
+ *
+ * <p>The class of a key or value selects its format. Strings are UTF-8, and byte arrays are sent as they are. Numbers, UUIDs and enum constants are
+ * text. Avro records and Protobuf messages use the schema registry. Everything else is JSON, by JSON-B.
+ *
+ * @param <V> the type of the values
+ */
+public interface Sender<V> {
+
+    /** Sends several records, with one request for each broker. Returns their positions in the same order. */
+    List<RecordPosition> sendAll(List<? extends OutgoingRecord<? extends V>> records);
+
+    /** Sends a record that has headers, a partition or a timestamp. */
+    default RecordPosition sendRecord(OutgoingRecord<? extends V> record) {
+        return sendAll(Collections.singletonList(record)).get(0);
+    }
+
+    /** Sends a value without a key. */
+    default RecordPosition send(V value) {
+        return send(null, value);
+    }
+
+    /** Sends a value with a key. Records with equal keys go to the same partition, and keep their order. A null value is a tombstone. */
+    default RecordPosition send(Object key, V value) {
+        return sendRecord(OutgoingRecord.of(key, value));
+    }
+}

@@ -1,0 +1,17 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent><groupId>org.milena</groupId><artifactId>milena-jca-connector</artifactId><version>0.4.0</version></parent>
+  <artifactId>milena-connector-spi</artifactId>
+  <name>Milena: JCA connector, interfaces for the CDI layer</name>
+  <description>The adapter and each application have their own copy. Applications do not use it directly.</description>
+  <properties>
+    <maven.install.skip>false</maven.install.skip>
+  </properties>
+  <build>
+    <plugins>
+      <plugin><groupId>org.codehaus.mojo</groupId><artifactId>flatten-maven-plugin</artifactId></plugin>
+    </plugins>
+  </build>
+</project>

@@ -1,0 +1,24 @@
+package org.milena.connector.spi;
+
+import java.lang.reflect.Type;
+import java.util.Map;
+
+/**
+ * The topics, senders and listeners of one application. Each has properties, which the application's config overrides by its name. A method throws
+ * {@link IllegalArgumentException} for a mistake, with the cause and the remedy. Thread-safe.
+ */
+public interface Application {
+
+    /** Creates the topic unless it exists, at once or when its broker is available. */
+    void declareTopic(String name, Map<String, String> properties);
+
+    Channel openSender(String name, Type valueType, Map<String, String> properties);
+
+    /** Checks the listener. It gets records after {@link #start}. */
+    Subscription subscribe(Listener listener);
+
+    void start();
+
+    /** Waits for the deliveries in progress, and releases everything. Idempotent. */
+    void close();
+}

@@ -1,0 +1,18 @@
+package org.milena.connector.spi;
+
+import java.util.List;
+import java.util.Map;
+
+/** A deserialized record of a delivery. */
+public interface Incoming extends Position {
+
+    String topic();
+
+    Object key();
+
+    Object value();
+
+    List<Map.Entry<String, byte[]>> headers();
+
+    int deliveryCount();
+}

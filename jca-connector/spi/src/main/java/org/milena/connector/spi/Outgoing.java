@@ -1,0 +1,19 @@
+package org.milena.connector.spi;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+
+/** A record to send, before its key and value are serialized. Everything but the headers may be null. */
+public interface Outgoing {
+
+    Object key();
+
+    Object value();
+
+    Integer partition();
+
+    Instant timestamp();
+
+    List<Map.Entry<String, byte[]>> headers();
+}

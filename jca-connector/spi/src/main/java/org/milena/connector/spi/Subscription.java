@@ -1,0 +1,31 @@
+package org.milena.connector.spi;
+
+import java.time.Instant;
+
+/** Controls and observes the deliveries to a listener. Thread-safe. */
+public interface Subscription {
+
+    /** The group, after config overrides. */
+    String group();
+
+    /** Whether the listener asks for the application's readiness to follow its state. Never true in a server that runs a broker. */
+    boolean affectsReadiness();
+
+    void pause();
+
+    void resume();
+
+    /** CONNECTING, RUNNING, RETRYING, OUTAGE, STUCK, PAUSED, SUSPENDED or STOPPED. */
+    String state();
+
+    /** Null if nothing has failed. */
+    String lastError();
+
+    Instant lastErrorTime();
+
+    long processedRecords();
+
+    long failedDeliveries();
+
+    long deadLetters();
+}

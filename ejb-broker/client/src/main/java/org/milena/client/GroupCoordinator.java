@@ -1,9 +1,12 @@
 package org.milena.client;
 
+import java.util.Optional;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.protocol.types.Struct;
+import org.milena.protocol.PrivateApiKey;
 
 /** Asks the coordinator of one group, wherever it is at the moment. Thread-safe. */
 final class GroupCoordinator {
@@ -25,6 +28,17 @@ final class GroupCoordinator {
         try {
             BrokerConnection broker = cluster.membershipCoordinator(groupId, deadline);
             return broker.send(key, broker.version(key, oldest, latest), request).await(deadline);
+        } catch (ClientException e) {
+            cluster.forgetGroup(groupId);
+            throw e;
+        }
+    }
+
+    /** As {@link #ask}, for an optional private API. Sends nothing and returns no response if the coordinator does not list the API. */
+    Optional<Struct> askIfSupported(PrivateApiKey api, Struct request, Deadline deadline) throws ClientException {
+        try {
+            BrokerConnection broker = cluster.membershipCoordinator(groupId, deadline);
+            return broker.serves(api) ? Optional.of(broker.send(api, request, response -> response).await(deadline)) : Optional.empty();
         } catch (ClientException e) {
             cluster.forgetGroup(groupId);
             throw e;

@@ -20,6 +20,7 @@ import org.milena.protocol.schema.CoordinatorSchemas;
 import org.milena.protocol.schema.DenialSchemas;
 import org.milena.protocol.schema.EnvelopeSchemas;
 import org.milena.protocol.schema.LagHistorySchemas;
+import org.milena.protocol.schema.ListenerSchemas;
 import org.milena.protocol.schema.OffsetResetSchemas;
 import org.milena.protocol.schema.PartitionSchemas;
 import org.milena.protocol.schema.ResourceManagerSchemas;
@@ -79,6 +80,8 @@ public enum PrivateApiKey {
             new Version(TxnShareAcknowledgeSchemas.REQUEST_V1, TxnShareAcknowledgeSchemas.RESPONSE)),
     /** Reads or changes the durable state of a share-partition at its group's coordinator. */
     UPDATE_SHARE_STATE(30_022, "UpdateShareState", BROKER, new Version(ShareStateSchemas.REQUEST, ShareStateSchemas.RESPONSE)),
+    /** Stores or removes the status of an application's listener at its group's coordinator. */
+    REPORT_LISTENER(30_023, "ReportListener", CONNECTOR, new Version(ListenerSchemas.REPORT_REQUEST, ListenerSchemas.REPORT_RESPONSE)),
     /** Appends to the schema registry's topic, if its log still ends at the expected offset. */
     APPEND_SCHEMA_RECORDS(30_030, "AppendSchemaRecords", BROKER, new Version(SchemaTopicSchemas.REQUEST, SchemaTopicSchemas.RESPONSE)),
     /** Has a follower flush its replica up to an offset. */
@@ -96,7 +99,9 @@ public enum PrivateApiKey {
     /** Returns the recent lag of the groups that a broker coordinates. */
     DESCRIBE_LAG_HISTORY(30_121, "DescribeLagHistory", BROKER, new Version(LagHistorySchemas.REQUEST, LagHistorySchemas.RESPONSE)),
     /** Returns the deliveries of the share-partitions that a broker leads, and the pending acknowledgements of the groups that it coordinates. */
-    SHARE_GROUP_STATISTICS(30_122, "ShareGroupStatistics", BROKER, new Version(ShareStatisticsSchemas.REQUEST, ShareStatisticsSchemas.RESPONSE));
+    SHARE_GROUP_STATISTICS(30_122, "ShareGroupStatistics", BROKER, new Version(ShareStatisticsSchemas.REQUEST, ShareStatisticsSchemas.RESPONSE)),
+    /** Returns the listeners that have reported to a group's coordinator. */
+    DESCRIBE_LISTENERS(30_123, "DescribeListeners", BROKER, new Version(ListenerSchemas.DESCRIBE_REQUEST, ListenerSchemas.DESCRIBE_RESPONSE));
 
     /** Private requests and responses use Kafka's headers, in the last versions without tagged fields. */
     public static final short REQUEST_HEADER_VERSION = 1;
@@ -105,7 +110,8 @@ public enum PrivateApiKey {
     private static final short FIRST_ID = 30_000;
     private static final short FIRST_DIRECT_ID = 30_100;
     private static final Set<PrivateApiKey> OPTIONAL = EnumSet.of(CACHE_PACKET, CACHE_STATISTICS, ENVELOPE, LIST_DENIALS, LIST_THROTTLED_CLIENTS,
-            LIST_STALLED_FOLLOWERS, DESCRIBE_LAG_HISTORY, TXN_SHARE_ACKNOWLEDGE, UPDATE_SHARE_STATE, APPEND_SCHEMA_RECORDS, SHARE_GROUP_STATISTICS);
+            LIST_STALLED_FOLLOWERS, DESCRIBE_LAG_HISTORY, TXN_SHARE_ACKNOWLEDGE, UPDATE_SHARE_STATE, APPEND_SCHEMA_RECORDS, SHARE_GROUP_STATISTICS,
+            REPORT_LISTENER, DESCRIBE_LISTENERS);
     private static final PrivateApiKey[] BY_ID = indexById();
 
     private record Version(Schema request, Schema response) {

@@ -64,6 +64,7 @@
     <version.jakartaee>10.0.0</version.jakartaee>
     <version.microprofile.config>3.1</version.microprofile.config>
     <version.microprofile.health>4.0.1</version.microprofile.health>
+    <version.opentelemetry>1.62.0</version.opentelemetry>
     <version.aircompressor>2.0.3</version.aircompressor>
     <version.kafka>4.4.0</version.kafka>
     <version.netty>4.2.21.Final</version.netty>

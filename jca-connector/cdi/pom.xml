@@ -13,6 +13,12 @@
   <dependencies>
     <dependency><groupId>org.milena</groupId><artifactId>milena-connector-spi</artifactId></dependency>
     <dependency><groupId>jakarta.platform</groupId><artifactId>jakarta.jakartaee-api</artifactId></dependency>
+    <!-- Used only where the server has them. -->
+    <dependency><groupId>org.eclipse.microprofile.health</groupId><artifactId>microprofile-health-api</artifactId></dependency>
+    <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-api</artifactId><version>${version.opentelemetry}</version><scope>provided</scope></dependency>
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId></dependency>
+    <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-sdk</artifactId><version>${version.opentelemetry}</version><scope>test</scope></dependency>
   </dependencies>
   <build>
     <plugins>
@@ -26,4 +32,13 @@
       </plugin>
     </plugins>
   </build>
+  <profiles>
+    <profile>
+      <id>test-modules</id>
+      <activation><property><name>!maven.test.skip</name></property></activation>
+      <dependencies>
+        <dependency><groupId>org.milena</groupId><artifactId>milena-test-support</artifactId></dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

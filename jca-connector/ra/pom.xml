@@ -9,10 +9,12 @@
   <properties><milena.first-tier-only>true</milena.first-tier-only></properties>
   <dependencies>
     <dependency><groupId>org.milena</groupId><artifactId>milena-connector-api</artifactId></dependency>
+    <dependency><groupId>org.milena</groupId><artifactId>milena-connector-spi</artifactId></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-client</artifactId></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-schema-client</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
     <dependency><groupId>jakarta.platform</groupId><artifactId>jakarta.jakartaee-api</artifactId></dependency>
+    <dependency><groupId>org.eclipse.microprofile.config</groupId><artifactId>microprofile-config-api</artifactId></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-broker-core</artifactId><scope>test</scope></dependency>
     <!-- The real registry, with Avro and Protobuf -->
     <dependency><groupId>org.milena</groupId><artifactId>milena-schema-registry</artifactId><scope>test</scope></dependency>

@@ -8,7 +8,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * On a CDI bean: creates a topic at deployment, unless it exists. An existing topic is not changed, and its differences are logged. The config
+ * On a CDI bean or a class of a web module: creates a topic at deployment, unless it exists. An existing topic is not changed, and its differences are logged. The config
  * {@code milena.connector.topic.NAME.ATTRIBUTE} overrides an attribute.
  */
 @Documented

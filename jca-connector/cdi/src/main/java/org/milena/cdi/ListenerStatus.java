@@ -16,7 +16,7 @@ public record ListenerStatus(State state, long processedRecords, long failedDeli
         CONNECTING,
         /** It processes records, or waits for them. */
         RUNNING,
-        /** A delivery has failed, and its record waits for a retry. */
+        /** Its latest delivery has failed, and will be retried. */
         RETRYING,
         /** It waits for an unavailable resource, such as its database. */
         OUTAGE,

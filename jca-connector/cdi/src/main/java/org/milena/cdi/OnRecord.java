@@ -56,7 +56,7 @@ public @interface OnRecord {
     /** Exceptions which mean that something the listener needs is unavailable. They pause the listener, and do not count as deliveries. */
     Class<? extends Throwable>[] outageOn() default {};
 
-    /** Exceptions that are retried as usual, although {@link #deadLetterOn} or {@link #outageOn} names their superclass or their cause. */
+    /** Exceptions that are retried as usual, although {@link #deadLetterOn} or {@link #outageOn} names their superclass. */
     Class<? extends Throwable>[] retryOn() default {};
 
     /** Whether the listener starts paused, until {@link ListenerControl#resume}. */

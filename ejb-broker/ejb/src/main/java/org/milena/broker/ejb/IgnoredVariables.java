@@ -21,13 +21,14 @@ final class IgnoredVariables {
 
     /** Read by the connector and by the application server. */
     private static final List<String> OTHER_KEYS = List.of("milena.connector.bootstrap.servers", "milena.connector.client.config.file",
-            "milena.connector.server.name", "milena.web.context.root");
+            "milena.connector.schema.registry.url", "milena.connector.schema.registry.user.info", "milena.connector.server.name",
+            "milena.web.context.root");
 
     /** Kubernetes sets these for each service whose name begins with "milena", and the build sets {@code MILENA_TEST_} variables. */
     private static final Pattern NOT_CONFIGS = Pattern.compile(".*_(SERVICE_HOST|SERVICE_PORT(_.+)?|PORT(_\\d+_.+)?)|MILENA_TEST_.*");
 
-    /** Connect and SQL report their own unknown settings. */
-    private static final Pattern OF_SERVICES = Pattern.compile("MILENA_(CONNECT|SQL)_.+");
+    /** Connect and SQL report their own unknown settings, and the connector those of an application's listeners, senders and topics. */
+    private static final Pattern OF_SERVICES = Pattern.compile("MILENA_(CONNECT|SQL|CONNECTOR_(LISTENER|SENDER|TOPIC))_.+");
 
     private IgnoredVariables() {
     }

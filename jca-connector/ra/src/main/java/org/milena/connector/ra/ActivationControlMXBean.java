@@ -5,6 +5,9 @@ public interface ActivationControlMXBean {
 
     String getGroupId();
 
+    /** CONNECTING, RUNNING, RETRYING, OUTAGE, STUCK or PAUSED. */
+    String getState();
+
     /** Whether the broker knows this member of the group. */
     boolean isMember();
 
@@ -18,6 +21,18 @@ public interface ActivationControlMXBean {
 
     /** The number of records whose dead letter could not be written yet. */
     int getAwaitingDeadLetter();
+
+    /** The latest failure, even if deliveries have succeeded since, or null. */
+    String getLastError();
+
+    long getProcessedRecords();
+
+    long getFailedDeliveries();
+
+    long getDeadLetters();
+
+    /** The total time of all deliveries, including their commits. */
+    long getProcessingTimeMs();
 
     /** Nothing more is delivered, what is being delivered is finished; the partitions stay this member's. */
     void pause();

@@ -8,6 +8,7 @@ import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.lang.management.ManagementFactory;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,7 +26,7 @@ import org.milena.client.ShareGroupConfigs;
 import org.milena.client.UndecidedBranch;
 import org.milena.client.security.SecurityConfig;
 
-/** The message-driven beans of this resource adapter. Thread-safe. */
+/** The message-driven beans and listener methods of this resource adapter, and the recovery of their branches. Thread-safe. */
 final class Activations implements AutoCloseable {
 
     private static final Logger LOG = System.getLogger(Activations.class.getName());
@@ -43,21 +44,21 @@ final class Activations implements AutoCloseable {
     }
 
     /** With everything that ends with it. */
-    private record Running(GroupActivation activation, Clients.Lease client, Cluster fetching, Deserialization deserialization, ObjectName control,
+    private record Running(ActivationControl control, Clients.Lease client, Cluster fetching, Deserialization deserialization, ObjectName mbean,
                            boolean recovers) implements AutoCloseable {
 
         @Override
         public void close() {
-            activation.stop(END_MS);
+            control.activation().stop(END_MS);
             fetching.close();
             client.close();
             try {
                 deserialization.close();
-                if (control != null) {
-                    ManagementFactory.getPlatformMBeanServer().unregisterMBean(control);
+                if (mbean != null) {
+                    ManagementFactory.getPlatformMBeanServer().unregisterMBean(mbean);
                 }
             } catch (Exception e) {
-                LOG.log(Level.DEBUG, "The end of group " + activation.groupId(), e);
+                LOG.log(Level.DEBUG, "The end of group " + control.getGroupId(), e);
             }
         }
     }
@@ -67,6 +68,7 @@ final class Activations implements AutoCloseable {
     private final Narayana narayana;
     private final AutoCloseable registration;
     private final Map<Key, Running> running = new HashMap<>();
+    private final List<BranchOwner> senders = new ArrayList<>();
     private final Map<ClientSettings, Clients.Lease> recovering = new HashMap<>();
     /** Null: the transaction manager recovers when it starts, and can't be asked to do so later. */
     private final PromptRecovery recovery;
@@ -88,16 +90,43 @@ final class Activations implements AutoCloseable {
 
     /** @throws ResourceException the configuration is wrong, and says how; the broker need not be there */
     void activate(MessageEndpointFactory factory, RecordActivationSpec spec) throws ResourceException {
-        ClassLoader application = factory.getEndpointClass().getClassLoader();
+        Receiver receiver = Receiver.ofBean(factory);
+        inApplication(receiver, () -> {
+            ListenerConfig.override(spec, factory.getEndpointClass());
+            spec.setTopics(DeclaredTopics.names(spec.getTopics(), PayaraTopics.ofReceiver(factory, (MilenaResourceAdapter) spec.getResourceAdapter())));
+            return activate(receiver, spec, spec.startsPaused());
+        });
+    }
+
+    /** @throws ResourceException the configuration is wrong, and says how; the broker need not be there */
+    ActivationControl activate(Receiver receiver, RecordActivationSpec spec, boolean paused) throws ResourceException {
+        Running started = inApplication(receiver, () -> start(receiver, spec, paused));
+        synchronized (this) {
+            running.put(new Key(receiver.factory(), spec), started);
+        }
+        return started.control();
+    }
+
+    /**
+     * Finds the mistakes of an activation that need no broker, without starting it.
+     *
+     * @throws IllegalArgumentException naming the mistake
+     */
+    static void check(Receiver receiver, RecordActivationSpec spec) {
+        FailureRules.of(spec, receiver.classes());
+        receiver.deserialization().apply(spec).close();
+    }
+
+    private interface Step<T> {
+        T run() throws ResourceException;
+    }
+
+    private static <T> T inApplication(Receiver receiver, Step<T> step) throws ResourceException {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
-        thread.setContextClassLoader(application);
+        thread.setContextClassLoader(receiver.classes());
         try {
-            spec.setTopics(DeclaredTopics.names(spec.getTopics(), PayaraTopics.ofReceiver(factory, (MilenaResourceAdapter) spec.getResourceAdapter())));
-            Running started = start(factory, spec, spec.config(), application);
-            synchronized (this) {
-                running.put(new Key(factory, spec), started);
-            }
+            return step.run();
         } catch (IllegalArgumentException e) {
             throw new InvalidPropertyException(e.getMessage(), e);
         } finally {
@@ -105,25 +134,51 @@ final class Activations implements AutoCloseable {
         }
     }
 
+    /** Includes the branches of an injected sender in recovery, until {@link #removeSender}. */
+    void addSender(BranchOwner owner) {
+        synchronized (this) {
+            senders.add(owner);
+        }
+        watch(owner);
+    }
+
+    synchronized void removeSender(BranchOwner owner) {
+        senders.remove(owner);
+    }
+
+    /** Returns the resource as the transaction manager must see it, to recognize it in recovery. */
+    XAResource named(XAResource resource, BranchOwner owner) {
+        return narayana == null ? resource : narayana.named(resource, owner.name());
+    }
+
+    private void watch(BranchOwner owner) {
+        if (recovery != null) {
+            recovery.watch(owner.manager(), recovering(owner.client()));
+        }
+        warnIfNothingIsRecovered();
+    }
+
     /** @throws ResourceException the broker is there, and can't prepare a transaction */
-    private Deliverings transacted(Endpoints endpoints, InboundConfig config, Clients.Lease client) throws ResourceException {
+    private Deliverings transacted(Receiver receiver, Endpoints endpoints, InboundConfig config, Clients.Lease client) throws ResourceException {
         try {
             client.cluster().checkBranches(XA_CHECK_MS);
         } catch (ClientException e) {
+            if (receiver.factory() instanceof MethodEndpoints) {
+                throw new NotSupportedException(config.client().bootstrapServers() + " takes no part in XA transactions, which need Milena."
+                        + " With Apache Kafka, set transactional = false", e);
+            }
             throw new NotSupportedException("Group " + config.consumer().groupId() + ": " + e.getMessage()
                     + ". A bean whose method has @TransactionAttribute(NOT_SUPPORTED) can consume from there", e);
         }
-        ResourceManager manager = manager(config);
-        if (recovery != null) {
-            recovery.watch(manager, recovering(config.client()));
-        }
-        warnIfNothingIsRecovered();
+        BranchOwner owner = BranchOwner.of(config);
+        ResourceManager manager = owner.manager();
+        watch(owner);
         return new Deliverings() {
 
             @Override
             public Delivering begin() {
                 DeliveryResource resource = new DeliveryResource(manager, client.cluster(), config.transactionTimeoutMs(), automatic);
-                return new TransactedDelivering(endpoints, resource, narayana == null ? resource : narayana.named(resource, name(config)));
+                return receiver.context().apply(new TransactedDelivering(endpoints, resource, named(resource, owner)));
             }
 
             @Override
@@ -156,20 +211,6 @@ final class Activations implements AutoCloseable {
         }
     }
 
-    /** Of the branches of a resource manager at its broker. */
-    private static String name(InboundConfig config) {
-        String servers = config.client().bootstrapServers();
-        return "milena/" + config.resourceManager() + (servers == null ? "" : "@" + servers);
-    }
-
-    private static ResourceManager manager(InboundConfig config) {
-        if (config.resourceManager() == null) {
-            throw new IllegalArgumentException("This server has no name of its own by which its branches could be found again: resourceManager must be set, or"
-                    + " the system property " + ServerDefaults.SERVER_NAME);
-        }
-        return ResourceManagers.of(config.client().bootstrapServers(), config.resourceManager());
-    }
-
     /**
      * What finds the branches in doubt of these, also before they are activated; none, where the recovery manager was told without being asked.
      *
@@ -192,21 +233,27 @@ final class Activations implements AutoCloseable {
         return resources(specs()).entrySet().stream().map(each -> narayana.named(each.getValue(), each.getKey())).toArray(XAResource[]::new);
     }
 
-    /** One for each resource manager, by its name. */
+    /** One for each resource manager of these and of the injected senders, by its name. */
     private Map<String, XAResource> resources(ActivationSpec[] specs) throws ResourceException {
-        Map<String, XAResource> resources = new LinkedHashMap<>();
+        List<BranchOwner> owners = new ArrayList<>();
         for (ActivationSpec spec : specs) {
             if (spec instanceof RecordActivationSpec own) {
                 try {
                     InboundConfig config = own.config();
                     if (config.resourceManager() != null) {
-                        resources.putIfAbsent(name(config),
-                                new BranchResource(manager(config), recovering(config.client()), config.transactionTimeoutMs(), automatic));
+                        owners.add(BranchOwner.of(config));
                     }
                 } catch (IllegalArgumentException e) {
                     throw new InvalidPropertyException(e.getMessage(), e);
                 }
             }
+        }
+        synchronized (this) {
+            owners.addAll(senders);
+        }
+        Map<String, XAResource> resources = new LinkedHashMap<>();
+        for (BranchOwner owner : owners) {
+            resources.putIfAbsent(owner.name(), new BranchResource(owner.manager(), recovering(owner.client()), owner.transactionTimeoutMs(), automatic));
         }
         return resources;
     }
@@ -215,36 +262,42 @@ final class Activations implements AutoCloseable {
         return recovering.computeIfAbsent(settings, clients::acquire).cluster();
     }
 
-    private Running start(MessageEndpointFactory factory, RecordActivationSpec spec, InboundConfig config, ClassLoader application) throws ResourceException {
-        Deserialization deserialization = new Deserialization(factory.getEndpointClass(), spec);
+    private Running start(Receiver receiver, RecordActivationSpec spec, boolean paused) throws ResourceException {
+        InboundConfig config = spec.config();
+        FailureRules rules = FailureRules.of(spec, receiver.classes());
+        Deserialization deserialization = receiver.deserialization().apply(spec);
         try {
-            return start(factory, config, application, deserialization);
+            return start(receiver, config, rules, deserialization, paused);
         } catch (ResourceException | RuntimeException | Error e) {
             deserialization.close();
             throw e;
         }
     }
 
-    private Running start(MessageEndpointFactory factory, InboundConfig config, ClassLoader application, Deserialization deserialization)
+    private Running start(Receiver receiver, InboundConfig config, FailureRules rules, Deserialization deserialization, boolean paused)
             throws ResourceException {
-        Endpoints endpoints = new Endpoints(factory, config.isBatch());
+        Endpoints endpoints = new Endpoints(receiver.factory(), config.isBatch());
         Clients.Lease client = clients.acquire(config.client());
         try {
-            Deliverings deliverings = endpoints.isTransacted() ? transacted(endpoints, config, client)
-                    : () -> new PlainDelivering(endpoints);
+            Deliverings deliverings = endpoints.isTransacted() ? transacted(receiver, endpoints, config, client)
+                    : () -> receiver.context().apply(new PlainDelivering(endpoints));
             ShareGroupConfigs groupConfigs = config.queue() ? configureShareGroup(config, client) : null;
             Cluster fetching = client.openCluster();
-            DeadLetters deadLetters = new DeadLetters(config, client);
-            ResourceOutage outage = new ResourceOutage(config, System::nanoTime);
+            ResourceOutage outage = new ResourceOutage(config, rules, System::nanoTime);
+            PartitionDelivery.Shared shared = new PartitionDelivery.Shared(config, new DeadLetters(config, client), deserialization, outage, rules,
+                    receiver.statistics());
             GroupActivation activation = config.queue()
-                    ? new QueueActivation(config, new ShareConsumer(client.cluster(), fetching, config.consumer(), groupConfigs), threads, application,
-                            deliverings, deserialization, new QueueDelivery(config, deadLetters, outage, endpoints.isTransacted()))
-                    : new Activation(config, client.cluster(), fetching, threads, application, deliverings,
-                            new PartitionDelivery.Shared(config, deadLetters, deserialization, outage));
+                    ? new QueueActivation(config, new ShareConsumer(client.cluster(), fetching, config.consumer(), groupConfigs), threads,
+                            receiver.classes(), deliverings, deserialization, new QueueDelivery(shared, endpoints.isTransacted()))
+                    : new Activation(config, client.cluster(), fetching, threads, receiver.classes(), deliverings, shared);
+            if (paused) {
+                activation.pause();
+            }
             threads.execute(activation);
             // The identity of a bean without transactions need not have the right to recover.
             boolean recovers = endpoints.isTransacted() || config.client().security().equals(SecurityConfig.PLAINTEXT);
-            return new Running(activation, client, fetching, deserialization, register(factory, activation, outage), recovers);
+            ActivationControl control = new ActivationControl(config, activation, outage, receiver.statistics());
+            return new Running(control, client, fetching, deserialization, register(receiver.factory(), control), recovers);
         } catch (ResourceException | RuntimeException | Error e) {
             client.close();
             throw e;
@@ -264,15 +317,14 @@ final class Activations implements AutoCloseable {
     }
 
     /** Without management it goes, too. */
-    private static ObjectName register(MessageEndpointFactory factory, GroupActivation activation, ResourceOutage outage) {
+    private static ObjectName register(MessageEndpointFactory factory, ActivationControl control) {
         try {
-            ObjectName name = new ObjectName("org.milena.connector:type=Activation,group=" + ObjectName.quote(activation.groupId())
+            ObjectName name = new ObjectName("org.milena.connector:type=Activation,group=" + ObjectName.quote(control.getGroupId())
                     + ",name=" + ObjectName.quote(String.valueOf(factory.getActivationName())));
-            Control control = new Control(activation, outage);
             ManagementFactory.getPlatformMBeanServer().registerMBean(new StandardMBean(control, ActivationControlMXBean.class, true), name);
             return name;
         } catch (JMException | RuntimeException e) {
-            LOG.log(Level.WARNING, "Group " + activation.groupId() + " can't be managed: " + e.getMessage());
+            LOG.log(Level.WARNING, "Group " + control.getGroupId() + " can't be managed: " + e.getMessage());
             return null;
         }
     }
@@ -310,49 +362,6 @@ final class Activations implements AutoCloseable {
             registration.close();
         } catch (Exception e) {
             LOG.log(Level.WARNING, "The recovery manager goes on asking for branches of an adapter that has stopped", e);
-        }
-    }
-
-    private record Control(GroupActivation activation, ResourceOutage outage) implements ActivationControlMXBean {
-
-        @Override
-        public String getGroupId() {
-            return activation.groupId();
-        }
-
-        @Override
-        public boolean isMember() {
-            return activation.isMember();
-        }
-
-        @Override
-        public int getPartitions() {
-            return activation.partitions();
-        }
-
-        @Override
-        public boolean isPaused() {
-            return activation.isPaused();
-        }
-
-        @Override
-        public String getResourceOutage() {
-            return outage.reason();
-        }
-
-        @Override
-        public int getAwaitingDeadLetter() {
-            return activation.awaitingDeadLetter();
-        }
-
-        @Override
-        public void pause() {
-            activation.pause();
-        }
-
-        @Override
-        public void resume() {
-            activation.resume();
         }
     }
 }

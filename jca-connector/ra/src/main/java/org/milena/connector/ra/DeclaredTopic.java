@@ -53,10 +53,15 @@ public class DeclaredTopic implements MilenaTopic, ResourceAdapterAssociation, R
     public void setResourceAdapter(ResourceAdapter resourceAdapter) throws ResourceException {
         adapter = resourceAdapter;
         try {
-            TopicDeclaration.declare((MilenaResourceAdapter) adapter, connection.access(adapter).requireCredentials(), definition());
+            TopicDeclaration.declare((MilenaResourceAdapter) adapter, access(adapter), definition());
         } catch (IllegalArgumentException e) {
             throw new InvalidPropertyException(e.getMessage(), e);
         }
+    }
+
+    /** @param defaults the adapter whose connection properties apply, or null */
+    BrokerAccess access(Object defaults) {
+        return connection.access(defaults).requireCredentials();
     }
 
     @Override

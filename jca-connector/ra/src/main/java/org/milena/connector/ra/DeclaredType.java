@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.milena.connector.schema.RegistryUnavailableException;
 import org.milena.connector.schema.SchemaFormat;
@@ -23,7 +24,7 @@ final class DeclaredType {
 
     private static final System.Logger LOG = System.getLogger(DeclaredType.class.getName());
 
-    private final Class<?> bean;
+    private final String owner;
     private final String part;
     private final Type type;
     private final Class<?> erased;
@@ -32,11 +33,20 @@ final class DeclaredType {
 
     /** @param part key or value */
     DeclaredType(Class<?> bean, String part, Type type) {
-        this.bean = bean;
+        this(bean.getName(), part, type, () -> AccessorCasts.existIn(bean, part));
+    }
+
+    /** A listener method gets its parameter whether it uses it or not, so every conflict fails the deployment. */
+    static DeclaredType ofMethod(String part, Type type) {
+        return new DeclaredType("It", part, type, () -> true);
+    }
+
+    private DeclaredType(String owner, String part, Type type, BooleanSupplier isUsed) {
+        this.owner = owner;
         this.part = part;
         this.type = type;
         this.erased = ListenerTypes.erase(type);
-        this.required = erased != Object.class && erased != Void.class && AccessorCasts.existIn(bean, part);
+        this.required = erased != Object.class && erased != Void.class && isUsed.getAsBoolean();
     }
 
     String part() {
@@ -85,7 +95,7 @@ final class DeclaredType {
         }
     }
 
-    private static boolean isPlatformClass(Class<?> type) {
+    static boolean isPlatformClass(Class<?> type) {
         return Stream.of("java.", "javax.", "jakarta.").anyMatch(type.getName()::startsWith);
     }
 
@@ -132,6 +142,6 @@ final class DeclaredType {
 
     @Override
     public String toString() {
-        return bean.getName() + " declares " + part + "s of type " + type.getTypeName();
+        return owner + " declares " + part + "s of type " + type.getTypeName();
     }
 }

@@ -15,6 +15,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.milena.connector.BatchListener;
@@ -39,6 +40,7 @@ final class Deserialization implements AutoCloseable {
 
     private final ClassLoader application;
     private final RecordActivationSpec spec;
+    private final boolean exact;
     private final DeclaredType keys;
     private final DeclaredType values;
     private final Deque<RecordReader> free = new ArrayDeque<>();
@@ -47,11 +49,20 @@ final class Deserialization implements AutoCloseable {
 
     /** @throws IllegalArgumentException naming the property that is wrong, and what is wrong with it */
     Deserialization(Class<?> bean, RecordActivationSpec spec) {
+        this(bean, spec, ListenerTypes.of(bean, spec instanceof BatchActivationSpec ? BatchListener.class : RecordListener.class), false);
+    }
+
+    /** For a listener method. Unlike for a message-driven bean, JSON that would lose a field or a fraction is refused. */
+    static Deserialization ofMethod(Class<?> bean, ListenerTypes declared, RecordActivationSpec spec) {
+        return new Deserialization(bean, spec, declared, true);
+    }
+
+    private Deserialization(Class<?> bean, RecordActivationSpec spec, ListenerTypes declared, boolean method) {
         this.application = bean.getClassLoader();
         this.spec = spec;
-        ListenerTypes declared = ListenerTypes.of(bean, spec instanceof BatchActivationSpec ? BatchListener.class : RecordListener.class);
-        this.keys = new DeclaredType(bean, "key", declared.key());
-        this.values = new DeclaredType(bean, "value", declared.value());
+        this.exact = method;
+        this.keys = method ? DeclaredType.ofMethod("key", declared.key()) : new DeclaredType(bean, "key", declared.key());
+        this.values = method ? DeclaredType.ofMethod("value", declared.value()) : new DeclaredType(bean, "value", declared.value());
         free.add(create());
     }
 
@@ -126,7 +137,7 @@ final class Deserialization implements AutoCloseable {
         RecordPart part = declared == keys ? RecordPart.KEY : RecordPart.VALUE;
         List<Class<?>> classes = types.stream().<Class<?>>map(ListenerTypes::erase).toList();
         SchemaReader reader = new SchemaReader(format, spec.registry(spec.getResourceAdapter()), part, application, classes, target -> {
-            declared.checkCreatable(target);
+            checkJson(declared, types.get(classes.indexOf(target)));
             return new ExactJsonBinding(jsonb(), types.get(classes.indexOf(target)));
         });
         closedAtEnd.add(reader);
@@ -164,10 +175,24 @@ final class Deserialization implements AutoCloseable {
         if (target == ByteBuffer.class) {
             return (topic, headers, data) -> data == null ? null : ByteBuffer.wrap(data);
         }
-        declared.checkCreatable(target);
+        checkJson(declared, type);
         Jsonb json = jsonb();
+        Function<String, Object> binding = exact ? new ExactJsonBinding(json, type) : text -> json.fromJson(text, type);
         boolean word = target == UUID.class || target.isEnum();
-        return (topic, headers, data) -> data == null ? null : json.fromJson(word ? quoted(text(data)) : text(data), type);
+        return (topic, headers, data) -> data == null ? null : binding.apply(word ? quoted(text(data)) : text(data));
+    }
+
+    private void checkJson(DeclaredType declared, Type type) {
+        declared.checkCreatable(ListenerTypes.erase(type));
+        if (exact) {
+            JsonProperties.checkReadable(type);
+        }
+    }
+
+    /** The reverse of {@link #quoted}. */
+    static String unquoted(String json) {
+        String inner = json.startsWith("\"") ? json.substring(1, json.length() - 1) : json;
+        return UNQUOTED.matcher(inner).matches() ? inner : json;
     }
 
     /** Kafka's serializers write a UUID or the name of a constant without JSON's quotes. */

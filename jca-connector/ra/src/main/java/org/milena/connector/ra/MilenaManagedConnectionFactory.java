@@ -113,6 +113,23 @@ public class MilenaManagedConnectionFactory extends SchemaProperties
                         ClientConfig.compression(compressionType)));
     }
 
+    /**
+     * For an injected sender, which has these properties but no pool.
+     *
+     * @throws IllegalArgumentException naming the property that is wrong
+     */
+    ClientSettings unpooledSettings() {
+        access(adapter).requireCredentials();
+        verifySecurity(adapter);
+        return settings(null);
+    }
+
+    /** @throws IllegalArgumentException if there is no valid name for the resource manager */
+    BranchOwner branchOwner(ClientSettings settings) {
+        ResourceManager manager = manager(settings.bootstrapServers());
+        return new BranchOwner(settings, manager == null ? null : manager.name(), transactionTimeoutMs);
+    }
+
     /** Without SASL, an identity supplied by the container is not an error: a WildFly pool may have a recovery user only to enable recovery. */
     private BrokerAccess signedOn(BrokerAccess access, SignOn signOn) {
         if (signOn == null) {

@@ -22,6 +22,7 @@ public class MilenaResourceAdapter extends ConnectionProperties implements Resou
     private final transient OwnThreads threads;
     private transient volatile Clients clients;
     private transient volatile Activations activations;
+    private transient volatile PublishedAdapter published;
     private final transient Queue<AutoCloseable> registrations = new ConcurrentLinkedQueue<>();
 
     public MilenaResourceAdapter() {
@@ -39,10 +40,13 @@ public class MilenaResourceAdapter extends ConnectionProperties implements Resou
         ResourceManagers.serverIsWildFly(Narayana.nodeIdentifier(context));
         AutomaticRecovery recovery = new AutomaticRecovery(PayaraSetting.of(context), threads);
         clients = new Clients(threads, context.getTransactionSynchronizationRegistry(), recovery);
-        activations = new Activations(clients, threads, Narayana.of(context), recovery);
+        Narayana narayana = Narayana.of(context);
+        activations = new Activations(clients, threads, narayana, recovery);
         MilenaManagedConnectionFactory unconfigured = new MilenaManagedConnectionFactory();
         unconfigured.setResourceAdapter(this);
         closeAtStop(PayaraRecovery.of(context, unconfigured, activations::active));
+        published = new PublishedAdapter(this, narayana == null);
+        published.publish();
     }
 
     /** What the server was told beyond its pools is taken back at the end. @param registration or null */
@@ -54,6 +58,11 @@ public class MilenaResourceAdapter extends ConnectionProperties implements Resou
 
     @Override
     public void stop() {
+        PublishedAdapter offered = published;
+        published = null;
+        if (offered != null) {
+            offered.withdraw();
+        }
         Activations left = activations;
         activations = null;
         if (left != null) {
@@ -87,6 +96,11 @@ public class MilenaResourceAdapter extends ConnectionProperties implements Resou
     /** Null before the start and after the end. */
     Clients clients() {
         return clients;
+    }
+
+    /** Null before the start and after the end. */
+    Activations activations() {
+        return activations;
     }
 
     @Override

@@ -32,7 +32,8 @@ final class PartitionDelivery {
     private static final int TELL_AFTER = 5;
 
     /** What the partitions of an activation have in common. */
-    record Shared(InboundConfig config, DeadLetters deadLetters, Deserialization deserialization, ResourceOutage outage) {
+    record Shared(InboundConfig config, DeadLetters deadLetters, Deserialization deserialization, ResourceOutage outage, FailureRules rules,
+                  DeliveryStatistics statistics) {
     }
 
     private final PartitionFeed feed;
@@ -207,8 +208,8 @@ final class PartitionDelivery {
             }
         }
         GroupOffset next = after(records.size(), records.get(records.size() - 1).record());
-        Outcome outcome = shared.outage().deliver(inHand.peekFirst(),
-                () -> AccessFailures.excuse(() -> delivering.deliver(records, new Progress.Offset(feed, next))));
+        Outcome outcome = shared.statistics().observe(records.size(), () -> shared.outage().deliver(inHand.peekFirst(),
+                () -> AccessFailures.excuse(() -> delivering.deliver(records, new Progress.Offset(feed, next)))));
         switch (outcome.kind()) {
             case DONE -> goOn(next, true);
             case NOT_COMMITTED -> {
@@ -217,7 +218,7 @@ final class PartitionDelivery {
             }
             case FAILED -> {
                 askFirst(0);
-                failed(records.size(), outcome.cause(), 1);
+                failed(records.size(), outcome.cause(), 1, shared.rules().isFinal(outcome.cause()));
             }
             case PREVENTED -> {
                 askFirst(0);
@@ -268,8 +269,11 @@ final class PartitionDelivery {
         return config.deliveryCountLimit() > 0 && attempts >= Math.max(config.deliveryCountLimit(), least);
     }
 
-    /** @param least attempts before the record is condemned for it */
-    private void failed(int records, Throwable why, int least) {
+    /**
+     * @param least   attempts before the record is condemned for it
+     * @param noRetry whether a single record is condemned at once
+     */
+    private void failed(int records, Throwable why, int least, boolean noRetry) {
         attempts++;
         prevented = 0;
         noted = false;
@@ -279,7 +283,7 @@ final class PartitionDelivery {
             singly = records;
             LOG.log(Level.WARNING, "The delivery of " + records + " records, from " + first + " on, to group " + config.consumer().groupId()
                     + " failed; they are delivered one by one now", why);
-        } else if (isOverLimit(least)) {
+        } else if (noRetry || isOverLimit(least)) {
             condemned = true;
         } else {
             long delay = config.redeliveryDelayMs(attempts);
@@ -292,7 +296,7 @@ final class PartitionDelivery {
     /** It will not do better the next time; but memory that is short may be so only for a while. */
     private void unreadable(Throwable why) {
         if (why instanceof OutOfMemoryError) {
-            failed(1, why, 1);
+            failed(1, why, 1, false);
         } else if (why instanceof RegistryUnavailableException) {
             prevented(why);
         } else {
@@ -311,6 +315,7 @@ final class PartitionDelivery {
             askFirst(0);
             throw e;
         }
+        shared.statistics().deadLettered(cause);
         LOG.log(Level.ERROR, record + " could not be delivered to group " + config.consumer().groupId() + " in " + attempts
                 + " deliveries, and is in " + shared.deadLetters().topic(record) + " now"
                 + (cause == null ? "; the server died with it, or nobody knows why" : ""), cause);
@@ -325,13 +330,14 @@ final class PartitionDelivery {
             goOn(committed, true);
             LOG.log(Level.INFO, "Delivery of {0} resumes at offset {1,number,#}: the transaction was committed", feed, position);
         } else if (uncounted > 0) {
-            failed(uncounted, cause, LEAST_SUSPICION);
+            failed(uncounted, cause, LEAST_SUSPICION, false);
         }
     }
 
     /** Waits without a thread, so that other partitions go on. */
     private void prevented(Throwable why) {
         prevented++;
+        shared.statistics().postponed(why);
         if (why instanceof ClientException denied && denied.isAccessFailure()) {
             if (!denied.accessFailure().equals(accessFailure)) {
                 accessFailure = denied.accessFailure();

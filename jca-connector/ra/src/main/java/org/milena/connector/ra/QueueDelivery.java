@@ -44,6 +44,8 @@ final class QueueDelivery {
     private final InboundConfig config;
     private final DeadLetters deadLetters;
     private final ResourceOutage outage;
+    private final FailureRules rules;
+    private final DeliveryStatistics statistics;
     private final boolean transacted;
     /** For records whose last delivery rolled back after prepare. The broker has taken their locks back, and may hand them to another member. */
     private final Map<Position, Verdict> verdicts = Collections.synchronizedMap(new LinkedHashMap<>() {
@@ -55,10 +57,12 @@ final class QueueDelivery {
     /** The obstacle that was logged last, until a delivery succeeds. */
     private volatile String loggedObstacle;
 
-    QueueDelivery(InboundConfig config, DeadLetters deadLetters, ResourceOutage outage, boolean transacted) {
-        this.config = config;
-        this.deadLetters = deadLetters;
-        this.outage = outage;
+    QueueDelivery(PartitionDelivery.Shared shared, boolean transacted) {
+        this.config = shared.config();
+        this.deadLetters = shared.deadLetters();
+        this.outage = shared.outage();
+        this.rules = shared.rules();
+        this.statistics = shared.statistics();
         this.transacted = transacted;
     }
 
@@ -116,7 +120,7 @@ final class QueueDelivery {
     }
 
     private boolean isUndeliverable(QueuedRecord record) {
-        if (record.verdict() == null && record.deliveryCount() > config.deliveryCountLimit()) {
+        if (record.verdict() == null && record.deliveryCount() > 1) {
             Verdict remembered = verdicts.remove(Position.of(record));
             if (remembered != null || record.deliveryCount() >= deadLetterCount(config)) {
                 record.deadLetter(remembered != null ? remembered : new Verdict(record.deliveryCount() - 1, null));
@@ -145,7 +149,8 @@ final class QueueDelivery {
     private void deliver(List<QueuedRecord> records, List<DeliveredRecord> values, Delivering delivering, List<QueuedRecord> again) {
         List<RecordLock> locks = records.stream().map(QueuedRecord::lock).toList();
         Progress acceptance = new Progress.Acceptance(locks, backoffMs(records.get(0)));
-        Outcome outcome = outage.deliver(records.get(0).record(), () -> AccessFailures.excuse(() -> delivering.deliver(values, acceptance)));
+        Outcome outcome = statistics.observe(records.size(),
+                () -> outage.deliver(records.get(0).record(), () -> AccessFailures.excuse(() -> delivering.deliver(values, acceptance))));
         switch (outcome.kind()) {
             case DONE -> succeeded(locks);
             case PAUSED -> retry(records, 0, again);
@@ -169,7 +174,7 @@ final class QueueDelivery {
         if (records.size() > 1) {
             LOG.log(Level.WARNING, "The delivery of " + records.size() + " records from " + first.record() + " to share group " + groupId()
                     + " failed. They are redelivered one by one", cause);
-        } else if (first.deliveryCount() < config.deliveryCountLimit()) {
+        } else if (first.deliveryCount() < config.deliveryCountLimit() && !rules.isFinal(cause)) {
             LOG.log(Level.WARNING, "Delivery " + first.deliveryCount() + " of " + first.record() + " to share group " + groupId()
                     + " failed. The record is redelivered in " + backoffMs(first) + " ms", cause);
         } else if (first.lock().isHeld()) {
@@ -210,6 +215,7 @@ final class QueueDelivery {
                 deadLetters.write(record.record(), verdict.attempts(), verdict.cause());
                 record.lock().accept();
             }
+            statistics.deadLettered(verdict.cause());
             LOG.log(Level.ERROR, "Share group " + groupId() + " cannot process " + record.record() + ", and has written it to " + topic
                     + " (deliveries: " + verdict.attempts() + ")", verdict.cause());
         } catch (ClientException e) {
@@ -225,6 +231,7 @@ final class QueueDelivery {
 
     private void postpone(List<QueuedRecord> records, String attempt, Throwable cause, List<QueuedRecord> again) {
         QueuedRecord first = records.get(0);
+        statistics.postponed(cause);
         ClientException denial = AccessFailures.among(cause);
         String obstacle = denial != null ? denial.accessFailure() : first.postponements() + 1 == WARN_AT_POSTPONEMENT ? attempt : null;
         if (obstacle != null && !obstacle.equals(loggedObstacle)) {

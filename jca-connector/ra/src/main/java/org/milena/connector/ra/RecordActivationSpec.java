@@ -16,7 +16,7 @@ import org.milena.client.OffsetReset;
  *
  * <p>Numeric properties are strings, because WildFly silently ignores a value that it cannot convert to another property type.
  */
-public class RecordActivationSpec extends DeserializerProperties implements ActivationSpec {
+public class RecordActivationSpec extends ListenerProperties implements ActivationSpec {
 
     private static final long serialVersionUID = 1L;
 

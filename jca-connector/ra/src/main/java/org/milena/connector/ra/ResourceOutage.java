@@ -38,6 +38,7 @@ final class ResourceOutage {
     }
 
     private final InboundConfig config;
+    private final FailureRules rules;
     private final LongSupplier nanoClock;
     private final Map<String, Series> byRecord = new LinkedHashMap<>(16, 0.75f, true) {
         @Override
@@ -52,8 +53,9 @@ final class ResourceOutage {
     private volatile long nextProbeNanos;
     private int backoffs;
 
-    ResourceOutage(InboundConfig config, LongSupplier nanoClock) {
+    ResourceOutage(InboundConfig config, FailureRules rules, LongSupplier nanoClock) {
         this.config = config;
+        this.rules = rules;
         this.nanoClock = nanoClock;
     }
 
@@ -93,7 +95,7 @@ final class ResourceOutage {
         }
         Outcome outcome = delivery.get();
         boolean failed = outcome.kind() == Outcome.Kind.FAILED || outcome.kind() == Outcome.Kind.UNKNOWN;
-        Throwable evidence = failed && config.resourceOutageTimeoutMs() > 0 ? ResourceFailures.among(outcome.cause()) : null;
+        Throwable evidence = failed && config.resourceOutageTimeoutMs() > 0 ? rules.outage(outcome.cause()) : null;
         synchronized (this) {
             boolean isProbe = probed != null && probed == outage;
             if (isProbe) {

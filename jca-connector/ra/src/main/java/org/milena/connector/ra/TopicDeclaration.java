@@ -31,7 +31,7 @@ final class TopicDeclaration implements AutoCloseable, Runnable {
     private static final long DENIED_PAUSE_MS = 5_000;
 
     /** The adapter is in it, since WildFly has one for each declaration: a topic that two applications declare is declared until both are gone. */
-    private record Key(MilenaResourceAdapter adapter, String bootstrapServers, TopicDefinition topic) {
+    private record Key(Object owner, MilenaResourceAdapter adapter, String bootstrapServers, TopicDefinition topic) {
     }
 
     private static final Map<Key, TopicDeclaration> ALL = new ConcurrentHashMap<>();
@@ -54,7 +54,7 @@ final class TopicDeclaration implements AutoCloseable, Runnable {
      * @throws ResourceException the broker refuses it
      */
     static void declare(MilenaResourceAdapter adapter, BrokerAccess access, TopicDefinition topic) throws ResourceException {
-        Key key = new Key(adapter, access.bootstrapServers(), topic);
+        Key key = new Key(adapter, adapter, access.bootstrapServers(), topic);
         TopicDeclaration declaration;
         synchronized (ALL) {
             if (ALL.containsKey(key)) {
@@ -64,6 +64,16 @@ final class TopicDeclaration implements AutoCloseable, Runnable {
             ALL.put(key, declaration);
         }
         declaration.begin();
+        adapter.closeAtStop(declaration);
+    }
+
+    /** Like {@link #declare}, for an application that shares the adapter. The declaration lasts until the result is closed. */
+    static AutoCloseable declareFor(Object application, MilenaResourceAdapter adapter, BrokerAccess access, TopicDefinition topic)
+            throws ResourceException {
+        TopicDeclaration declaration = new TopicDeclaration(new Key(application, adapter, access.bootstrapServers(), topic), access, adapter.threads());
+        ALL.put(declaration.key, declaration);
+        declaration.begin();
+        return declaration;
     }
 
     /** How a topic is declared, or null. @param bootstrapServers null: the broker in this server */
@@ -91,7 +101,6 @@ final class TopicDeclaration implements AutoCloseable, Runnable {
                     + "message-driven beans wait for the topic");
             key.adapter.threads().execute(this);
         }
-        key.adapter.closeAtStop(this);
     }
 
     /** Brokers that are still starting can't hold as many copies as they will. */

@@ -19,6 +19,9 @@ public interface Application {
 
     void start();
 
+    /** Ends all deliveries for good, and waits for those in progress. Senders keep working. */
+    void stopListeners();
+
     /** Waits for the deliveries in progress, and releases everything. Idempotent. */
     void close();
 }

@@ -24,6 +24,9 @@ public interface Listener {
 
     Map<String, String> properties();
 
+    /** The annotation by which the method would leave the transaction of its delivery, or null. */
+    String transactionConflict();
+
     /**
      * Runs a delivery on this thread, in the application's contexts. An exception before the delivery has begun postpones it.
      *

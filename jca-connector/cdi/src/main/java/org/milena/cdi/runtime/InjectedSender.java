@@ -1,0 +1,27 @@
+package org.milena.cdi.runtime;
+
+import java.io.Serializable;
+import java.util.List;
+import org.milena.cdi.OutgoingRecord;
+import org.milena.cdi.RecordPosition;
+import org.milena.cdi.Sender;
+
+/**
+ * What is injected. It is serializable, so that a bean of a passivating scope can have one.
+ *
+ * @param runtime the client proxy
+ * @param id      that of its {@link SenderDefinition}
+ */
+record InjectedSender<V>(ApplicationRuntime runtime, String id) implements Sender<V>, Serializable {
+
+    @Override
+    public List<RecordPosition> sendAll(List<? extends OutgoingRecord<? extends V>> records) {
+        return runtime.send(id, records);
+    }
+
+    /** The id may contain a password. */
+    @Override
+    public String toString() {
+        return "Sender " + id.substring(0, id.indexOf(' '));
+    }
+}

@@ -1,0 +1,38 @@
+package org.milena.cdi.runtime;
+
+import java.time.Instant;
+import java.util.AbstractMap;
+import java.util.List;
+import java.util.Map;
+import org.milena.cdi.OutgoingRecord;
+import org.milena.cdi.RecordPosition;
+import org.milena.cdi.SendException;
+import org.milena.connector.spi.Channel;
+import org.milena.connector.spi.Outgoing;
+import org.milena.connector.spi.Receipt;
+
+/** Translates the sends of one channel between the application's types and the adapter's. */
+record Sends(Channel channel, String topic) {
+
+    private record Translated(Object key, Object value, Integer partition, Instant timestamp, List<Map.Entry<String, byte[]>> headers)
+            implements Outgoing {
+    }
+
+    /** @throws SendException if a record was not written */
+    List<RecordPosition> send(List<? extends OutgoingRecord<?>> records) {
+        Receipt receipt = channel.send(records.stream().map(Sends::translate).toList());
+        List<RecordPosition> positions = receipt.positions().stream().map(each -> each == null ? null
+                : new RecordPosition(topic, each.partition(), each.offset(), Instant.ofEpochMilli(each.timestampMs()))).toList();
+        Throwable failure = receipt.failure();
+        if (failure != null) {
+            throw new SendException("Sending to topic " + topic + " failed: " + failure.getMessage(), failure, receipt.errorCode(),
+                    receipt.isOutcomeUnknown(), positions);
+        }
+        return positions;
+    }
+
+    private static Outgoing translate(OutgoingRecord<?> record) {
+        return new Translated(record.key(), record.value(), record.partition(), record.timestamp(), record.headers().stream()
+                .<Map.Entry<String, byte[]>>map(header -> new AbstractMap.SimpleImmutableEntry<>(header.name(), header.value())).toList());
+    }
+}

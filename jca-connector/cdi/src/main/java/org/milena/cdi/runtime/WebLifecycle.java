@@ -1,0 +1,85 @@
+package org.milena.cdi.runtime;
+
+import jakarta.enterprise.inject.Alternative;
+import jakarta.enterprise.inject.Vetoed;
+import jakarta.enterprise.inject.spi.CDI;
+import jakarta.servlet.ServletContainerInitializer;
+import jakarta.servlet.ServletContext;
+import jakarta.servlet.ServletContextEvent;
+import jakarta.servlet.ServletContextListener;
+import jakarta.servlet.annotation.HandlesTypes;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import org.milena.cdi.DeclareTopic;
+import org.milena.cdi.OnRecord;
+
+/**
+ * Starts the listeners after a web module's own initialization, such as a migration of its database, and stops them before its shutdown. It also
+ * refuses {@link OnRecord} in a class that is not a bean, which CDI would never show to an extension.
+ */
+@HandlesTypes({OnRecord.class, DeclareTopic.class, DeclareTopic.List.class})
+public class WebLifecycle implements ServletContainerInitializer {
+
+    @Override
+    public void onStartup(Set<Class<?>> annotated, ServletContext context) {
+        context.addListener(new StartAndStop(annotated == null ? Set.of() : Set.copyOf(annotated)));
+    }
+
+    private static final class StartAndStop implements ServletContextListener {
+
+        private final Set<Class<?>> annotated;
+        private ApplicationRuntime runtime;
+
+        private StartAndStop(Set<Class<?>> annotated) {
+            this.annotated = annotated;
+        }
+
+        @Override
+        public void contextInitialized(ServletContextEvent event) {
+            ApplicationRuntime found = findRuntime();
+            List<ListenerMethod> listeners = found == null ? List.of() : found.extension().listeners();
+            annotated.forEach(type -> requireBean(type, listeners));
+            List<Class<?>> declaring = annotated.stream().filter(type -> type.getAnnotationsByType(DeclareTopic.class).length > 0).toList();
+            if (found != null) {
+                found.extension().declaringClasses().addAll(declaring);
+                found.start();
+                runtime = found;
+            } else if (!declaring.isEmpty()) {
+                throw new IllegalStateException(declaring.get(0).getName() + " declares a topic, but the application has no CDI bean."
+                        + " Make the class @ApplicationScoped");
+            }
+        }
+
+        /** Returns null if the module does not use CDI. */
+        private static ApplicationRuntime findRuntime() {
+            CDI<Object> container;
+            try {
+                container = CDI.current();
+                container.getBeanManager();
+            } catch (IllegalStateException withoutCdi) {
+                return null;
+            }
+            return container.select(ApplicationRuntime.class).get();
+        }
+
+        private static void requireBean(Class<?> type, List<ListenerMethod> listeners) {
+            boolean intended = Modifier.isAbstract(type.getModifiers()) || type.isAnnotationPresent(Alternative.class)
+                    || type.isAnnotationPresent(Vetoed.class);
+            Method method = Arrays.stream(type.getDeclaredMethods()).filter(each -> each.isAnnotationPresent(OnRecord.class)).findAny().orElse(null);
+            if (method != null && !intended && listeners.stream().noneMatch(listener -> type.isAssignableFrom(listener.bean().getBeanClass()))) {
+                throw new IllegalStateException("Listener " + ListenerMethod.describe(type, method) + ": Its class is not a CDI bean, so it would"
+                        + " never be called. Make the class @ApplicationScoped, or @Vetoed to disable it");
+            }
+        }
+
+        @Override
+        public void contextDestroyed(ServletContextEvent event) {
+            if (runtime != null) {
+                runtime.stopListeners();
+            }
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package org.milena.connector.ra;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.config.spi.ConfigProviderResolver;
+
+/** The config of one application: its MicroProfile Config or, on a server without that, the system properties and environment variables. */
+interface ConfigValues {
+
+    /** Returns null if the key is not set. */
+    String value(String key);
+
+    /** The keys of the sources that can list theirs. */
+    Iterable<String> keys();
+
+    static ConfigValues of(ClassLoader application) {
+        try {
+            return MicroProfile.find(application);
+        } catch (NoClassDefFoundError e) {
+            return new Environment();
+        }
+    }
+
+    /** Is loaded only where the server has the API. */
+    record MicroProfile(Config config) implements ConfigValues {
+
+        static ConfigValues find(ClassLoader application) {
+            ConfigProviderResolver resolver;
+            try {
+                resolver = ConfigProviderResolver.instance();
+            } catch (IllegalStateException noImplementation) {
+                return new Environment();
+            }
+            return new MicroProfile(resolver.getConfig(application));
+        }
+
+        @Override
+        public String value(String key) {
+            String value = config.getOptionalValue(key, String.class).orElse(null);
+            String raw = value == null ? config.getConfigValue(key).getRawValue() : null;
+            if (raw != null && raw.contains("${") && !raw.contains(":}")) { // it would count as not set, and the annotation's value would apply
+                throw new IllegalArgumentException("The config " + key + " refers to a config that is not set. Set that one, or give it a default");
+            }
+            return value;
+        }
+
+        @Override
+        public Iterable<String> keys() {
+            return config.getPropertyNames();
+        }
+    }
+
+    /** The system properties and environment variables. */
+    record Environment() implements ConfigValues {
+
+        @Override
+        public String value(String key) {
+            return ServerDefaults.value(key);
+        }
+
+        @Override
+        public Iterable<String> keys() {
+            List<String> keys = new ArrayList<>(System.getProperties().stringPropertyNames());
+            keys.addAll(System.getenv().keySet());
+            return keys;
+        }
+    }
+}

@@ -1,0 +1,23 @@
+package org.milena.connector.ra;
+
+import jakarta.resource.spi.endpoint.MessageEndpointFactory;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/**
+ * What an activation delivers to: a message-driven bean or a listener method.
+ *
+ * @param context wraps the deliveries of one thread in what the application server does not provide
+ */
+record Receiver(MessageEndpointFactory factory, Function<RecordActivationSpec, Deserialization> deserialization, UnaryOperator<Delivering> context,
+                DeliveryStatistics statistics) {
+
+    static Receiver ofBean(MessageEndpointFactory factory) {
+        return new Receiver(factory, spec -> new Deserialization(factory.getEndpointClass(), spec), UnaryOperator.identity(),
+                new DeliveryStatistics());
+    }
+
+    ClassLoader classes() {
+        return factory.getEndpointClass().getClassLoader();
+    }
+}

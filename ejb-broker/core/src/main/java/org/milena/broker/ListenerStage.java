@@ -8,7 +8,9 @@ import java.util.concurrent.Executor;
 import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.config.Endpoint;
 import org.milena.broker.config.InterBrokerConfig;
+import org.milena.broker.group.listener.ListenerRegistry;
 import org.milena.broker.handler.ApiRegistry;
+import org.milena.broker.handler.group.ReportListenerHandler;
 import org.milena.broker.log.DirectoryExecutor;
 import org.milena.broker.log.LogDirectory;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
@@ -50,8 +52,9 @@ record ListenerStage(ApiRegistry apis, Operations operations, Server server, Bro
         TopicRates rates = new TopicRates(partitions.replicas()::traffic, context.clock());
         housekeeping.tasks().everySecond(rates::tick);
         QuotaManager quotas = startQuotas(context, partitions, housekeeping, apis);
+        ListenerRegistry groupListeners = startGroupListeners(context, groups, housekeeping, apis);
         LocalNumbers numbers = new LocalNumbers(partitions.replicas(), groups.coordinator(), rates, topology::members, logs::cacheUse,
-                quotas::throttled, shares.partitions()::statistics, partitions.topics().featureLevel());
+                quotas::throttled, shares.partitions()::statistics, partitions.topics().featureLevel(), groupListeners);
         metrics.observeShares(shares.partitions()::statistics, shares.sessions()::count);
         Operations operations = context.resources().add(new Operations(apis, context.metadata()::image, access.control()::limits, context.config(),
                 logs.network()::controlExecutor, responses, logs.network().timer(), context.clock(), numbers, topology.peers(),
@@ -80,13 +83,22 @@ record ListenerStage(ApiRegistry apis, Operations operations, Server server, Bro
         metrics.observe(server, config.listeners().stream().map(Endpoint::name).toList());
         metrics.observe(encryption);
         BrokerMonitoring monitoring = new BrokerMonitoring(new BrokerMonitoring.Parts(context.metadata(), logs.manager(), partitions.replicas(),
-                logs.diskSpace(), logs.descriptors(), metrics.latestRequests(), server, encryption::certificates), context.clock());
+                logs.diskSpace(), logs.descriptors(), metrics.latestRequests(), server, encryption::certificates, groupListeners::changes),
+                context.clock());
         housekeeping.tasks().everySecond(monitoring::tick);
         metrics.observe(monitoring);
         housekeeping.tasks().everySecond(operations::tick);
         ServiceOperations services = context.resources().add(new ServiceOperations(access.control(), partitions.topics(),
                 new ClientProperties(context.config(), context.metadata()::image, self, encryption::clientTrust), context.clock()));
         return new ListenerStage(apis, operations, server, self, monitoring, shares, services);
+    }
+
+    private static ListenerRegistry startGroupListeners(BrokerContext context, GroupStage groups, HousekeepingStage housekeeping, ApiRegistry apis) {
+        ListenerRegistry listeners = new ListenerRegistry(groups.coordinator()::coordinates, context.clock());
+        apis.register(new ReportListenerHandler(listeners).api());
+        context.metrics().observe(listeners);
+        housekeeping.tasks().everySecond(listeners::removeExpired);
+        return listeners;
     }
 
     private static QuotaManager startQuotas(BrokerContext context, PartitionStage partitions, HousekeepingStage housekeeping, ApiRegistry apis) {

@@ -44,6 +44,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.types.Struct;
 import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 import org.milena.broker.group.OffsetReset;
+import org.milena.broker.handler.group.ListenerReports;
 import org.milena.broker.handler.group.OffsetResetMessages;
 import org.milena.broker.handler.offsets.BacklogMessages;
 import org.milena.broker.handler.transaction.BranchMessages;
@@ -157,6 +158,7 @@ final class MatrixRequests {
         addBoth("group", name -> new ShareGroupDescribeRequestData().setGroupIds(List.of(name)));
         requests.put("TxnShareAcknowledge", new StructMessage(PrivateApiKey.TXN_SHARE_ACKNOWLEDGE, new Struct(TxnShareAcknowledgeSchemas.REQUEST)
                 .set(TxnShareAcknowledgeSchemas.TRANSACTIONAL_ID.name, OWN).set(TxnShareAcknowledgeSchemas.GROUP.name, OWN)));
+        requests.put("ReportListener", ListenerReports.request(OWN, ListenerReports.RUNNING));
         addBoth("group", name -> new DeleteGroupsRequestData().setGroupsNames(List.of(name)));
         addBoth("group", name -> new LeaveGroupRequestData().setGroupId(name));
         offsets("own-group-own-topic", OWN, OWN);

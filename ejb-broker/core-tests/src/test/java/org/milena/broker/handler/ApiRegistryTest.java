@@ -62,6 +62,8 @@ import org.milena.broker.authorizer.Operation;
 import org.milena.broker.authorizer.Principal;
 import org.milena.broker.authorizer.Resource;
 import org.milena.broker.group.OffsetReset;
+import org.milena.broker.handler.group.ListenerMessages;
+import org.milena.broker.handler.group.ListenerReports;
 import org.milena.broker.handler.group.OffsetResetMessages;
 import org.milena.broker.handler.offsets.BacklogMessages;
 import org.milena.broker.handler.transaction.BranchMessages;
@@ -327,6 +329,7 @@ class ApiRegistryTest {
             case RESET_GROUP_OFFSETS -> new StructMessage(key, OffsetResetMessages.request("open", OffsetReset.Members.NONE, List.of()));
             case TXN_SHARE_ACKNOWLEDGE -> new StructMessage(key, new Struct(TxnShareAcknowledgeSchemas.REQUEST)
                     .set(TxnShareAcknowledgeSchemas.TRANSACTIONAL_ID.name, "open").set(TxnShareAcknowledgeSchemas.GROUP.name, "open"));
+            case REPORT_LISTENER -> ListenerReports.request("open", ListenerReports.RUNNING);
             default -> null;
         };
     }
@@ -355,6 +358,7 @@ class ApiRegistryTest {
                 case OPERATE_XA_BRANCHES -> message.struct().getInt(XaBranchSchemas.CODE.name) == XAException.XAER_RMERR;
                 case RESET_GROUP_OFFSETS -> isDenial(OffsetResetMessages.error(message.struct()));
                 case TXN_SHARE_ACKNOWLEDGE -> isDenial(Errors.forCode(message.struct().getShort(TxnShareAcknowledgeSchemas.ERROR.name)));
+                case REPORT_LISTENER -> isDenial(ListenerMessages.error(message.struct()));
                 default -> false;
             };
         }

@@ -35,6 +35,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.security.QuotaOperations.Entity;
 import org.milena.broker.api.security.QuotaType;
+import org.milena.broker.handler.group.ListenerReports;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.network.WireClient;
 import org.milena.broker.testing.EmbeddedBroker;
@@ -96,6 +97,7 @@ final class ExportedMetrics {
                 List<String> declared = namesInSources();
                 AtomicReference<ExportedMetrics> latest = new AtomicReference<>();
                 Wait.untilAsserted("every metric is exported", () -> {
+                    ListenerReports.send(first.broker().apis(), "billing", ListenerReports.RUNNING);
                     latest.set(of(first));
                     assertThat(declared).allMatch(latest.get()::hasNameStartingWith);
                 });

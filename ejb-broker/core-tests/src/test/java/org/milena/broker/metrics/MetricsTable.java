@@ -28,6 +28,7 @@ final class MetricsTable {
             new Section("Traffic", "_brokertopicmetrics_"),
             new Section("Consumer groups", "^kafka_consumergroup_|^kafka_coordinator_group_"),
             new Section("Share groups", "^milena_share_"),
+            new Section("Listener methods", "^milena_group_listener_"),
             new Section("Partitions", "_partition_|^kafka_log_log_"),
             new Section("Transactions", "^milena_transaction_"),
             new Section("Log directories and segment cache", "^kafka_log_|^milena_log_|_cache_"),

@@ -82,7 +82,7 @@ class AccessTest {
         server.start();
         operations = new Operations(registry, broker.broker().metadata()::image, caller -> NameLimits.NONE, () -> BrokerConfig.of(Map.of()),
                 loops::controlExecutor, answers, loops.timer(), BrokerClock.SYSTEM,
-                new LocalNumbers(null, null, null, null, null, null, null, List::of), new NoPeers(), broker.broker().access().authorizer());
+                new LocalNumbers(null, null, null, null, null, null, null, List::of, null), new NoPeers(), broker.broker().access().authorizer());
     }
 
     @AfterEach

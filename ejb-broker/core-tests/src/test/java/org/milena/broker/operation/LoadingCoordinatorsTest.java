@@ -54,7 +54,7 @@ class LoadingCoordinatorsTest extends OperationsFixture {
     @Test
     void groupsAreListedOnceTheirCoordinatorIsLoadedButNotWaitedForForEver() throws Exception {
         Addresses addresses = addresses();
-        GroupRequests groups = new GroupRequests(addresses, coordinators(addresses), null, null);
+        GroupRequests groups = new GroupRequests(addresses, coordinators(addresses), null, null, null);
         refusals.set(3);
         assertThat(get(groups.list(ANNA, ALL)).total()).isZero();
         refusals.set(Integer.MAX_VALUE);

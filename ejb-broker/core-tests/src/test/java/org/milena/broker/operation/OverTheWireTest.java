@@ -90,7 +90,7 @@ class OverTheWireTest extends OperationsFixture {
                 pause -> CompletableFuture.runAsync(() -> { }, CompletableFuture.delayedExecutor(pause, java.util.concurrent.TimeUnit.MILLISECONDS)));
         TopicOperations topics = new TopicRequests(addresses, null, null);
         RecordOperations records = new RecordRequests(addresses, broker.broker().environment().clock());
-        GroupOperations groups = new GroupRequests(addresses, coordinators, null, null);
+        GroupOperations groups = new GroupRequests(addresses, coordinators, null, null, null);
         TransactionOperations transactions = new TransactionRequests(addresses, coordinators);
         BrokerOperations brokers = new BrokerRequests(addresses, null, null);
 

@@ -190,6 +190,11 @@ public final class CoordinatorRuntime<S extends CoordinatorShard> implements Aut
         }
     }
 
+    /** Whether this broker leads the partition, which may still be loading. */
+    public boolean leads(int partition) {
+        return led.contains(partition);
+    }
+
     /** Those that this broker leads. */
     public List<Integer> partitions() {
         return List.copyOf(led);

@@ -141,6 +141,11 @@ public final class GroupCoordinator {
         return partitionFor(groupId, topic == null ? config.get().offsets().topicPartitions() : topic.partitions().size());
     }
 
+    /** Whether this broker is the group's coordinator. The group need not exist. */
+    public boolean coordinates(String groupId) {
+        return runtime.leads(partitionFor(groupId));
+    }
+
     static int partitionFor(String groupId, int partitions) {
         return Utils.abs(groupId.hashCode()) % partitions;
     }

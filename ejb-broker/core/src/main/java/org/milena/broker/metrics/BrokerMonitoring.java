@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.milena.broker.api.Monitoring;
 import org.milena.broker.api.Monitoring.Certificate;
@@ -41,7 +42,7 @@ public final class BrokerMonitoring implements Monitoring {
 
     /** The broker's parts that are asked. */
     public record Parts(MetadataCache metadata, LogManager logs, ReplicaManager replicas, DiskSpaceGuard space, DescriptorBudget descriptors,
-                        LatestRequests requests, Server server, Supplier<List<Certificate>> certificates) {
+                        LatestRequests requests, Server server, Supplier<List<Certificate>> certificates, LongSupplier listenerChanges) {
     }
 
     private final Parts parts;
@@ -78,7 +79,8 @@ public final class BrokerMonitoring implements Monitoring {
             ends += partition.log().logEndOffset() + partition.log().logStartOffset() * 31 + partition.highWatermark() * 17;
         }
         return Objects.hash(ends, parts.metadata.image().version(), history.changes(), parts.server.connectionsSoFar(),
-                parts.server.connectionCount(), parts.space.states().stream().map(DiskSpaceGuard.State::clientsMayWrite).toList());
+                parts.server.connectionCount(), parts.space.states().stream().map(DiskSpaceGuard.State::clientsMayWrite).toList(),
+                parts.listenerChanges.getAsLong());
     }
 
     @Override

@@ -102,13 +102,17 @@ final class Addresses implements Node {
         return here.ask(caller, request, response); // this broker forwards what only the controller can serve
     }
 
-    /** FindCoordinator creates the coordinators' topic if there is none. */
     private CompletableFuture<Node> coordinator(Caller caller, CoordinatorType type, String key) {
+        return coordinatorId(caller, type, key).thenApply(this::broker);
+    }
+
+    /** FindCoordinator creates the coordinators' topic if there is none. */
+    CompletableFuture<Integer> coordinatorId(Caller caller, CoordinatorType type, String key) {
         FindCoordinatorRequestData request = new FindCoordinatorRequestData().setKeyType(type.id()).setCoordinatorKeys(List.of(key));
         return ask(caller, request, FindCoordinatorResponseData.class).thenApply(response -> {
             FindCoordinatorResponseData.Coordinator found = response.coordinators().get(0);
             Failures.check(found.errorCode(), found.errorMessage());
-            return broker(found.nodeId());
+            return found.nodeId();
         });
     }
 

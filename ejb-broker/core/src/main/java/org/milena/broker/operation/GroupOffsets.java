@@ -89,7 +89,7 @@ final class GroupOffsets {
     }
 
     /** The committed offsets of a consumer group, or the start offsets of a share group. A group that has the former needs only one request. */
-    private CompletableFuture<Map<TopicPartition, StartOffset>> positions(Caller caller, String group) {
+    CompletableFuture<Map<TopicPartition, StartOffset>> positions(Caller caller, String group) {
         return Answers.orElse(consumerOffsets(caller, group), GroupIdNotFoundException.class, () -> CompletableFuture.completedFuture(Map.of()))
                 .thenCompose(offsets -> !offsets.isEmpty() ? CompletableFuture.completedFuture(offsets) : isShareGroup(group).thenCompose(isShare ->
                         isShare ? coordinators.ask(coordinator -> ShareGroupMessages.startOffsets(coordinator, caller, group))

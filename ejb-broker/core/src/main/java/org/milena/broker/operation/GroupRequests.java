@@ -3,9 +3,13 @@ package org.milena.broker.operation;
 import java.nio.ByteBuffer;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.internals.ConsumerProtocol;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
 import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData;
@@ -25,6 +29,7 @@ import org.apache.kafka.common.message.OffsetDeleteRequestData.OffsetDeleteReque
 import org.apache.kafka.common.message.OffsetDeleteResponseData;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.milena.broker.api.operation.Caller;
+import org.milena.broker.api.operation.GroupListener;
 import org.milena.broker.api.operation.GroupOperations;
 import org.milena.broker.api.operation.GroupQuery;
 import org.milena.broker.api.operation.LagHistory;
@@ -39,6 +44,8 @@ import org.milena.broker.handler.member.Members;
 /** Consumer groups, by ListGroups, both requests that describe them, LeaveGroup, OffsetDelete and DeleteGroups. */
 final class GroupRequests implements GroupOperations {
 
+    private static final Caller SERVER = new Caller("(server)", Caller.Origin.APPLICATION, null);
+
     private final Addresses addresses;
     private final Coordinators coordinators;
     private final Overviews overviews;
@@ -46,8 +53,9 @@ final class GroupRequests implements GroupOperations {
     private final CommittedOffsets committed;
     private final LagHistories histories;
     private final GroupTroubles troubles;
+    private final GroupListeners listeners;
 
-    GroupRequests(Addresses addresses, Coordinators coordinators, Overviews overviews, LagHistories histories) {
+    GroupRequests(Addresses addresses, Coordinators coordinators, Overviews overviews, LagHistories histories, GroupListeners listeners) {
         this.addresses = addresses;
         this.coordinators = coordinators;
         this.overviews = overviews;
@@ -55,6 +63,7 @@ final class GroupRequests implements GroupOperations {
         this.committed = new CommittedOffsets(coordinators);
         this.histories = histories;
         this.troubles = new GroupTroubles(offsets, histories);
+        this.listeners = listeners;
     }
 
     @Override
@@ -141,6 +150,21 @@ final class GroupRequests implements GroupOperations {
     @Override
     public CompletionStage<List<LagHistory>> lagHistories(Caller caller, List<String> groups) {
         return Failures.told("Cannot read the lag history", () -> histories.of(groups, addresses.limits(caller)));
+    }
+
+    @Override
+    public CompletionStage<List<GroupListener>> listeners(Caller caller, String group) {
+        return Failures.told("The listeners of group " + group + " can't be read", () -> listeners.of(caller, group, () -> topics(group)));
+    }
+
+    /** The topics that are assigned to a member or have a committed offset. The lookup runs as the server, so that none is omitted. */
+    private CompletableFuture<Set<String>> topics(String group) {
+        CompletableFuture<Set<String>> topics = description(SERVER, group).thenCombine(offsets.positions(SERVER, group), (description, positions) -> {
+            Stream<String> assigned = description.members().stream().flatMap(member -> member.assigned().stream())
+                    .map(partition -> partition.substring(0, partition.lastIndexOf('-')));
+            return Stream.concat(assigned, positions.keySet().stream().map(TopicPartition::topic)).collect(Collectors.toSet());
+        });
+        return Answers.orElse(topics, GroupIdNotFoundException.class, () -> CompletableFuture.completedFuture(Set.of()));
     }
 
     @Override

@@ -7,11 +7,12 @@ import org.milena.broker.api.security.QuotaOperations.ThrottledClient;
 import org.milena.broker.cluster.FeatureLevel;
 import org.milena.broker.cluster.Membership.Seen;
 import org.milena.broker.group.GroupCoordinator;
+import org.milena.broker.group.listener.ListenerRegistry;
 import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.share.SharePartitionStatistics;
 
 /** Where the numbers in lists come from: this broker's partitions and groups, the members that it sees, its segment cache and quotas. */
 public record LocalNumbers(ReplicaManager replicas, GroupCoordinator groups, TopicRates rates, Supplier<List<Seen>> members,
                            Supplier<CacheUse> cache, Supplier<List<ThrottledClient>> throttled,
-                           Supplier<List<SharePartitionStatistics>> sharePartitions, FeatureLevel features) {
+                           Supplier<List<SharePartitionStatistics>> sharePartitions, FeatureLevel features, ListenerRegistry listeners) {
 }

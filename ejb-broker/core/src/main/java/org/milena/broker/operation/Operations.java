@@ -47,6 +47,7 @@ public final class Operations implements AutoCloseable {
     private final TopicReaders readers;
     private final LagSampler lagSampler;
     private final LagHistories lagHistories;
+    private final GroupListeners listeners;
 
     /**
      * @param registry what clients are served by
@@ -78,7 +79,8 @@ public final class Operations implements AutoCloseable {
         this.lagSampler = new LagSampler(() -> Answers.concat(numbers.groups().activity(), coordinatedShares.activity()),
                 new Backlogs(addresses)::available, answers, clock);
         this.lagHistories = new LagHistories(lagSampler, others);
-        GroupRequests groupRequests = new GroupRequests(addresses, coordinators, overviews, lagHistories);
+        this.listeners = new GroupListeners(addresses, coordinators, nodeId, numbers.listeners(), peers, authorizer, answers);
+        GroupRequests groupRequests = new GroupRequests(addresses, coordinators, overviews, lagHistories, listeners);
         this.groups = groupRequests;
         this.shareStatistics = new ShareStatistics(numbers.sharePartitions(), coordinatedShares, others);
         this.shareGroups = new ShareGroupRequests(addresses, coordinators, groupRequests, shareStatistics);
@@ -103,6 +105,7 @@ public final class Operations implements AutoCloseable {
         registry.register(api(PrivateApiKey.DESCRIBE_LAG_HISTORY, request ->
                 CompletableFuture.supplyAsync(() -> lagHistories.respond(request), answers)));
         registry.register(api(PrivateApiKey.SHARE_GROUP_STATISTICS, request -> shareStatistics.respond(request)));
+        registry.register(api(PrivateApiKey.DESCRIBE_LISTENERS, request -> CompletableFuture.supplyAsync(() -> listeners.respond(request), answers)));
     }
 
     private static Api<StructMessage, StructMessage> api(PrivateApiKey key, Supplier<CompletableFuture<Struct>> response) {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.milena.broker.Broker;
 import org.milena.broker.api.operation.Caller;
+import org.milena.broker.api.operation.GroupListener;
 import org.milena.broker.api.operation.GroupOperations;
 import org.milena.broker.api.operation.GroupQuery;
 import org.milena.broker.api.operation.LagHistory;
@@ -67,6 +68,11 @@ public class GroupOperationsBean implements GroupOperations {
     @Override
     public CompletionStage<List<LagHistory>> lagHistories(Caller caller, List<String> groups) {
         return operations.lagHistories(caller, groups);
+    }
+
+    @Override
+    public CompletionStage<List<GroupListener>> listeners(Caller caller, String group) {
+        return operations.listeners(caller, group);
     }
 
     @Override

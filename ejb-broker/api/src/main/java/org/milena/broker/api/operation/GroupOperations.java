@@ -31,6 +31,14 @@ public interface GroupOperations {
         return CompletableFuture.completedStage(groups.stream().map(LagHistory::empty).toList());
     }
 
+    /**
+     * Returns the listener methods that have reported to the group's coordinator in the last 35 seconds, sorted by application, name and server. The
+     * group need not exist. The text of a last error is returned only if the caller may read every topic of the group.
+     */
+    default CompletionStage<List<GroupListener>> listeners(Caller caller, String group) {
+        return CompletableFuture.completedStage(List.of());
+    }
+
     /** Computes the offsets that a reset would commit, without changing anything. A group that does not exist is treated as having no offsets. */
     CompletionStage<List<PlannedOffset>> planOffsets(Caller caller, String group, List<PartitionName> partitions, OffsetTarget target);
 

@@ -17,6 +17,7 @@ import org.milena.broker.api.MetricsService;
 import org.milena.broker.api.Monitoring;
 import org.milena.broker.cache.SegmentCache;
 import org.milena.broker.cluster.Membership.Seen;
+import org.milena.broker.group.listener.ListenerRegistry;
 import org.milena.broker.handler.transaction.BranchListener;
 import org.milena.broker.health.ClusterHealth;
 import org.milena.broker.log.LogAppendInfo;
@@ -139,6 +140,10 @@ public final class BrokerMetrics implements RequestListener, TopicMetrics, Flush
 
     public void observe(GroupSource groups) {
         registry.register(new GroupMetrics(groups, maxPartitionSeries));
+    }
+
+    public void observe(ListenerRegistry listeners) {
+        registry.register(new ListenerMetrics(listeners));
     }
 
     /** @param partitions the share-partitions that this broker has loaded; must not block */

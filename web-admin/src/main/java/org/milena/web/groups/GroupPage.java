@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
+import org.milena.broker.api.operation.GroupListener;
 import org.milena.broker.api.operation.GroupOperations;
 import org.milena.broker.api.operation.GroupOperations.GroupDescription;
 import org.milena.broker.api.operation.GroupOperations.Member;
@@ -37,7 +38,7 @@ import org.milena.web.page.ListParameters;
 import org.milena.web.page.Texts;
 import org.milena.web.transactions.TransactionList;
 
-/** One group: its lag with history and trend, what holds it back, its partitions and its members. */
+/** One group: its lag with history and trend, what holds it back, its partitions, members and listeners. */
 @Named
 @RequestScoped
 public class GroupPage {
@@ -87,6 +88,7 @@ public class GroupPage {
     private LineChart chart;
     private List<Hold> holds;
     private List<StallHint> stalls;
+    private List<ListenerRow> listeners;
 
     public void load() {
         if (name == null || name.isEmpty()) {
@@ -94,9 +96,11 @@ public class GroupPage {
         }
         CompletionStage<List<Progress>> requestedProgress = groups.progress(me.caller(), name);
         CompletionStage<List<LagHistory>> requestedHistory = groups.lagHistories(me.caller(), List.of(name));
+        CompletionStage<List<GroupListener>> requestedListeners = groups.listeners(me.caller(), name);
         description = Answers.of(groups.describe(me.caller(), name));
         List<Progress> progress = Answers.of(requestedProgress);
         LagHistory history = Answers.of(requestedHistory).get(0);
+        listeners = Answers.of(requestedListeners).stream().map(ListenerRow::new).toList();
         all = PartitionRow.of(description, progress);
         shown = page();
         lag = LagSummary.of(progress, history, Instant.now());
@@ -156,6 +160,10 @@ public class GroupPage {
         } catch (OperationException unreadable) {
             return OptionalLong.empty();
         }
+    }
+
+    public List<ListenerRow> getListeners() {
+        return listeners;
     }
 
     public List<StallHint> getStalls() {

@@ -31,13 +31,14 @@ import org.milena.web.groups.GroupRow;
 import org.milena.web.groups.ShareTotals;
 import org.milena.web.login.CurrentUser;
 import org.milena.web.rest.json.Words;
+import org.milena.web.rest.view.GroupListenerView;
 import org.milena.web.rest.view.GroupSummary;
 import org.milena.web.rest.view.GroupView;
 import org.milena.web.rest.view.Listed;
 import org.milena.web.rest.view.NewOffsetsInput;
 import org.milena.web.rest.view.OffsetsView;
 
-/** Consumer groups and share groups: their members, committed offsets and lag. */
+/** Consumer groups and share groups: their members, listeners, committed offsets and lag. */
 @Path("groups")
 @RequestScoped
 @Produces(MediaType.APPLICATION_JSON)
@@ -84,6 +85,12 @@ public class GroupResource {
         return replies.of(groups.describe(caller, group).thenCompose(description -> groups.progress(caller, group).thenCombine(
                 groups.lagHistories(caller, List.of(group)), (progress, histories) -> GroupView.of(description, progress, histories.get(0)))),
                 Function.identity());
+    }
+
+    @GET
+    @Path("{group}/listeners")
+    public CompletionStage<Listed<GroupListenerView>> listeners(@PathParam("group") String group) {
+        return replies.of(groups.listeners(me.caller(), group), listeners -> Listed.whole(listeners.stream().map(GroupListenerView::of).toList()));
     }
 
     @DELETE

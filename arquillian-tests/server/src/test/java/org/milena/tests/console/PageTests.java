@@ -69,6 +69,7 @@ public final class PageTests {
                 OverviewPages::recordsThatVanishTooEarlyLeadToTheTopicsRetention);
         tests.put("a stuck group is moved on", GroupPages::aStuckGroupIsMovedOn);
         tests.put("a group is made, moved and deleted", GroupPages::aGroupIsMadeMovedAndDeleted);
+        tests.put("listeners appear on both group pages and in REST", ListenerPages::reportsAppearOnBothGroupPagesAndInRest);
         tests.put("share groups: one is created, fails on a record, and is reset and deleted", ShareGroupPages::aShareGroupIsOperated);
         tests.put("share groups: an acknowledgement in doubt is committed", ShareGroupPages::anAcknowledgementInDoubtIsCommitted);
         tests.put("Connect: the pages explain how to deploy it", ConnectPages::explainHowToAddConnect);

@@ -159,6 +159,14 @@ groups:
         annotations:
           summary: "Share group {{ $labels.group }} cannot write failed records of {{ $labels.topic }} to its dead-letter topic."
           runbook: docs/operate/troubleshooting.md#share-group-lag-grows
+      - alert: MilenaListenerBlocked
+        expr: max by (job, group, application, server, listener) (milena_group_listener_state{job=~"milena.*", state=~"STUCK|OUTAGE"}) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Listener {{ $labels.listener }} of {{ $labels.application }} on {{ $labels.server }} is stuck or in an outage."
+          runbook: docs/operate/troubleshooting.md#a-listener-is-blocked
       - alert: MilenaXaBranchInDoubt
         expr: milena_transaction_oldest_branch_in_doubt_seconds{job=~"milena.*"} > 600
         labels:

@@ -14,6 +14,10 @@
   <dependencies>
     <dependency><groupId>org.milena</groupId><artifactId>milena-app-servers</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-connector-api</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.milena</groupId><artifactId>milena-cdi</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.eclipse.microprofile.config</groupId><artifactId>microprofile-config-api</artifactId></dependency>
+    <!-- for an application that collects its own spans -->
+    <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-sdk-extension-autoconfigure-spi</artifactId><version>${version.opentelemetry}</version><scope>test</scope></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-persistence</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <!-- Milena's broker, and Apache Kafka, in JVMs of their own -->
     <dependency><groupId>org.milena</groupId><artifactId>milena-broker-core</artifactId><scope>test</scope></dependency>
@@ -80,6 +84,8 @@
           <systemPropertyVariables>
             <milena.test.ear>${project.basedir}/../../ear/target/milena.ear</milena.test.ear>
             <milena.test.rar>${project.basedir}/../../jca-connector/rar/target/milena-connector.rar</milena.test.rar>
+            <milena.test.cdi>${project.basedir}/../../jca-connector/cdi/target/milena-cdi-${project.version}.jar,
+              ${project.basedir}/../../jca-connector/spi/target/milena-connector-spi-${project.version}.jar</milena.test.cdi>
             <milena.test.kafka.libs>${project.basedir}/../kafka-libs/target</milena.test.kafka.libs>
             <milena.test.avro>${project.build.directory}/dependency/avro.jar</milena.test.avro>
             <milena.test.payara.micro>${project.build.directory}/dependency/payara-micro.jar</milena.test.payara.micro>
@@ -120,7 +126,7 @@
             <phase>${milena.it.phase}</phase>
             <goals><goal>integration-test</goal></goals>
             <configuration>
-              <includes><include>DatabaseOutageIT, ShopIT</include></includes>
+              <includes><include>DatabaseOutageIT, ShopIT, Store*IT</include></includes>
               <skipITs>${ee11.skip}</skipITs>
               <reportNameSuffix>EE11</reportNameSuffix>
               <systemPropertyVariables>

@@ -1,0 +1,5 @@
+package org.milena.tests.store;
+
+/** The value of a record. */
+public record Payment(String purchaseId, long cents) {
+}

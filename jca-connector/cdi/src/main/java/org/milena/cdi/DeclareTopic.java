@@ -8,8 +8,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * On a CDI bean or a class of a web module: creates a topic at deployment, unless it exists. An existing topic is not changed, and its differences are logged. The config
- * {@code milena.connector.topic.NAME.ATTRIBUTE} overrides an attribute.
+ * On a CDI bean or a class of a web module: creates a topic at deployment, unless it exists. An existing topic is not changed, and its
+ * differences are logged. The config {@code milena.connector.topic.NAME.ATTRIBUTE} overrides an attribute.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -3,8 +3,11 @@ package org.milena.cdi.runtime;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.Initialized;
+import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.inject.Inject;
+import jakarta.servlet.ServletContext;
 import jakarta.transaction.Status;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.lang.System.Logger;
@@ -54,6 +57,17 @@ public class ApplicationRuntime implements Listeners {
         listeners = extension.listeners().stream().map(method -> new BeanListener(method, beans)).toList();
     }
 
+    /** An EAR fires this for each module, and nothing tells whether a web module is still to come. */
+    void announce(@Observes @Initialized(ApplicationScoped.class) Object module) {
+        if (!(module instanceof ServletContext) && contexts == null && !listeners.isEmpty()) {
+            LOG.log(Level.INFO, "The listeners " + listenerNames() + " start with their application's first web module. If it has none, add one");
+        }
+    }
+
+    private List<String> listenerNames() {
+        return listeners.stream().map(BeanListener::name).toList();
+    }
+
     /**
      * Checks every topic, sender and listener, and starts the listeners in the calling thread's context. Later calls do nothing.
      *
@@ -84,8 +98,7 @@ public class ApplicationRuntime implements Listeners {
             });
         }
         current.application().start();
-        LOG.log(Level.INFO, "Application " + name + " has " + extension.senders().size() + " sender(s) and the listeners "
-                + listeners.stream().map(BeanListener::name).toList());
+        LOG.log(Level.INFO, "Application " + name + " has " + extension.senders().size() + " sender(s) and the listeners " + listenerNames());
     }
 
     private synchronized Attachment attachment() {
@@ -200,7 +213,8 @@ public class ApplicationRuntime implements Listeners {
         } catch (SendException e) {
             throw e;
         } catch (RuntimeException e) {
-            SendException failure = new SendException("Nothing was sent by sender " + sender.name() + ": " + e.getMessage(), e, null, false, List.of());
+            SendException failure = new SendException("Nothing was sent by sender " + sender.name() + ": " + e.getMessage(), e, null, false,
+                    List.of());
             if (sender.transactional()) {
                 markForRollback(failure);
             }
@@ -222,8 +236,7 @@ public class ApplicationRuntime implements Listeners {
     @Override
     public ListenerControl get(String listenerName) {
         return listeners.stream().filter(listener -> listener.name().equals(listenerName)).findAny()
-                .orElseThrow(() -> new IllegalArgumentException("There is no listener " + listenerName + ". The listeners are "
-                        + listeners.stream().map(BeanListener::name).toList()));
+                .orElseThrow(() -> new IllegalArgumentException("There is no listener " + listenerName + ". The listeners are " + listenerNames()));
     }
 
     @Override

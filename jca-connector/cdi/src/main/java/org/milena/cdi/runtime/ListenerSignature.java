@@ -78,8 +78,8 @@ record ListenerSignature(boolean batch, boolean wholeRecords, Type keyType, Type
     }
 
     private static boolean hasVariable(Type type) {
-        return type instanceof TypeVariable<?>
-                || type instanceof ParameterizedType generic && Arrays.stream(generic.getActualTypeArguments()).anyMatch(ListenerSignature::hasVariable);
+        return type instanceof TypeVariable<?> || type instanceof ParameterizedType generic
+                && Arrays.stream(generic.getActualTypeArguments()).anyMatch(ListenerSignature::hasVariable);
     }
 
     /** Returns the method's argument for a delivery. */

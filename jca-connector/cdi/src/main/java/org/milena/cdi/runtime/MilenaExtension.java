@@ -5,7 +5,6 @@ import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
 import jakarta.enterprise.inject.spi.AnnotatedMethod;
 import jakarta.enterprise.inject.spi.AnnotatedType;
 import jakarta.enterprise.inject.spi.BeanManager;
-import jakarta.enterprise.inject.spi.BeforeBeanDiscovery;
 import jakarta.enterprise.inject.spi.DefinitionException;
 import jakarta.enterprise.inject.spi.Extension;
 import jakarta.enterprise.inject.spi.InjectionPoint;
@@ -34,23 +33,6 @@ public class MilenaExtension implements Extension {
     private final Set<Class<?>> declaringClasses = ConcurrentHashMap.newKeySet();
     private final Queue<InjectionPoint> sendersWithoutTopic = new ConcurrentLinkedQueue<>();
     private final Queue<String> mistakes = new ConcurrentLinkedQueue<>();
-
-    static boolean isPresent(String className) {
-        try {
-            Class.forName(className, false, MilenaExtension.class.getClassLoader());
-            return true;
-        } catch (ClassNotFoundException e) {
-            return false;
-        }
-    }
-
-    void addBeans(@Observes BeforeBeanDiscovery event) {
-        event.addAnnotatedType(ApplicationRuntime.class, ApplicationRuntime.class.getName());
-        event.addAnnotatedType(SenderProducer.class, SenderProducer.class.getName());
-        if (isPresent("org.eclipse.microprofile.health.HealthCheck")) {
-            event.addAnnotatedType(ListenerHealth.class, ListenerHealth.class.getName());
-        }
-    }
 
     <T> void collectBean(@Observes ProcessManagedBean<T> event) {
         AnnotatedType<T> type = event.getAnnotatedBeanClass();

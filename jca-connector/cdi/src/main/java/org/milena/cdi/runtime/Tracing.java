@@ -14,7 +14,12 @@ interface Tracing {
 
     /** Traces only if the server has MicroProfile Telemetry, and the application has enabled it. */
     static Tracing of(BeanManager beans) {
-        return MilenaExtension.isPresent("io.opentelemetry.api.OpenTelemetry") ? OpenTelemetryTracing.find(beans) : NONE;
+        try {
+            Class.forName("io.opentelemetry.api.OpenTelemetry", false, Tracing.class.getClassLoader());
+        } catch (ClassNotFoundException e) {
+            return NONE;
+        }
+        return OpenTelemetryTracing.find(beans);
     }
 
     default List<RecordPosition> send(Sends sends, List<? extends OutgoingRecord<?>> records) {

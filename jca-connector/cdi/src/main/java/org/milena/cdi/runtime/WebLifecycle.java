@@ -39,30 +39,12 @@ public class WebLifecycle implements ServletContainerInitializer {
 
         @Override
         public void contextInitialized(ServletContextEvent event) {
-            ApplicationRuntime found = findRuntime();
-            List<ListenerMethod> listeners = found == null ? List.of() : found.extension().listeners();
-            annotated.forEach(type -> requireBean(type, listeners));
-            List<Class<?>> declaring = annotated.stream().filter(type -> type.getAnnotationsByType(DeclareTopic.class).length > 0).toList();
-            if (found != null) {
-                found.extension().declaringClasses().addAll(declaring);
-                found.start();
-                runtime = found;
-            } else if (!declaring.isEmpty()) {
-                throw new IllegalStateException(declaring.get(0).getName() + " declares a topic, but the application has no CDI bean."
-                        + " Make the class @ApplicationScoped");
-            }
-        }
-
-        /** Returns null if the module does not use CDI. */
-        private static ApplicationRuntime findRuntime() {
-            CDI<Object> container;
-            try {
-                container = CDI.current();
-                container.getBeanManager();
-            } catch (IllegalStateException withoutCdi) {
-                return null;
-            }
-            return container.select(ApplicationRuntime.class).get();
+            ApplicationRuntime found = CDI.current().select(ApplicationRuntime.class).get();
+            annotated.forEach(type -> requireBean(type, found.extension().listeners()));
+            annotated.stream().filter(type -> type.getAnnotationsByType(DeclareTopic.class).length > 0)
+                    .forEach(found.extension().declaringClasses()::add);
+            found.start();
+            runtime = found;
         }
 
         private static void requireBean(Class<?> type, List<ListenerMethod> listeners) {

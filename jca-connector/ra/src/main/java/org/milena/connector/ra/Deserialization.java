@@ -177,7 +177,7 @@ final class Deserialization implements AutoCloseable {
         }
         checkJson(declared, type);
         Jsonb json = jsonb();
-        Function<String, Object> binding = exact ? new ExactJsonBinding(json, type) : text -> json.fromJson(text, type);
+        Function<String, Object> binding = exact ? new ExactJsonBinding(json, type)::applyToWhole : text -> json.fromJson(text, type);
         boolean word = target == UUID.class || target.isEnum();
         return (topic, headers, data) -> data == null ? null : binding.apply(word ? quoted(text(data)) : text(data));
     }

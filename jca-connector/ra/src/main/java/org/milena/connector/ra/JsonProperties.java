@@ -77,7 +77,8 @@ final class JsonProperties {
         if (!Modifier.isPublic(type.getModifiers()) && !type.isAnonymousClass() && !type.isSynthetic()) {
             throw new IllegalArgumentException("JSON-B cannot access " + type.getName() + ". Make the class public");
         }
-        List<Field> fields = hierarchy(type).stream().flatMap(each -> Arrays.stream(each.getDeclaredFields())).filter(JsonProperties::isData).toList();
+        List<Field> fields = hierarchy(type).stream().flatMap(each -> Arrays.stream(each.getDeclaredFields()))
+                .filter(JsonProperties::isData).toList();
         List<Field> ignored = new ArrayList<>();
         for (Field field : fields) {
             if (isCustomized(type, field)) {

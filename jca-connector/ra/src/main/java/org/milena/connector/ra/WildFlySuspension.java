@@ -3,6 +3,7 @@ package org.milena.connector.ra;
 import java.lang.System.Logger.Level;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -14,9 +15,11 @@ final class WildFlySuspension implements AutoCloseable {
 
     private static final System.Logger LOG = System.getLogger(WildFlySuspension.class.getName());
     private static final String PACKAGE = "org.jboss.as.server.suspend.";
+    private static final String SERVICES = "org.jboss.msc.service.";
 
     private final Supplier<CompletableFuture<Void>> changed;
     private volatile boolean suspended;
+    private volatile Callable<Object> state;
     private AutoCloseable registration = () -> { };
 
     private WildFlySuspension(Supplier<CompletableFuture<Void>> changed) {
@@ -45,12 +48,25 @@ final class WildFlySuspension implements AutoCloseable {
         return (ClassLoader) module.getMethod("getClassLoader").invoke(server);
     }
 
-    private synchronized void register(ClassLoader server) throws ReflectiveOperationException {
+    /** Only a service that depends on it can read its value, so one is installed for a moment. */
+    private static Object suspendController(ClassLoader server) throws ReflectiveOperationException {
         Object container = server.loadClass("org.jboss.as.server.CurrentServiceContainer").getMethod("getServiceContainer").invoke(null);
-        Class<?> nameType = server.loadClass("org.jboss.msc.service.ServiceName");
-        Object service = server.loadClass("org.jboss.msc.service.ServiceRegistry").getMethod("getRequiredService", nameType)
-                .invoke(container, nameType.getMethod("parse", String.class).invoke(null, "org.wildfly.server.suspendable-activity-registry"));
-        Object registry = server.loadClass("org.jboss.msc.service.ServiceController").getMethod("getValue").invoke(service);
+        Class<?> nameType = server.loadClass(SERVICES + "ServiceName");
+        Class<?> builderType = server.loadClass(SERVICES + "ServiceBuilder");
+        Class<?> modeType = server.loadClass(SERVICES + "ServiceController$Mode");
+        Object builder = server.loadClass(SERVICES + "ServiceTarget").getMethod("addService").invoke(container);
+        Supplier<?> value = (Supplier<?>) builderType.getMethod("requires", nameType)
+                .invoke(builder, nameType.getMethod("parse", String.class).invoke(null, "org.wildfly.server.suspend-controller"));
+        Object dependent = builderType.getMethod("install").invoke(builder);
+        try {
+            return value.get();
+        } finally {
+            server.loadClass(SERVICES + "ServiceController").getMethod("setMode", modeType).invoke(dependent, modeType.getField("REMOVE").get(null));
+        }
+    }
+
+    private synchronized void register(ClassLoader server) throws ReflectiveOperationException {
+        Object registry = suspendController(server);
         Class<?> registryType = server.loadClass(PACKAGE + "SuspendableActivityRegistry");
         Class<?> activityType = server.loadClass(PACKAGE + "SuspendableActivity");
         Object activity = Proxy.newProxyInstance(server, new Class<?>[] {activityType}, (proxy, method, arguments) -> switch (method.getName()) {
@@ -64,20 +80,24 @@ final class WildFlySuspension implements AutoCloseable {
             default -> "Milena's listeners";
         });
         Method unregister = registryType.getMethod("unregisterActivity", activityType);
-        registryType.getMethod("registerActivity", activityType).invoke(registry, activity);
+        Method getState = registryType.getMethod("getState");
+        state = () -> getState.invoke(registry);
+        registryType.getMethod("registerActivity", activityType).invoke(registry, activity); // calls suspend unless the server is running
         registration = () -> unregister.invoke(registry, activity);
-        suspended = !registryType.getMethod("getState").invoke(registry).toString().equals("RUNNING");
     }
 
     private CompletableFuture<Void> change(boolean suspend) {
-        synchronized (this) {
-            suspended = suspend;
-        }
+        suspended = suspend;
         return changed.get();
     }
 
+    /** An activity that is registered during a resume is suspended, but may never be resumed. So the server's state has the last word. */
     boolean isSuspended() {
-        return suspended;
+        try {
+            return suspended && !state.call().toString().equals("RUNNING");
+        } catch (Exception e) {
+            throw new IllegalStateException("WildFly's suspend state cannot be read", e);
+        }
     }
 
     @Override

@@ -2,10 +2,6 @@ package org.milena.tests.shop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.annotation.JsonValue;
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.File;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +18,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.milena.testing.LongRun;
 import org.milena.testing.Wait;
-import org.slf4j.Logger;
 
 /** What the deployed shop observes on every application server: its database and its topic agree, and its bean gets the types that it declares. */
 abstract class ShopContract {
@@ -33,15 +28,6 @@ abstract class ShopContract {
     abstract String get(String path) throws Exception;
 
     abstract List<String> log() throws Exception;
-
-    /** Avro 1.12.2 and its dependencies. */
-    static File[] libraries() throws Exception {
-        List<File> jars = new ArrayList<>(List.of(new File(System.getProperty("milena.test.avro"))));
-        for (Class<?> library : List.of(ObjectMapper.class, JsonFactory.class, JsonValue.class, Logger.class)) {
-            jars.add(new File(library.getProtectionDomain().getCodeSource().getLocation().toURI()));
-        }
-        return jars.toArray(File[]::new);
-    }
 
     static void createTopics(String bootstrap) throws Exception {
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap))) {

@@ -27,7 +27,7 @@ class ShopIT extends ShopContract {
     static void deploy() throws Exception {
         server = Servers.SHARED.withMilena();
         createTopics(server.bootstrap());
-        Servers.deploy(server, ear("shop", ReceiptBean.class, Receipt.class).addAsLibraries(libraries())
+        Servers.deploy(server, ear("shop", ReceiptBean.class, Receipt.class).addAsLibraries(ShopLibraries.avro())
                 .addAsModule(ShrinkWrap.create(WebArchive.class, "shop.war")
                         .addClasses(ShopServlet.class, Transactions.class, EmbeddedFactories.class)
                         .setManifest(new StringAsset("Dependencies: com.h2database.h2\n"))));

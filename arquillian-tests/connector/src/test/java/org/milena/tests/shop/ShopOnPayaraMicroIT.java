@@ -62,7 +62,7 @@ class ShopOnPayaraMicroIT extends ShopContract {
     }
 
     private static WebArchive war() throws Exception {
-        return ShrinkWrap.create(WebArchive.class, "shop.war").addAsLibraries(libraries())
+        return ShrinkWrap.create(WebArchive.class, "shop.war").addAsLibraries(ShopLibraries.avro())
                 .addClasses(ShopServlet.class, Transactions.class, StandaloneFactories.class, ReceiptBean.class, Receipt.class);
     }
 

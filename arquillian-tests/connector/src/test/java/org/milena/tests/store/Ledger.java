@@ -46,7 +46,8 @@ public class Ledger {
 
     /** Listeners start after this. */
     void migrate(@Observes @Initialized(ApplicationScoped.class) Object event) throws SQLException, NamingException {
-        try (Connection connection = connect(); PreparedStatement create = connection.prepareStatement("CREATE TABLE IF NOT EXISTS ledger (id TEXT)")) {
+        try (Connection connection = connect();
+             PreparedStatement create = connection.prepareStatement("CREATE TABLE IF NOT EXISTS ledger (id TEXT)")) {
             create.execute();
         }
     }

@@ -106,7 +106,8 @@ class StoreIT {
         store.get("listeners/Echo.batch/resume");
 
         Wait.forValue("both records", () -> store.get("listeners/Echo.batch/status"), status -> status.contains("processedRecords=2"));
-        Wait.untilAsserted("the echo", () -> assertThat(store.awaitRecords("store-echo", List.of())).filteredOn(each -> key.toString().equals(each.key()))
+        Wait.untilAsserted("the echo", () -> assertThat(store.awaitRecords("store-echo", List.of()))
+                .filteredOn(each -> key.toString().equals(each.key()))
                 .extracting(each -> header(each, "source") + each.value().replaceFirst("batch of [12]", ""))
                 .containsExactly("tîll: Payment[purchaseId=Grüße 안녕, cents=1]", "tîll: null"));
     }
@@ -144,7 +145,8 @@ class StoreIT {
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", server.bootstrap()))) {
             assertThat(admin.describeTopics(List.of("store-purchases", "store-batches")).allTopicNames().get().get("store-purchases").partitions())
                     .hasSize(3);
-            assertThat(admin.describeConfigs(List.of(purchases)).all().get().get(purchases).get("cleanup.policy").value()).isEqualTo("compact,delete");
+            assertThat(admin.describeConfigs(List.of(purchases)).all().get().get(purchases).get("cleanup.policy").value())
+                    .isEqualTo("compact,delete");
         }
     }
 }

@@ -57,6 +57,8 @@ final class ModuleRules {
                         "~connector.ra.A > org.apache.kafka.clients.B"),
                 forbid(in("~connector.. ~tools.."), in("~broker.. io.netty.."), "~connector.ra.A > ~broker.api.B"),
                 forbid(in("~connector"), in("org.apache.kafka.."), "~connector.A > org.apache.kafka.common.B"),
+                ofMilenaOnly("~cdi..", "~connector.spi", "~cdi.runtime.A > ~connector.B"),
+                only("~connector.spi", "", "~connector.spi.A > ~connector.B"),
                 forbid(in("~tools.."), in("jakarta.. java.nio.channels..").or(named("java.net.Socket")), "~tools.A > java.net.Socket"),
                 forbidCalls(in("~client.. ~connector.."), "it passes a callback to a selector", ModuleRules::passesCallbackToSelector,
                         "~client.A > java.nio.channels.spi.AbstractSelector select (Ljava.util.function.Consumer;)I"));

@@ -14,7 +14,7 @@
 # DATABASE (h2): h2 or postgresql (Debian's, a new one for this run). THREADS (16). WARM_UP (3): rounds of half the time that are not counted.
 # TX_STORE (file): Narayana's log as WildFly has it, or "journal". WILDFLY_HOME: a stock WildFly, which is copied; else Maven's.
 # HEAP (-Xms1g -Xmx1g). PORT_OFFSET (17000). WORK (a new directory): the server and all data. BUILD=no: the EARs are there. MVN (mvn -o, or mvn).
-# WORKLOADS=queue: the workload of queue-bean.sh instead.
+# WORKLOADS=queue or methods: the workloads of queue-bean.sh or listener.sh instead.
 # JFR=1: a recording for each broker and workload in WORK. KEEP=1: WORK is not deleted.
 # The targets: 1.2 times Artemis' rate with single messages, ten times with batches. Exits with 1 if one is missed.
 set -eu
@@ -105,6 +105,7 @@ deploy() {
 }
 say "Starting WildFly $VERSION in $WORK"
 deploy "$REPO/ear/target/milena.ear"
+deploy "$REPO/jca-connector/rar/target/milena-connector.rar"
 deploy "$REPO/arquillian-tests/benchmark/ear/target/xa-benchmark.ear"
 say "$(grep -ho 'AMQ22101[23].*' "$WORK/wildfly.out" | head -1)" # AIO or NIO
 
@@ -125,6 +126,11 @@ receive() { run "$1" "$2" "$3" "messages=$(messages "$2" "$3" "$4" "$5")"; }
 # round NAME SECONDS FIRST SECOND: who begins changes
 round() {
   if [ "${WORKLOADS:-}" = queue ]; then for broker in $3 $4; do receive "$1" queue $broker "$2" 2000; done; return; fi
+  if [ "${WORKLOADS:-}" = methods ]; then
+    for broker in $3 $4; do receive "$1" receive "${broker/artemis/methods}" "$2" 2000; done
+    for broker in $3 $4; do receive "$1" receive-batch "${broker/artemis/methods}" "$2" 20000; done
+    return
+  fi
   for broker in $3 $4 nothing; do run "$1" send $broker "threads=$THREADS&seconds=$2"; done
   for broker in $3 $4; do receive "$1" receive $broker "$2" 2000; done
   receive "$1" receive-batch milena "$2" 20000
@@ -142,7 +148,13 @@ awk -v db="$DATABASE" -v workloads="${WORKLOADS:-}" '$1 != "warm-up" { k = $2 " 
   function bar(w, ours, theirs, wanted,   q) { q = median(r, ours) / median(r, theirs); missed += q < wanted
     printf "| %s | %s | %.0f | %.0f | %.2f | %.0f | %.0f | %.2f | %s: %s |\n", db, w, median(r, ours), median(r, theirs), q, median(c, ours), median(c, theirs),
       median(c, ours) / median(c, theirs), wanted, q < wanted ? "MISSED" : "ok" }
-  END { print "| database | workload | Milena/s | Artemis/s | ratio | Milena CPU us | Artemis CPU us | ratio | wanted |"; print "|---|---|---|---|---|---|---|---|---|"
+  function beside(w,   bean, method, i, low, high, ok) { bean = w " milena"; method = w " methods"; low = high = r[bean, 1] + 0
+    for (i = 2; i <= n[bean]; i++) { if (r[bean, i] + 0 < low) low = r[bean, i] + 0; if (r[bean, i] + 0 > high) high = r[bean, i] + 0 }
+    ok = median(r, method) >= low; missed += !ok
+    printf "%s: method %.0f/s at %.0f us of CPU, bean %.0f/s (%.0f to %.0f) at %.0f us, ratio %.2f  %s\n", w, median(r, method), median(c, method),
+      median(r, bean), low, high, median(c, bean), median(r, method) / median(r, bean), ok ? "ok" : "MISSED" }
+  END { if (workloads == "methods") { beside("receive"); beside("receive-batch"); exit missed > 0 }
+    print "| database | workload | Milena/s | Artemis/s | ratio | Milena CPU us | Artemis CPU us | ratio | wanted |"; print "|---|---|---|---|---|---|---|---|---|"
     if (workloads == "queue") { bar("queue", "queue milena", "queue artemis", 1); exit missed > 0 }
     printf "| %s | send, nothing in place of a broker | %.0f | %.0f | %.2f | %.0f | %.0f | %.2f | |\n", db, median(r, "send nothing"),
       median(r, "send artemis"), median(r, "send nothing") / median(r, "send artemis"), median(c, "send nothing"), median(c, "send artemis"),

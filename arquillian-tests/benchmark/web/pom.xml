@@ -10,6 +10,7 @@
     <dependency><groupId>jakarta.platform</groupId><artifactId>jakarta.jakartaee-api</artifactId></dependency>
     <!-- provided: milena-connector.rar brings it -->
     <dependency><groupId>org.milena</groupId><artifactId>milena-connector-api</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.milena</groupId><artifactId>milena-cdi</artifactId></dependency>
   </dependencies>
   <build>
     <plugins>

@@ -30,6 +30,8 @@ public class BenchmarkServlet extends HttpServlet {
     private Broker milena;
     @EJB(beanName = "Artemis")
     private Broker artemis;
+    @EJB(beanName = "Methods")
+    private Broker methods;
     @EJB(beanName = "Nothing")
     private Broker nothing;
     @EJB
@@ -65,6 +67,7 @@ public class BenchmarkServlet extends HttpServlet {
         return switch (name) {
             case "milena" -> milena;
             case "artemis" -> artemis;
+            case "methods" -> methods;
             case "nothing" -> nothing;
             default -> throw new ServletException("No broker " + name);
         };

@@ -155,6 +155,7 @@
       <dependency><groupId>org.milena</groupId><artifactId>milena-persistence</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>org.milena</groupId><artifactId>milena-broker-api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.milena</groupId><artifactId>milena-broker-core</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.milena</groupId><artifactId>milena-broker-in-memory</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.milena</groupId><artifactId>milena-embedded-broker</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.milena</groupId><artifactId>milena-ejb-broker</artifactId><version>${project.version}</version><type>ejb</type></dependency>
       <dependency><groupId>org.milena</groupId><artifactId>milena-protocol</artifactId><version>${project.version}</version></dependency>

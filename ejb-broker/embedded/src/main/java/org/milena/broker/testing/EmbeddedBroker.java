@@ -1,7 +1,5 @@
 package org.milena.broker.testing;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -114,17 +112,7 @@ public final class EmbeddedBroker implements AutoCloseable {
 
     /** @param users the brokers of a cluster may share them */
     public static void startAllStages(Broker broker, InMemoryAccessStore users) {
-        broker.openLogs();
-        broker.lead();
-        broker.coordinate();
-        broker.coordinateTransactions();
-        broker.keepHouse();
-        broker.admit(users, "/milena/");
-        try {
-            broker.listen();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        BrokerStages.startAll(broker, users);
     }
 
     public Broker broker() {

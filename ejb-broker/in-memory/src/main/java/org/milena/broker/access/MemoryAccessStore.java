@@ -1,0 +1,155 @@
+package org.milena.broker.access;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.milena.broker.api.access.AuditTrail.Entry;
+import org.milena.broker.api.access.AuditTrail.Query;
+import org.milena.broker.api.access.Role;
+import org.milena.broker.api.access.User;
+import org.milena.broker.api.access.Users.Token;
+import org.milena.broker.handler.audit.AuditedChange;
+
+/** An {@link AccessStore} in memory, for brokers in tests. Thread-safe. */
+public class MemoryAccessStore implements AccessStore {
+
+    private final Map<String, StoredUser> users = new TreeMap<>();
+    private final Map<String, StoredToken> tokens = new TreeMap<>();
+    private final List<AuditedChange> audit = new ArrayList<>();
+    private final Map<String, String> secrets = new TreeMap<>();
+    private long userChanges;
+    private long lastId;
+
+    /** Adds an administrator who cannot log in. The broker then generates none at its start, which would take time. */
+    public void addAdministrator(String name) {
+        save(new StoredUser(new User(name, Role.ADMINISTRATOR, List.of(), List.of(), false), null, Instant.EPOCH));
+    }
+
+    /** Called before each access that would need a database. */
+    void ensureUp() {
+        // Memory is always available.
+    }
+
+    @Override
+    public synchronized List<StoredUser> users() {
+        return List.copyOf(users.values());
+    }
+
+    @Override
+    public synchronized boolean addFirst(StoredUser user) {
+        if (!users.isEmpty()) {
+            return false;
+        }
+        save(user);
+        return true;
+    }
+
+    @Override
+    public synchronized long userChanges() {
+        ensureUp();
+        return userChanges;
+    }
+
+    @Override
+    public synchronized StoredUser update(String name, UnaryOperator<StoredUser> change) {
+        ensureUp();
+        StoredUser next = users.compute(name, (key, stored) -> change.apply(stored));
+        tokens.values().removeIf(token -> next == null && token.user().equals(name));
+        userChanges++;
+        return next;
+    }
+
+    @Override
+    public synchronized String secret(String name, String initial) {
+        ensureUp();
+        return secrets.computeIfAbsent(name, key -> initial);
+    }
+
+    @Override
+    public synchronized String findSecret(String name) {
+        ensureUp();
+        return secrets.get(name);
+    }
+
+    @Override
+    public synchronized Map<String, String> secrets(String prefix) {
+        ensureUp();
+        Map<String, String> found = new TreeMap<>(secrets);
+        found.keySet().removeIf(name -> !name.startsWith(prefix));
+        return found;
+    }
+
+    @Override
+    public synchronized String updateSecret(String name, UnaryOperator<String> change) {
+        ensureUp();
+        userChanges++;
+        return secrets.compute(name, (key, stored) -> change.apply(stored));
+    }
+
+    @Override
+    public synchronized List<StoredToken> tokens() {
+        return List.copyOf(tokens.values());
+    }
+
+    @Override
+    public synchronized void add(StoredToken token) {
+        ensureUp();
+        tokens.put(token.hash(), token);
+        userChanges++;
+    }
+
+    @Override
+    public synchronized void deleteToken(String user, String name) {
+        ensureUp();
+        tokens.values().removeIf(token -> token.user().equals(user) && token.token().name().equals(name));
+        userChanges++;
+    }
+
+    @Override
+    public synchronized void tokenUsed(String user, String name, Instant at) {
+        ensureUp();
+        tokens.replaceAll((hash, token) -> !token.user().equals(user) || !token.token().name().equals(name) ? token
+                : new StoredToken(user, hash, new Token(name, token.token().createdAt(), token.token().expiresAt(), at)));
+    }
+
+    @Override
+    public synchronized void append(List<AuditedChange> changes) {
+        ensureUp();
+        for (AuditedChange change : changes) {
+            Entry entry = change.entry();
+            audit.add(0, new AuditedChange(new Entry(++lastId, entry.at(), entry.user(), entry.address(), entry.origin(), entry.operation(),
+                    entry.subject(), entry.before(), entry.after(), entry.result()), change.topic(), change.group()));
+        }
+    }
+
+    @Override
+    public synchronized long lastAudited() {
+        ensureUp();
+        return lastId;
+    }
+
+    @Override
+    public synchronized List<Entry> audit(Query query) {
+        ensureUp();
+        return audit.stream().map(AuditedChange::entry).filter(entry -> entry.id() < query.before()).filter(entry -> Stream.of(entry.user(),
+                entry.operation(), entry.subject()).anyMatch(text -> text.toLowerCase(Locale.ROOT).contains(query.text().toLowerCase(Locale.ROOT))))
+                .limit(query.limit()).toList();
+    }
+
+    @Override
+    public synchronized List<AuditedChange> latest(int count) {
+        ensureUp();
+        return audit.stream().limit(count).toList();
+    }
+
+    @Override
+    public synchronized void forgetAudit(Instant before, long most) {
+        ensureUp();
+        audit.removeIf(change -> change.entry().at().isBefore(before) || change.entry().id() <= lastId - most);
+    }
+}

@@ -1,0 +1,508 @@
+package org.milena.broker.metadata;
+
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.NotControllerException;
+import org.apache.kafka.common.errors.StaleBrokerEpochException;
+import org.apache.kafka.common.errors.TopicExistsException;
+import org.apache.kafka.common.errors.UnknownTopicIdException;
+import org.milena.broker.cluster.ClusterView;
+import org.milena.broker.cluster.Member;
+import org.milena.broker.cluster.MemberStore;
+
+/** A {@link MetadataStore} and {@link MemberStore} in memory, for brokers in tests. Thread-safe. */
+public class MemoryMetadataStore implements MetadataStore, MemberStore {
+
+    /** What the brokers share; guarded by itself. */
+    static final class Data {
+        private final Map<Uuid, TopicRow> topics = new LinkedHashMap<>();
+        private final Map<String, Map<String, Map<String, String>>> configs = new HashMap<>();
+        private final Set<Uuid> deleted = new HashSet<>();
+        private final Map<Integer, Long> incarnations = new HashMap<>();
+        private final TreeMap<Integer, Member> members = new TreeMap<>();
+        /** By topic, gone ones too: the number of its last change. */
+        private final Map<Uuid, Long> changed = new HashMap<>();
+        /** By key of an ACL, deleted ones too: the number of its last change. */
+        private final Map<String, Long> changedAcls = new HashMap<>();
+        private String clusterId;
+        private long nextProducerId;
+        private long changes;
+        /** Whoever has seen no later change is told everything. */
+        private long wholeBefore = 1;
+        private long settingsChanged;
+        private int controller = -1;
+        private long controllerEpoch;
+        private int level = 1;
+        private byte[] secret;
+
+        void become(Data other) {
+            replace(topics, other.topics);
+            configs.clear();
+            other.configs.forEach((type, byName) -> byName.forEach((name, values) ->
+                    configs.computeIfAbsent(type, t -> new HashMap<>()).put(name, new HashMap<>(values))));
+            deleted.clear();
+            deleted.addAll(other.deleted);
+            replace(incarnations, other.incarnations);
+            replace(members, other.members);
+            replace(changed, other.changed);
+            replace(changedAcls, other.changedAcls);
+            clusterId = other.clusterId;
+            nextProducerId = other.nextProducerId;
+            changes = other.changes;
+            wholeBefore = other.wholeBefore;
+            settingsChanged = other.settingsChanged;
+            controller = other.controller;
+            controllerEpoch = other.controllerEpoch;
+            level = other.level;
+            secret = other.secret;
+        }
+
+        private static <K, V> void replace(Map<K, V> map, Map<K, V> other) {
+            map.clear();
+            map.putAll(other);
+        }
+    }
+
+    final Data data;
+    private long decidesAs;
+    private long lastChange;
+
+    public MemoryMetadataStore() {
+        this(new Data());
+    }
+
+    MemoryMetadataStore(Data data) {
+        this.data = data;
+    }
+
+    /** Called with the lock held, before each access that would need a database. */
+    void reach() {
+        // Memory is always available.
+    }
+
+    /** Before each change of topics, partitions and settings. */
+    void decide() {
+        reach();
+        if (decidesAs < 0) {
+            throw new NotControllerException("This broker is not the controller");
+        }
+        if (decidesAs != 0 && decidesAs != data.controllerEpoch) {
+            throw new NotControllerException("Controller epoch " + decidesAs + " has ended; it is " + data.controllerEpoch + " now");
+        }
+        if (decidesAs != 0 && data.changes < lastChange) {
+            throw new NotControllerException("The store has gone back from change " + lastChange + " to " + data.changes);
+        }
+    }
+
+    private long count() {
+        lastChange = ++data.changes;
+        return lastChange;
+    }
+
+    private void changed(Uuid topic) {
+        data.changed.put(topic, count());
+    }
+
+    private void put(TopicRow row) {
+        data.topics.put(row.id(), row);
+        changed(row.id());
+    }
+
+    @Override
+    public void decideAs(long controllerEpoch) {
+        synchronized (data) {
+            decidesAs = controllerEpoch;
+            lastChange = 0;
+        }
+    }
+
+    @Override
+    public long lastChange() {
+        synchronized (data) {
+            return lastChange;
+        }
+    }
+
+    @Override
+    public void countAbove(long changes, long controllerEpoch) {
+        synchronized (data) {
+            decide();
+            data.changes = Math.max(data.changes, changes) + 1;
+            data.wholeBefore = data.changes;
+            data.controllerEpoch = Math.max(data.controllerEpoch, controllerEpoch) + 1;
+        }
+    }
+
+    private Map<String, Map<String, Map<String, String>>> settings() {
+        Map<String, Map<String, Map<String, String>>> copy = new HashMap<>();
+        data.configs.forEach((type, byName) -> {
+            Map<String, Map<String, String>> names = new HashMap<>();
+            byName.forEach((name, values) -> {
+                if (!values.isEmpty()) {
+                    names.put(name, new TreeMap<>(values));
+                }
+            });
+            copy.put(type, names);
+        });
+        return copy;
+    }
+
+    @Override
+    public Snapshot load() {
+        synchronized (data) {
+            Map<String, Map<String, Map<String, String>>> copy = settings();
+            data.topics.values().stream().filter(topic -> !topic.configs().isEmpty())
+                    .forEach(topic -> copy.computeIfAbsent("topic", type -> new HashMap<>()).put(topic.name(), topic.configs()));
+            return new Snapshot(List.copyOf(data.topics.values()), copy, Set.copyOf(data.deleted));
+        }
+    }
+
+    @Override
+    public Changes changesSince(long changes) {
+        synchronized (data) {
+            reach();
+            boolean whole = changes < data.wholeBefore || changes > data.changes;
+            List<TopicRow> topics = data.topics.values().stream().filter(topic -> whole || data.changed.get(topic.id()) > changes).toList();
+            Set<Uuid> gone = new HashSet<>();
+            data.changed.forEach((id, change) -> {
+                if (!whole && change > changes && !data.topics.containsKey(id)) {
+                    gone.add(id);
+                }
+            });
+            boolean settings = whole || data.settingsChanged > changes;
+            Map<String, String> acls = new HashMap<>();
+            data.changedAcls.forEach((key, change) -> {
+                if (!settings && change > changes) {
+                    acls.put(key, data.configs.get(AclMetadata.TYPE).get(AclMetadata.NAME).get(key));
+                }
+            });
+            return new Changes(data.changes, whole, topics, gone, settings ? settings() : null, Set.copyOf(data.deleted), acls);
+        }
+    }
+
+    @Override
+    public String clusterId(String preferred) {
+        synchronized (data) {
+            if (data.clusterId == null) {
+                reach();
+                data.clusterId = preferred != null ? preferred : Uuid.randomUuid().toString();
+            }
+            return data.clusterId;
+        }
+    }
+
+    @Override
+    public long lastIncarnation() {
+        synchronized (data) {
+            return data.incarnations.values().stream().mapToLong(Long::longValue).max().orElse(0);
+        }
+    }
+
+    @Override
+    public long newIncarnation(int brokerId, long above) {
+        synchronized (data) {
+            reach();
+            long incarnation = Math.max(lastIncarnation(), above) + 1;
+            data.incarnations.put(brokerId, incarnation);
+            return incarnation;
+        }
+    }
+
+    @Override
+    public void createTopic(TopicRow topic) {
+        synchronized (data) {
+            decide();
+            if (data.topics.values().stream().anyMatch(t -> t.name().equals(topic.name()))) {
+                throw new TopicExistsException("Topic '" + topic.name() + "' already exists.");
+            }
+            put(topic);
+        }
+    }
+
+    @Override
+    public void deleteTopic(Uuid id) {
+        synchronized (data) {
+            decide();
+            if (data.topics.remove(id) != null) {
+                data.deleted.add(id);
+                changed(id);
+            }
+        }
+    }
+
+    @Override
+    public void forgetDeleted(Collection<Uuid> ids) {
+        synchronized (data) {
+            decide();
+            if (data.deleted.removeAll(ids)) {
+                count();
+            }
+        }
+    }
+
+    private TopicRow topic(Uuid id) {
+        TopicRow row = data.topics.get(id);
+        if (row == null) {
+            throw new UnknownTopicIdException("no topic " + id);
+        }
+        return row;
+    }
+
+    private static TopicRow with(TopicRow row, List<PartitionRow> partitions) {
+        return new TopicRow(row.id(), row.name(), row.internal(), row.configsHeld(), List.copyOf(partitions), row.configs());
+    }
+
+    @Override
+    public void addPartitions(Uuid topicId, List<PartitionRow> added) {
+        synchronized (data) {
+            decide();
+            TopicRow row = topic(topicId);
+            List<PartitionRow> all = new ArrayList<>(row.partitions());
+            for (PartitionRow partition : added) {
+                if (partition.index() > all.size()) {
+                    throw new IllegalArgumentException("partition " + partition.index() + " does not continue " + all.size());
+                }
+                if (partition.index() == all.size()) { // else it is there since an attempt whose outcome was not known
+                    all.add(partition);
+                }
+            }
+            put(with(row, all));
+        }
+    }
+
+    @Override
+    public void removePartitions(Uuid topicId, int from) {
+        synchronized (data) {
+            decide();
+            TopicRow row = topic(topicId);
+            put(with(row, row.partitions().stream().filter(p -> p.index() < from || p.leaderEpoch() >= 0).toList()));
+        }
+    }
+
+    @Override
+    public boolean updatePartition(Uuid topicId, PartitionRow next, long expectedVersion) {
+        return updatePartitions(List.of(new PartitionUpdate(topicId, next, expectedVersion)));
+    }
+
+    @Override
+    public boolean updatePartitions(List<PartitionUpdate> updates) {
+        synchronized (data) {
+            decide();
+            for (PartitionUpdate update : updates) {
+                TopicRow row = data.topics.get(update.topicId());
+                int index = update.next().index();
+                if (row == null || index >= row.partitions().size() || row.partitions().get(index).version() != update.expectedVersion()) {
+                    return false;
+                }
+            }
+            for (PartitionUpdate update : updates) {
+                PartitionRow next = update.next();
+                TopicRow row = topic(update.topicId());
+                List<PartitionRow> all = new ArrayList<>(row.partitions());
+                all.set(next.index(), new PartitionRow(next.index(), next.leader(), next.leaderEpoch(), next.replicas(), next.isr(), next.eligible(),
+                        update.expectedVersion() + 1, next.reassignment()));
+                put(with(row, all));
+            }
+            return true;
+        }
+    }
+
+    @Override
+    public void alterConfigs(String type, String name, Map<String, String> changes) {
+        synchronized (data) {
+            decide();
+            if (type.equals("topic")) {
+                TopicRow row = data.topics.values().stream().filter(t -> t.name().equals(name)).findFirst().orElseThrow();
+                put(new TopicRow(row.id(), row.name(), row.internal(), row.configsHeld(), row.partitions(), changed(row.configs(), changes)));
+                return;
+            }
+            data.configs.computeIfAbsent(type, t -> new HashMap<>()).compute(name, (n, old) -> changed(old == null ? Map.of() : old, changes));
+            long change = count();
+            if (type.equals(AclMetadata.TYPE)) {
+                changes.keySet().forEach(key -> data.changedAcls.put(key, change));
+            } else {
+                data.settingsChanged = change;
+            }
+        }
+    }
+
+    private static Map<String, String> changed(Map<String, String> old, Map<String, String> changes) {
+        Map<String, String> result = new TreeMap<>(old);
+        changes.forEach((key, value) -> {
+            if (value == null) {
+                result.remove(key);
+            } else {
+                result.put(key, value);
+            }
+        });
+        return result;
+    }
+
+    @Override
+    public void releaseConfigs(Uuid topicId) {
+        synchronized (data) {
+            decide();
+            TopicRow row = topic(topicId);
+            put(new TopicRow(row.id(), row.name(), row.internal(), false, row.partitions(), row.configs()));
+        }
+    }
+
+    @Override
+    public long allocateProducerIds(long above, int size) {
+        synchronized (data) {
+            reach();
+            long first = Math.max(data.nextProducerId, above + 1);
+            data.nextProducerId = first + size;
+            return first;
+        }
+    }
+
+    @Override
+    public boolean shared() {
+        return true;
+    }
+
+    @Override
+    public int newBroker() {
+        synchronized (data) {
+            reach();
+            IntStream replicas = data.topics.values().stream().flatMap(topic -> topic.partitions().stream())
+                    .flatMapToInt(partition -> partition.replicas().stream().mapToInt(Integer::intValue));
+            IntStream started = Stream.concat(data.incarnations.keySet().stream(), data.members.keySet().stream()).mapToInt(Integer::intValue);
+            int id = IntStream.concat(replicas, started).max().orElse(0) + 1;
+            data.incarnations.put(id, 0L);
+            return id;
+        }
+    }
+
+    @Override
+    public void reserve(int broker) {
+        synchronized (data) {
+            reach();
+            data.incarnations.putIfAbsent(broker, 0L);
+        }
+    }
+
+    private ClusterView now() {
+        return new ClusterView(data.controller, data.controllerEpoch, data.changes, data.level, List.copyOf(data.members.values()));
+    }
+
+    @Override
+    public ClusterView view() {
+        synchronized (data) {
+            reach();
+            return now();
+        }
+    }
+
+    /** The registered start, if it is this one. */
+    private Member member(int broker, long incarnation) {
+        Member member = data.members.get(broker);
+        if (member == null || member.incarnation() != incarnation) {
+            throw new StaleBrokerEpochException("Start " + incarnation + " of broker " + broker + " is not registered any more");
+        }
+        return member;
+    }
+
+    private static Member beaten(Member member, long beats) {
+        return new Member(member.id(), member.incarnation(), beats, member.state(), member.addresses(), member.rack(), member.level(),
+                member.security());
+    }
+
+    @Override
+    public void register(Member member) {
+        synchronized (data) {
+            reach();
+            now().admit(member.level());
+            Member before = data.members.get(member.id());
+            if (before != null && before.incarnation() > member.incarnation()) {
+                throw new StaleBrokerEpochException("Broker " + member.id() + " has started again since: " + before.incarnation());
+            }
+            if (data.controller == member.id() && (before == null || before.incarnation() != member.incarnation())) {
+                data.controller = -1;
+            }
+            data.members.put(member.id(), beaten(member, before == null ? 1 : before.beats() + 1));
+        }
+    }
+
+    @Override
+    public ClusterView beat(int broker, long incarnation) {
+        synchronized (data) {
+            reach();
+            Member member = member(broker, incarnation);
+            data.members.put(broker, beaten(member, member.beats() + 1));
+            return now();
+        }
+    }
+
+    @Override
+    public long takeControl(int broker, long incarnation, long expectedEpoch) {
+        synchronized (data) {
+            reach();
+            member(broker, incarnation);
+            if (data.controllerEpoch != expectedEpoch) {
+                return 0;
+            }
+            data.controller = broker;
+            return ++data.controllerEpoch;
+        }
+    }
+
+    @Override
+    public void raiseLevel(int level, Set<Long> gone) {
+        synchronized (data) {
+            reach();
+            List<Member> below = data.members.values().stream().filter(member -> member.level() < level && member.state() != Member.State.STOPPED)
+                    .toList();
+            if (data.level < level && below.stream().allMatch(member -> gone.contains(member.incarnation()))) {
+                below.forEach(member -> data.members.remove(member.id()));
+                data.level = level;
+            }
+        }
+    }
+
+    @Override
+    public boolean unregister(int broker, long incarnation) {
+        synchronized (data) {
+            reach();
+            Member member = data.members.get(broker);
+            return member != null && member.incarnation() == incarnation
+                    && data.topics.values().stream().flatMap(topic -> topic.partitions().stream())
+                    .noneMatch(partition -> partition.replicas().contains(broker)) && data.members.remove(broker) != null;
+        }
+    }
+
+    @Override
+    public void resign(int broker, long incarnation) {
+        synchronized (data) {
+            reach();
+            Member member = data.members.get(broker);
+            if (data.controller == broker && member != null && member.incarnation() == incarnation) {
+                data.controller = -1;
+            }
+        }
+    }
+
+    @Override
+    public byte[] secret() {
+        synchronized (data) {
+            reach();
+            if (data.secret == null) {
+                data.secret = new byte[32];
+                new SecureRandom().nextBytes(data.secret);
+            }
+            return data.secret.clone();
+        }
+    }
+}

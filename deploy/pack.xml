@@ -43,6 +43,8 @@
     <ship module="ejb-broker/tools" archive="milena-transactions.jar" to="lib"/>
     <ship module="deploy/setup" archive="milena-secure.jar" to="lib"/>
     <copy file="${root}/jca-connector/api/target/milena-connector-api-${project.version}.jar" todir="${stage}/archives"/>
+    <copy file="${root}/jca-connector/spi/target/milena-connector-spi-${project.version}.jar" todir="${stage}/archives"/>
+    <copy file="${root}/jca-connector/cdi/target/milena-cdi-${project.version}.jar" todir="${stage}/archives"/>
 
     <loadproperties prefix="ear"><zipentry zipfile="${stage}/archives/milena.ear" name="META-INF/MANIFEST.MF"/></loadproperties>
     <echo file="${stage}/VERSION" message="Milena ${project.version} (commit ${ear.Implementation-Build}) on WildFly ${version.wildfly}&#10;"/>

@@ -29,6 +29,10 @@
           <groupId>org.milena</groupId><artifactId>milena-setup</artifactId><version>${project.version}</version><type>pom</type>
           <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
         </dependency>
+        <dependency>
+          <groupId>org.milena</groupId><artifactId>milena-cdi</artifactId><version>${project.version}</version><type>pom</type>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
       </dependencies>
     </profile>
     <profile>

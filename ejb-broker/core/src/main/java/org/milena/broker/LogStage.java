@@ -17,7 +17,6 @@ import org.milena.broker.log.LogCache.Use;
 import org.milena.broker.log.LogDirectory;
 import org.milena.broker.log.LogManagerOptions;
 import org.milena.broker.log.TieredHistory;
-import org.milena.broker.log.validate.NativeCodecs;
 import org.milena.broker.metrics.MeasuredDisk;
 import org.milena.broker.platform.Caching;
 import org.milena.broker.platform.Network;
@@ -31,8 +30,8 @@ record LogStage(Network network, Caching caching, FileLogManager manager, LastSt
     private static final long FLUSHER_STOP_MS = 15_000;
 
     static LogStage start(BrokerContext context) {
-        NativeCodecs.load();
         Platform platform = context.environment().platform();
+        platform.loadNativeCodecs();
         BrokerConfig config = context.config().get();
         TieredHistory.check(platform.disk(), config.logDirs(), config.flag("milena.adopt.without.remote.records"));
         DescriptorBudget descriptors = new DescriptorBudget(platform.descriptors());

@@ -8,6 +8,7 @@ import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.log.Disk;
 import org.milena.broker.log.LastStop;
 import org.milena.broker.resource.FileDescriptors;
+import org.milena.broker.log.validate.NativeCodecs;
 import org.milena.broker.time.BrokerClock;
 import org.milena.broker.time.Timer;
 import org.milena.broker.transaction.TransactionMarkers;
@@ -32,6 +33,11 @@ public interface Platform {
 
     /** Creates the segment cache and adds it to {@code resources}. */
     Caching openCache(Supplier<BrokerConfig> config, Resources resources);
+
+    /** Called before the logs are opened. A broker whose start matters more than its throughput loads nothing. */
+    default void loadNativeCodecs() {
+        NativeCodecs.load();
+    }
 
     /** Called once, with the transaction coordinator's marker writer. Tests return one that delays the markers. */
     default TransactionMarkers intercept(TransactionMarkers markers, Timer timer) {

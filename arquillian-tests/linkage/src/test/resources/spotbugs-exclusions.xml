@@ -13,6 +13,8 @@
   <Match><Bug pattern="NP_NULL_ON_SOME_PATH_FROM_RETURN_VALUE"/></Match>
   <!-- The test support looks for programs and kernel files in their standard places. -->
   <Match><Class name="~org\.milena\.testing\..*"/><Bug pattern="DMI_HARDCODED_ABSOLUTE_FILENAME"/></Match>
+  <!-- Sharing one broker is the purpose of the method. -->
+  <Match><Class name="org.milena.test.TestBroker"/><Method name="shared"/><Bug pattern="MS_EXPOSE_REP"/></Match>
   <!-- The lambda that reads the field runs inside the synchronized method. -->
   <Match><Class name="org.milena.broker.metrics.ReadableLag"/><Field name="previous"/><Bug pattern="IS2_INCONSISTENT_SYNC"/></Match>
   <!-- One thread at a time writes these, and others read only their volatile fields. -->

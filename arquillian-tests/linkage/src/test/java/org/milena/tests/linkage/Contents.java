@@ -32,7 +32,8 @@ record Contents(List<String> jars, Set<String> classes) {
                 String name = entry.getName().replace("WEB-INF/classes/", "");
                 if (name.endsWith(".class") && !name.startsWith("org/milena/")) {
                     classes.add(name + " " + entry.getCrc());
-                } else if ((name.endsWith(".jar") || name.endsWith(".war")) && !archive.toString().endsWith(".jar")) {
+                } else if ((name.endsWith(".jar") || name.endsWith(".war")) && !archive.toString().endsWith(".jar")
+                        || name.matches("META-INF/milena-test/.*\\.jar")) {
                     String file = name.substring(name.lastIndexOf('/') + 1);
                     jars.add(file.replaceFirst("^cel-", "").replaceFirst("(-\\d+\\.\\d.*)?\\.[jw]ar$", ""));
                     Path copy = scratch.resolve(file);

@@ -39,7 +39,8 @@ class LegalFilesIT {
         CONNECT("ecosystem/connect/target/milena-connect.war", "AppInfoParser", "DeadLetterQueueReporter", "RestServer", "LocalRestClient"),
         SQL("ecosystem/sql/target/milena-sql.war"),
         TOOLS("ejb-broker/tools/target/milena-transactions.jar"),
-        SECURE("deploy/setup/target/milena-secure.jar");
+        SECURE("deploy/setup/target/milena-secure.jar"),
+        TEST("ejb-broker/junit/target/milena-test.jar");
 
         private final Path file;
         private final List<String> changed;

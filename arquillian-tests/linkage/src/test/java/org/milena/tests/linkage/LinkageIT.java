@@ -29,6 +29,7 @@ class LinkageIT {
         "connect, true,  .*,                    " + CONNECT,
         "sql,     true,  (?!WEB-INF/engine/).*, ecosystem/sql/target/milena-sql.war",
         "engine,  false, WEB-INF/(engine|lib)/(?!milena-service-support).*, ecosystem/sql/target/milena-sql.war",
+        "test,    false, META-INF/milena-test/.*, ejb-broker/junit/target/milena-test.jar",
         "secure,  false, .*,                    deploy/setup/target/milena-secure.jar",
         "tool,    false, .*,                    ejb-broker/tools/target/milena-transactions.jar"})
     void everyReferenceResolves(String name, boolean deployed, String entries, String file) throws IOException {

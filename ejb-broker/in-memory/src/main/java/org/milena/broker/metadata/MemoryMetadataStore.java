@@ -24,6 +24,8 @@ import org.milena.broker.cluster.MemberStore;
 /** A {@link MetadataStore} and {@link MemberStore} in memory, for brokers in tests. Thread-safe. */
 public class MemoryMetadataStore implements MetadataStore, MemberStore {
 
+    private static final SecureRandom RANDOM = new SecureRandom();
+
     /** What the brokers share; guarded by itself. */
     static final class Data {
         private final Map<Uuid, TopicRow> topics = new LinkedHashMap<>();
@@ -500,7 +502,7 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
             reach();
             if (data.secret == null) {
                 data.secret = new byte[32];
-                new SecureRandom().nextBytes(data.secret);
+                RANDOM.nextBytes(data.secret);
             }
             return data.secret.clone();
         }

@@ -1,0 +1,41 @@
+package org.milena.test;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.milena.cdi.OutgoingRecord;
+import org.milena.cdi.RecordPosition;
+import org.milena.cdi.SendException;
+import org.milena.cdi.Sender;
+import org.milena.test.bridge.BrokerException;
+import org.milena.test.bridge.RawRecord;
+import org.milena.test.bridge.RawRecord.RawHeader;
+
+/** Sends to a topic of a test broker, outside any transaction. */
+record BrokerSender<V>(TestBroker broker, String topic) implements Sender<V> {
+
+    @Override
+    public List<RecordPosition> sendAll(List<? extends OutgoingRecord<? extends V>> records) {
+        List<RawRecord> serialized = records.stream().map(BrokerSender::serialize).toList();
+        List<RecordPosition> positions = new ArrayList<>();
+        for (RawRecord record : serialized) {
+            try {
+                RawRecord sent = broker.running().send(topic, record);
+                positions.add(new RecordPosition(topic, sent.partition(), sent.offset(), sent.timestamp()));
+            } catch (BrokerException e) {
+                if (!positions.isEmpty()) {
+                    positions.addAll(Collections.nCopies(serialized.size() - positions.size(), null));
+                }
+                throw new SendException(e.getMessage(), e, e.error(), e.error().equals("REQUEST_TIMED_OUT"), positions);
+            }
+        }
+        return List.copyOf(positions);
+    }
+
+    private static RawRecord serialize(OutgoingRecord<?> record) {
+        long timestamp = record.timestamp() == null ? System.currentTimeMillis() : record.timestamp().toEpochMilli();
+        return new RawRecord(record.partition() == null ? -1 : record.partition(), -1, Instant.ofEpochMilli(timestamp), Formats.write(record.key()),
+                Formats.write(record.value()), record.headers().stream().map(header -> new RawHeader(header.name(), header.value())).toList());
+    }
+}

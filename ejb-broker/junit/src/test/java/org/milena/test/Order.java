@@ -1,0 +1,5 @@
+package org.milena.test;
+
+/** A JSON payload. */
+public record Order(String id, int quantity) {
+}

@@ -31,6 +31,7 @@ import org.milena.tests.acceptance.cluster.Installation;
 import org.milena.tests.acceptance.cluster.Server;
 import org.milena.tests.acceptance.cluster.User;
 import org.milena.tests.acceptance.steps.ConnectStep;
+import org.milena.tests.acceptance.steps.ListenerStep;
 import org.milena.tests.acceptance.steps.QueueStep;
 import org.milena.tests.acceptance.steps.RegistryStep;
 import org.milena.tests.acceptance.steps.SqlStep;
@@ -66,7 +67,7 @@ class AcceptanceTest {
     void startCluster() throws Exception {
         cluster = new Cluster();
         steps.addAll(List.of(new SqlStep(cluster), new ConnectStep(cluster), new RegistryStep(cluster), new QueueStep(cluster),
-                new XaBeanStep(cluster)));
+                new XaBeanStep(cluster), new ListenerStep(cluster)));
         if (cluster.install()) {
             for (Server server : cluster.applicationServers()) {
                 for (Step step : steps) {

@@ -5,14 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.milena.testing.CheapJvm;
 import org.milena.testing.process.ExternalProcess;
+import org.milena.testing.server.FileTrees;
 
 /**
  * A user's project outside the checkout. Its local repository has this build's jars and POMs as {@code mvn install} would copy them, and links to
@@ -30,6 +33,7 @@ final class MavenProject implements AutoCloseable {
 
     private final Path directory;
     private final Path repository;
+    private final Path shared = Path.of(System.getProperty("milena.test.maven.repository"));
     private final List<Path> links = new ArrayList<>();
 
     MavenProject(Path scratch) throws IOException {
@@ -38,7 +42,6 @@ final class MavenProject implements AutoCloseable {
         for (Map.Entry<String, String> module : INSTALLED.entrySet()) {
             install(module.getKey(), CHECKOUT.resolve(module.getValue()));
         }
-        Path shared = Path.of(System.getProperty("milena.test.maven.repository"));
         linkChildren(shared, repository);
         linkChildren(shared.resolve("org"), repository.resolve("org"));
     }
@@ -99,6 +102,21 @@ final class MavenProject implements AutoCloseable {
     public void close() throws IOException {
         for (Path link : links) {
             Files.delete(link);
+        }
+        FileTrees.delete(repository.resolve("org/milena"));
+        keepDownloads();
+    }
+
+    /** A group that the real repository lacked had no link. Without its files, the next run would download them again, or fail offline. */
+    private void keepDownloads() throws IOException {
+        try (Stream<Path> files = Files.walk(repository)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                Path kept = shared.resolve(repository.relativize(file));
+                if (!Files.exists(kept)) {
+                    Path partial = Files.createDirectories(kept.getParent()).resolve(UUID.randomUUID() + ".partial");
+                    Files.move(Files.copy(file, partial), kept, StandardCopyOption.ATOMIC_MOVE);
+                }
+            }
         }
     }
 }

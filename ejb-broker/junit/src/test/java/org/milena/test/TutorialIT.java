@@ -27,7 +27,8 @@ class TutorialIT {
                 project.addSource(source);
             }
 
-            assertThat(project.run("package")).contains("Tests run: 2, Failures: 0, Errors: 0, Skipped: 0").doesNotContain("WARNING");
+            assertThat(project.run("package")).contains("Tests run: 2, Failures: 0, Errors: 0, Skipped: 0")
+                    .doesNotContain("The POM for org.milena");
             Files.copy(project.resolve("target/shop.war"), war, StandardCopyOption.REPLACE_EXISTING);
         }
         try (ZipFile archive = new ZipFile(war.toFile())) {

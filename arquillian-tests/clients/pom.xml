@@ -32,6 +32,10 @@
       <groupId>org.milena</groupId><artifactId>milena-embedded-broker</artifactId><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
+    <dependency>
+      <groupId>org.milena</groupId><artifactId>milena-broker-in-memory</artifactId><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <!-- XaLoad, and its database -->
     <dependency>
       <groupId>org.milena</groupId><artifactId>milena-client-broker-tests</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope>

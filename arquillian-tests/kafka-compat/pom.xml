@@ -17,6 +17,10 @@
       <groupId>org.milena</groupId><artifactId>milena-embedded-broker</artifactId><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
+    <dependency>
+      <groupId>org.milena</groupId><artifactId>milena-broker-in-memory</artifactId><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <!-- An application server provides it. Without it, the segment caches of a cluster fail to start and retry for ever. -->
     <dependency><groupId>jakarta.platform</groupId><artifactId>jakarta.jakartaee-api</artifactId></dependency>
     <dependency><groupId>org.milena</groupId><artifactId>milena-test-support</artifactId></dependency>

@@ -30,6 +30,12 @@ interface Mistakes {
         }
     }
 
+    /** CDI does not inherit the annotations of an interface. */
+    interface Abstract {
+        @OnRecord(topic = "t", group = "g")
+        void listen(String value);
+    }
+
     /** Would commit its work apart from the offset. */
     @ApplicationScoped
     class Nested {

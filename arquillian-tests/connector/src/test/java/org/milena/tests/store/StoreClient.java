@@ -23,11 +23,28 @@ import org.milena.testing.server.AppServer;
 /** The store's surroundings: HTTP, and Kafka's own clients. */
 public final class StoreClient implements AutoCloseable {
 
-    private final AppServer server;
+    /** Covers a recovery on an overloaded machine. */
+    private static final Duration PATIENCE = Duration.ofMinutes(5);
+
+    private final Site server;
     private final String bootstrap;
     private final KafkaProducer<String, String> producer;
 
+    /** Returns the body of a successful response to a GET. */
+    @FunctionalInterface
+    interface Site {
+        String get(String path) throws IOException, InterruptedException;
+    }
+
     public StoreClient(AppServer server, String bootstrap) {
+        this(path -> {
+            HttpResponse<String> response = server.get(path);
+            assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+            return response.body();
+        }, bootstrap);
+    }
+
+    StoreClient(Site server, String bootstrap) {
         this.server = server;
         this.bootstrap = bootstrap;
         this.producer = new KafkaProducer<>(Map.of("bootstrap.servers", bootstrap, "linger.ms", 0, "delivery.timeout.ms", 600_000),
@@ -35,9 +52,7 @@ public final class StoreClient implements AutoCloseable {
     }
 
     public String get(String path) throws IOException, InterruptedException {
-        HttpResponse<String> response = server.get("/store/" + path);
-        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
-        return response.body();
+        return server.get("/store/" + path);
     }
 
     public void awaitState(String listener, String state) {
@@ -65,7 +80,7 @@ public final class StoreClient implements AutoCloseable {
                     .stream().map(each -> new TopicPartition(topic, each.partition())).toList();
             consumer.assign(partitions);
             consumer.seekToBeginning(partitions);
-            server.await(values.size() + " values in " + topic, () -> {
+            Wait.until(values.size() + " values in " + topic, PATIENCE, () -> {
                 consumer.poll(Duration.ofMillis(100)).forEach(records::add);
                 return values(records).containsAll(values)
                         && consumer.endOffsets(partitions).entrySet().stream().allMatch(end -> consumer.position(end.getKey()) >= end.getValue());
@@ -85,7 +100,7 @@ public final class StoreClient implements AutoCloseable {
     /** Each of the values that begin with the prefix is one row of the ledger and one record, and there is no other. */
     public void assertBookedOnce(String prefix, List<String> values) throws IOException, InterruptedException {
         assertThat(awaitValues("store-booked", values)).filteredOn(value -> value.contains(prefix)).containsExactlyInAnyOrderElementsOf(values);
-        server.await("the rows", () -> get("ledger").lines().toList().containsAll(values));
+        Wait.until("the rows", () -> get("ledger").lines().toList().containsAll(values));
         assertThat(get("ledger").lines().filter(value -> value.contains(prefix))).containsExactlyInAnyOrderElementsOf(values);
     }
 

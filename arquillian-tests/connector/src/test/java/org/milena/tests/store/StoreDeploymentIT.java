@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.File;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -16,9 +17,11 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.milena.broker.testing.KafkaPeer;
 import org.milena.testing.LongRun;
 import org.milena.testing.server.AppServer;
 import org.milena.testing.server.DeploymentException;
@@ -49,6 +52,7 @@ class StoreDeploymentIT {
     static Stream<Arguments> mistakes() {
         return Stream.of(Arguments.of(Mistakes.NoBean.class, List.of("NoBean.listen: Its class is not a CDI bean")),
                 Arguments.of(Mistakes.Hidden.class, List.of("Hidden.listen: It must not be private", "Hidden.nowhere: It has no topic")),
+                Arguments.of(Mistakes.Abstract.class, List.of("Abstract.listen: It is abstract")),
                 Arguments.of(Mistakes.Nested.class, List.of("Nested.listen: Its @Transactional(REQUIRES_NEW) would separate")),
                 Arguments.of(Mistakes.Opaque.class, List.of("Opaque.sender: JSON-B would ignore the field sender")));
     }
@@ -63,6 +67,34 @@ class StoreDeploymentIT {
 
         assertThatThrownBy(() -> Servers.deploy(server, war)).isInstanceOf(DeploymentException.class)
                 .hasMessageContainingAll(messages.toArray(String[]::new));
+    }
+
+    private static WebArchive tally(String name, String... config) {
+        return StoreArchive.war(name, Tally.class, Payment.class)
+                .addAsResource(new StringAsset(String.join("\n", config)), "META-INF/microprofile-config.properties");
+    }
+
+    @Test
+    void aConfigThatRefersToAMissingKeyFailsTheDeployment() {
+        assertThatThrownBy(() -> Servers.deploy(server, tally("unresolved", "milena.connector.listener.Tally.add.group=${no.such.key}")))
+                .isInstanceOf(DeploymentException.class).hasMessageContaining("Tally.add");
+    }
+
+    @Test
+    void apacheKafkaServesOnlySendersAndListenersWithoutTransactions(@TempDir Path directory) throws Exception {
+        try (KafkaPeer kafka = new KafkaPeer(directory); StoreClient remote = new StoreClient(server, kafka.bootstrap())) {
+            kafka.start();
+            String broker = "milena.connector.bootstrap.servers=" + kafka.bootstrap();
+            assertThatThrownBy(() -> Servers.deploy(server, tally("xa", broker))).hasMessageContainingAll("Tally.tallied", "transactional = false");
+
+            Servers.deploy(server, tally("plain", broker, "milena.connector.listener.Tally.add.transactional=false",
+                    "milena.connector.sender.store-tallied.transactional=false"));
+            remote.send(new ProducerRecord<>("store-tally", "{\"purchaseId\":\"a\",\"cents\":1}"));
+            remote.awaitValues("store-tallied", List.of("{\"cents\":2,\"purchaseId\":\"a\"}"));
+            server.undeploy("plain.war");
+
+            remote.awaitValues("store-tallied", List.of("{\"cents\":0,\"purchaseId\":\"farewell\"}"));
+        }
     }
 
     @Test

@@ -1,5 +1,6 @@
 package org.milena.tests.store;
 
+import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import org.milena.cdi.DeclareTopic;
@@ -20,5 +21,10 @@ public class Tally {
     @OnRecord(topic = "store-tally", group = "tally", deadLetterOn = IllegalArgumentException.class)
     void add(Payment payment) {
         tallied.send(new Payment(payment.purchaseId(), payment.cents() + 1));
+    }
+
+    @PreDestroy
+    void farewell() {
+        tallied.send(new Payment("farewell", 0));
     }
 }

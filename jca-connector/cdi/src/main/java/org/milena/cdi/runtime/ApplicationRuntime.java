@@ -1,7 +1,6 @@
 package org.milena.cdi.runtime;
 
 import jakarta.annotation.PostConstruct;
-import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.event.Observes;
@@ -25,7 +24,7 @@ import org.milena.connector.spi.Adapter;
 
 /**
  * Attaches an application to the resource adapter: at its first send, or else when it has started. Listeners run from {@link #start} to
- * {@link #stop}. If the adapter is redeployed meanwhile, the application attaches to the new one. Thread-safe. The monitor guards attaching and
+ * {@link #stopListeners}. If the adapter is redeployed meanwhile, the application attaches to the new one. Thread-safe. The monitor guards attaching and
  * detaching, and is not held while deliveries are awaited, because they may send.
  */
 @ApplicationScoped
@@ -53,7 +52,8 @@ public class ApplicationRuntime implements Listeners {
     private boolean stopped;
 
     @PostConstruct
-    void collectListeners() {
+    void initialize() {
+        extension.atShutdown(this::stop);
         listeners = extension.listeners().stream().map(method -> new BeanListener(method, beans)).toList();
     }
 
@@ -69,14 +69,16 @@ public class ApplicationRuntime implements Listeners {
     }
 
     /**
-     * Checks every topic, sender and listener, and starts the listeners in the calling thread's context. Later calls do nothing.
+     * Checks every topic, sender and listener, and starts the listeners in the calling thread's context. A later call only declares topics.
      *
      * @throws RuntimeException for a mistake, with its place and remedy
      */
     void start() {
         try {
             synchronized (this) {
-                if (contexts == null && !(listeners.isEmpty() && extension.senders().isEmpty() && extension.declaringClasses().isEmpty())) {
+                if (contexts != null) {
+                    attachment().declareTopics(extension.declaringClasses());
+                } else if (!(listeners.isEmpty() && extension.senders().isEmpty() && extension.declaringClasses().isEmpty())) {
                     Attachment current = attachment();
                     contexts = new ApplicationContexts(beans);
                     activate(current);
@@ -180,7 +182,7 @@ public class ApplicationRuntime implements Listeners {
         return true;
     }
 
-    /** Waits for the deliveries in progress. Senders keep working until the application's beans are destroyed. */
+    /** Waits for the deliveries in progress. Senders keep working until the application's beans have been destroyed. */
     void stopListeners() {
         Attachment current = attachment;
         if (current != null) {
@@ -188,8 +190,7 @@ public class ApplicationRuntime implements Listeners {
         }
     }
 
-    @PreDestroy
-    void stop() {
+    private void stop() {
         AdapterLocator watching;
         synchronized (this) {
             watching = stopped ? null : locator;

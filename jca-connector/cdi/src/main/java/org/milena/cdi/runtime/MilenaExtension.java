@@ -5,6 +5,7 @@ import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
 import jakarta.enterprise.inject.spi.AnnotatedMethod;
 import jakarta.enterprise.inject.spi.AnnotatedType;
 import jakarta.enterprise.inject.spi.BeanManager;
+import jakarta.enterprise.inject.spi.BeforeShutdown;
 import jakarta.enterprise.inject.spi.DefinitionException;
 import jakarta.enterprise.inject.spi.Extension;
 import jakarta.enterprise.inject.spi.InjectionPoint;
@@ -33,6 +34,7 @@ public class MilenaExtension implements Extension {
     private final Set<Class<?>> declaringClasses = ConcurrentHashMap.newKeySet();
     private final Queue<InjectionPoint> sendersWithoutTopic = new ConcurrentLinkedQueue<>();
     private final Queue<String> mistakes = new ConcurrentLinkedQueue<>();
+    private volatile Runnable shutdown = () -> { };
 
     <T> void collectBean(@Observes ProcessManagedBean<T> event) {
         AnnotatedType<T> type = event.getAnnotatedBeanClass();
@@ -77,6 +79,15 @@ public class MilenaExtension implements Extension {
             }
         }
         mistakes.stream().sorted().forEach(mistake -> event.addDefinitionError(new DefinitionException(mistake)));
+    }
+
+    /** This follows the destruction of the beans, which may still send. */
+    void shutDown(@Observes BeforeShutdown event) {
+        shutdown.run();
+    }
+
+    void atShutdown(Runnable action) {
+        shutdown = action;
     }
 
     /** Also for a sender that is looked up at run time. Returns its id. */

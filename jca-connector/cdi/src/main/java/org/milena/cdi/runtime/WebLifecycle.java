@@ -48,12 +48,18 @@ public class WebLifecycle implements ServletContainerInitializer {
         }
 
         private static void requireBean(Class<?> type, List<ListenerMethod> listeners) {
-            boolean intended = Modifier.isAbstract(type.getModifiers()) || type.isAnnotationPresent(Alternative.class)
-                    || type.isAnnotationPresent(Vetoed.class);
             Method method = Arrays.stream(type.getDeclaredMethods()).filter(each -> each.isAnnotationPresent(OnRecord.class)).findAny().orElse(null);
-            if (method != null && !intended && listeners.stream().noneMatch(listener -> type.isAssignableFrom(listener.bean().getBeanClass()))) {
-                throw new IllegalStateException("Listener " + ListenerMethod.describe(type, method) + ": Its class is not a CDI bean, so it would"
-                        + " never be called. Make the class @ApplicationScoped, or @Vetoed to disable it");
+            if (method == null || type.isAnnotationPresent(Alternative.class) || type.isAnnotationPresent(Vetoed.class)
+                    || listeners.stream().anyMatch(listener -> type.isAssignableFrom(listener.bean().getBeanClass()))) {
+                return;
+            }
+            String place = "Listener " + ListenerMethod.describe(type, method);
+            if (Modifier.isAbstract(method.getModifiers())) {
+                throw new IllegalStateException(place + ": It is abstract, so it would never be called. Put @OnRecord on the method of the bean");
+            }
+            if (!Modifier.isAbstract(type.getModifiers())) {
+                throw new IllegalStateException(place + ": Its class is not a CDI bean, so it would never be called. Make the class"
+                        + " @ApplicationScoped, or @Vetoed to disable it");
             }
         }
 

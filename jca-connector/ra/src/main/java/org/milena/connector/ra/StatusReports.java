@@ -29,10 +29,10 @@ final class StatusReports implements AutoCloseable {
         this.reporter = new ListenerReporter(client.cluster(), subscription.group());
     }
 
-    /** Reports if the state or the error has changed, or the interval has passed. */
+    /** Reports if the last report did not arrive, the state or the error has changed, or the interval has passed. */
     synchronized void update() {
         ListenerReport now = report();
-        boolean changed = last == null || !now.state().equals(last.state()) || now.lastErrorTimeMs() != last.lastErrorTimeMs();
+        boolean changed = !arrived || !now.state().equals(last.state()) || now.lastErrorTimeMs() != last.lastErrorTimeMs();
         if (!closed && (changed || System.nanoTime() - lastNanos >= INTERVAL_NANOS)) {
             last = now;
             lastNanos = System.nanoTime();

@@ -85,7 +85,8 @@ class StoreDeploymentIT {
         try (KafkaPeer kafka = new KafkaPeer(directory); StoreClient remote = new StoreClient(server, kafka.bootstrap())) {
             kafka.start();
             String broker = "milena.connector.bootstrap.servers=" + kafka.bootstrap();
-            assertThatThrownBy(() -> Servers.deploy(server, tally("xa", broker))).hasMessageContainingAll("Tally.tallied", "transactional = false");
+            assertThatThrownBy(() -> Servers.deploy(server, tally("xa", broker, "milena.connector.sender.store-tallied.resourceManager=xa")))
+                    .hasMessageContainingAll("Tally.tallied", "transactional = false");
 
             Servers.deploy(server, tally("plain", broker, "milena.connector.listener.Tally.add.transactional=false",
                     "milena.connector.sender.store-tallied.transactional=false"));

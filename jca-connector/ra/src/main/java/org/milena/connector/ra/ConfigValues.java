@@ -45,9 +45,12 @@ interface ConfigValues {
             return value;
         }
 
+        /** WildFly's {@code Config.getPropertyNames} returns a set that a concurrent call changes, and beans are activated side by side. */
         @Override
         public Iterable<String> keys() {
-            return config.getPropertyNames();
+            List<String> keys = new ArrayList<>();
+            config.getConfigSources().forEach(source -> keys.addAll(source.getPropertyNames()));
+            return keys;
         }
     }
 

@@ -4,11 +4,14 @@
   <modelVersion>4.0.0</modelVersion>
   <parent><groupId>org.milena</groupId><artifactId>milena-jca-connector</artifactId><version>0.4.0</version></parent>
   <artifactId>milena-connector-spi</artifactId>
-  <name>Milena: JCA connector, interfaces for the CDI layer</name>
-  <description>The adapter and each application have their own copy. Applications do not use it directly.</description>
+  <name>Milena: JCA connector, what it shares with the CDI layer</name>
+  <description>Their interfaces, and the checks of JSON. The adapter and each application have their own copy. Applications do not use it directly.</description>
   <properties>
     <maven.install.skip>false</maven.install.skip>
   </properties>
+  <dependencies>
+    <dependency><groupId>jakarta.platform</groupId><artifactId>jakarta.jakartaee-api</artifactId></dependency>
+  </dependencies>
   <build>
     <plugins>
       <plugin><groupId>org.codehaus.mojo</groupId><artifactId>flatten-maven-plugin</artifactId></plugin>

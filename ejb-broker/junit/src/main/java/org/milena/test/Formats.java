@@ -1,19 +1,19 @@
 package org.milena.test;
 
-import jakarta.json.bind.Jsonb;
-import jakarta.json.bind.JsonbBuilder;
+import jakarta.json.bind.JsonbException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Set;
-import java.util.UUID;
+import org.milena.cdi.SendException;
+import org.milena.connector.json.CheckedJson;
 
 /** Converts keys and values by their class, as {@link org.milena.cdi.Sender} describes, except for the formats of the schema registry. */
 final class Formats {
 
     private static final Set<String> REGISTRY_TYPES = Set.of("org.apache.avro.generic.GenericContainer", "com.google.protobuf.MessageLite");
-
-    private static Jsonb json;
+    private static final CheckedJson JSON = new CheckedJson();
 
     private Formats() {
     }
@@ -22,26 +22,19 @@ final class Formats {
         if (value == null) {
             return null;
         }
-        if (value instanceof byte[] bytes) {
-            return bytes;
+        requireSupported(value.getClass());
+        try {
+            return JSON.write(value);
+        } catch (IllegalArgumentException | JsonbException e) {
+            throw new SendException("A key or value cannot be serialized: " + e.getMessage(), e, null, false, List.of());
         }
-        if (value instanceof ByteBuffer buffer) {
-            byte[] bytes = new byte[buffer.remaining()];
-            buffer.duplicate().get(bytes);
-            return bytes;
-        }
-        return text(value).getBytes(StandardCharsets.UTF_8);
     }
 
-    private static String text(Object value) {
-        if (value instanceof String || value instanceof Number || value instanceof UUID) {
-            return value.toString();
+    /** @throws SendException if a real sender would refuse the object. Avro and Protobuf objects pass */
+    static void check(Object value) {
+        if (value != null && !needsRegistry(value.getClass())) {
+            write(value);
         }
-        if (value instanceof Enum<?> constant) {
-            return constant.name();
-        }
-        requireSupported(value.getClass());
-        return json().toJson(value);
     }
 
     /** A primitive type is read as its wrapper, which {@link Class#cast} would refuse. */
@@ -57,19 +50,8 @@ final class Formats {
         if (type.isAssignableFrom(String.class)) {
             return (T) text;
         }
-        if (type == UUID.class) {
-            return (T) UUID.fromString(unquoted(text));
-        }
-        if (type.isEnum()) {
-            String name = unquoted(text);
-            return Arrays.stream(type.getEnumConstants()).filter(constant -> ((Enum<?>) constant).name().equals(name)).findAny()
-                    .orElseThrow(() -> new IllegalArgumentException("There is no such constant"));
-        }
-        return json().fromJson(text, type);
-    }
-
-    private static String unquoted(String text) {
-        return text.length() > 1 && text.startsWith("\"") && text.endsWith("\"") ? text.substring(1, text.length() - 1) : text;
+        CheckedJson.checkReadable(type);
+        return (T) JSON.read(text, type);
     }
 
     /** JSON-B would turn an Avro record or a Protobuf message into JSON that no consumer expects. */
@@ -83,16 +65,5 @@ final class Formats {
     private static boolean needsRegistry(Class<?> type) {
         return type != null && (REGISTRY_TYPES.contains(type.getName()) || needsRegistry(type.getSuperclass())
                 || Arrays.stream(type.getInterfaces()).anyMatch(Formats::needsRegistry));
-    }
-
-    private static synchronized Jsonb json() {
-        if (json == null) {
-            try {
-                json = JsonbBuilder.create();
-            } catch (RuntimeException | LinkageError e) {
-                throw new IllegalStateException("JSON keys and values need JSON-B. Add org.eclipse:yasson to the test's class path.", e);
-            }
-        }
-        return json;
     }
 }

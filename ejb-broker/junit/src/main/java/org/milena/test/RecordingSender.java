@@ -12,8 +12,8 @@ import org.milena.cdi.SendException;
 import org.milena.cdi.Sender;
 
 /**
- * A {@link Sender} that keeps its records in memory, to test a bean without a broker. It serializes nothing and knows no transactions. A record
- * without a partition is placed in partition 0. Thread-safe.
+ * A {@link Sender} that keeps its records in memory, to test a bean without a broker. It refuses the objects that a real sender cannot
+ * serialize, but keeps the objects themselves, and knows no transactions. A record without a partition is placed in partition 0. Thread-safe.
  *
  * @param <V> the type of the values
  */
@@ -41,6 +41,10 @@ public final class RecordingSender<V> implements Sender<V> {
         if (thrown != null) {
             failure = failsOnce ? null : thrown;
             throw thrown;
+        }
+        for (OutgoingRecord<? extends V> record : batch) {
+            Formats.check(record.key());
+            Formats.check(record.value());
         }
         List<RecordPosition> positions = new ArrayList<>();
         for (OutgoingRecord<? extends V> record : List.copyOf(batch)) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.milena.cdi.Header;
 import org.milena.cdi.OutgoingRecord;
@@ -19,6 +20,14 @@ class UnitTestHelpersTest {
 
     private final RecordingSender<String> sender = new RecordingSender<>("orders");
     private final SendException failure = new SendException("The broker is unavailable");
+
+    @Test
+    void aValueThatARealSenderRefusesIsNotRecorded() {
+        RecordingSender<Object> objects = new RecordingSender<>();
+
+        assertThatThrownBy(() -> objects.send(List.of(Locale.ROOT))).isInstanceOf(SendException.class).hasMessageContaining("no mapping");
+        assertThat(objects.records()).isEmpty();
+    }
 
     @Test
     void theSenderRecordsInOrderAndCountsOffsetsByPartition() {

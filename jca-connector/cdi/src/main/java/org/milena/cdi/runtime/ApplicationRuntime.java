@@ -24,8 +24,8 @@ import org.milena.connector.spi.Adapter;
 
 /**
  * Attaches an application to the resource adapter: at its first send, or else when it has started. Listeners run from {@link #start} to
- * {@link #stopListeners}. If the adapter is redeployed meanwhile, the application attaches to the new one. Thread-safe. The monitor guards attaching and
- * detaching, and is not held while deliveries are awaited, because they may send.
+ * {@link #stopListeners}. If the adapter is redeployed meanwhile, the application attaches to the new one. Thread-safe. The monitor guards
+ * attaching and detaching, and is not held while deliveries are awaited, because they may send.
  */
 @ApplicationScoped
 public class ApplicationRuntime implements Listeners {

@@ -69,7 +69,7 @@ record ListenerMethod(String name, String description, Bean<?> bean, Type viewTy
             throw new IllegalArgumentException("It is @Asynchronous, so its record would count as processed before it has run. Remove that, and"
                     + " raise maxConcurrency or set queue = true");
         }
-        ListenerSignature signature = ListenerSignature.of(method);
+        ListenerSignature signature = ListenerSignature.of(method, bean.getTypes());
         OnRecord annotation = annotated.getAnnotation(OnRecord.class);
         String name = annotation.name().isEmpty() ? beanClass.getSimpleName() + "." + method.getName() : annotation.name();
         for (Type view : bean.getTypes()) {

@@ -30,8 +30,11 @@ record ListenerSignature(boolean batch, boolean wholeRecords, Type keyType, Type
     private static final Set<String> OTHER_RECORDS = Set.of("org.milena.connector.InboundRecord", "org.apache.kafka.clients.consumer.ConsumerRecord",
             "org.apache.kafka.clients.consumer.ConsumerRecords", "jakarta.jms.Message", "org.eclipse.microprofile.reactive.messaging.Message");
 
-    /** @throws IllegalArgumentException with the remedy, if the method cannot be a listener */
-    static ListenerSignature of(Method method) {
+    /**
+     * @param beanTypes tell what the type variables of an inherited method stand for
+     * @throws IllegalArgumentException with the remedy, if the method cannot be a listener
+     */
+    static ListenerSignature of(Method method, Set<Type> beanTypes) {
         if (method.getReturnType() != void.class) {
             throw new IllegalArgumentException("It must return void, because its record counts as processed when it returns. To publish a result,"
                     + " inject a Sender");
@@ -39,15 +42,25 @@ record ListenerSignature(boolean batch, boolean wholeRecords, Type keyType, Type
         if (method.getParameterCount() != 1) {
             throw new IllegalArgumentException("It must have one parameter: " + FORMS);
         }
-        Type parameter = method.getGenericParameterTypes()[0];
+        Type parameter = resolve(method.getGenericParameterTypes()[0], beanTypes);
         boolean batch = raw(parameter) == List.class;
-        Type element = batch ? argument(parameter, 0) : parameter;
+        Type element = batch ? resolve(argument(parameter, 0), beanTypes) : parameter;
         if (OTHER_RECORDS.contains(raw(element).getName()) || !batch && (raw(element) == Collection.class || raw(element) == Iterable.class)) {
             throw new IllegalArgumentException("It cannot take a " + raw(element).getSimpleName() + ". Its parameter is " + FORMS);
         }
         boolean whole = raw(element) == ReceivedRecord.class;
-        return new ListenerSignature(batch, whole, whole ? concrete(argument(element, 0)) : byte[].class,
-                concrete(whole ? argument(element, 1) : element));
+        return new ListenerSignature(batch, whole, whole ? concrete(resolve(argument(element, 0), beanTypes)) : byte[].class,
+                concrete(whole ? resolve(argument(element, 1), beanTypes) : element));
+    }
+
+    private static Type resolve(Type type, Set<Type> beanTypes) {
+        for (Type beanType : beanTypes) {
+            int index = List.<Type>of(raw(beanType).getTypeParameters()).indexOf(type);
+            if (index >= 0 && beanType instanceof ParameterizedType generic) {
+                return generic.getActualTypeArguments()[index];
+            }
+        }
+        return type;
     }
 
     private static Class<?> raw(Type type) {

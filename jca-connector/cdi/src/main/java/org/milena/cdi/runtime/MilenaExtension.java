@@ -92,8 +92,7 @@ public class MilenaExtension implements Extension {
 
     /** Also for a sender that is looked up at run time. Returns its id. */
     String register(SenderDefinition sender) {
-        senders.putIfAbsent(sender.id(), sender);
-        return sender.id();
+        return senders.computeIfAbsent(sender.id(), absent -> sender).id();
     }
 
     Map<String, SenderDefinition> senders() {

@@ -3,11 +3,14 @@ package org.milena.cdi.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.milena.cdi.ReceivedRecord;
@@ -41,7 +44,19 @@ class ListenerSignatureTest {
     }
 
     private static ListenerSignature of(String name) {
-        return ListenerSignature.of(Arrays.stream(Forms.class.getMethods()).filter(each -> each.getName().equals(name)).findAny().orElseThrow());
+        return ListenerSignature.of(method(name), Set.of());
+    }
+
+    private static Method method(String name) {
+        return Arrays.stream(Forms.class.getMethods()).filter(each -> each.getName().equals(name)).findAny().orElseThrow();
+    }
+
+    private interface Bound extends Forms<UUID> {
+    }
+
+    @Test
+    void theBeanBindsTheVariableOfAnInheritedMethod() {
+        assertThat(ListenerSignature.of(method("variable"), Set.of(Bound.class.getGenericInterfaces())).valueType()).isEqualTo(UUID.class);
     }
 
     @ParameterizedTest

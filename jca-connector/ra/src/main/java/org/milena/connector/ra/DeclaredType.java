@@ -95,7 +95,7 @@ final class DeclaredType {
         }
     }
 
-    static boolean isPlatformClass(Class<?> type) {
+    private static boolean isPlatformClass(Class<?> type) {
         return Stream.of("java.", "javax.", "jakarta.").anyMatch(type.getName()::startsWith);
     }
 

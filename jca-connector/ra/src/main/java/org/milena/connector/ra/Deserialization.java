@@ -14,13 +14,11 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
-import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.milena.connector.BatchListener;
 import org.milena.connector.RecordDeserializer;
 import org.milena.connector.RecordListener;
+import org.milena.connector.json.CheckedJson;
 import org.milena.connector.schema.ExactJsonBinding;
 import org.milena.connector.schema.LinkageFailures;
 import org.milena.connector.schema.SchemaFormat;
@@ -35,8 +33,6 @@ import org.milena.schema.wire.RecordPart;
 final class Deserialization implements AutoCloseable {
 
     private static final Logger LOG = System.getLogger(Deserialization.class.getName());
-    /** A word that is not JSON. */
-    private static final Pattern UNQUOTED = Pattern.compile("(?!(null|true|false|-?\\d+)$)[\\p{L}\\d_-]+");
 
     private final ClassLoader application;
     private final RecordActivationSpec spec;
@@ -44,6 +40,7 @@ final class Deserialization implements AutoCloseable {
     private final DeclaredType keys;
     private final DeclaredType values;
     private final Deque<RecordReader> free = new ArrayDeque<>();
+    private final CheckedJson checked = new CheckedJson();
     private Jsonb jsonb;
     private boolean closed;
 
@@ -52,7 +49,7 @@ final class Deserialization implements AutoCloseable {
         this(bean, spec, ListenerTypes.of(bean, spec instanceof BatchActivationSpec ? BatchListener.class : RecordListener.class), false);
     }
 
-    /** For a listener method. Unlike for a message-driven bean, JSON that would lose a field or a fraction is refused. */
+    /** For a listener method. Unlike for a message-driven bean, JSON that does not fit the type is refused. */
     static Deserialization ofMethod(Class<?> bean, ListenerTypes declared, RecordActivationSpec spec) {
         return new Deserialization(bean, spec, declared, true);
     }
@@ -176,28 +173,19 @@ final class Deserialization implements AutoCloseable {
             return (topic, headers, data) -> data == null ? null : ByteBuffer.wrap(data);
         }
         checkJson(declared, type);
+        if (exact) {
+            return (topic, headers, data) -> data == null ? null : checked.read(text(data), type);
+        }
         Jsonb json = jsonb();
-        Function<String, Object> binding = exact ? new ExactJsonBinding(json, type)::applyToWhole : text -> json.fromJson(text, type);
-        boolean word = target == UUID.class || target.isEnum();
-        return (topic, headers, data) -> data == null ? null : binding.apply(word ? quoted(text(data)) : text(data));
+        return (topic, headers, data) -> data == null ? null : json.fromJson(CheckedJson.quoted(text(data), target), type);
     }
 
     private void checkJson(DeclaredType declared, Type type) {
-        declared.checkCreatable(ListenerTypes.erase(type));
         if (exact) {
-            JsonProperties.checkReadable(type);
+            CheckedJson.checkReadable(type);
+        } else {
+            declared.checkCreatable(ListenerTypes.erase(type));
         }
-    }
-
-    /** The reverse of {@link #quoted}. */
-    static String unquoted(String json) {
-        String inner = json.startsWith("\"") ? json.substring(1, json.length() - 1) : json;
-        return UNQUOTED.matcher(inner).matches() ? inner : json;
-    }
-
-    /** Kafka's serializers write a UUID or the name of a constant without JSON's quotes. */
-    private static String quoted(String text) {
-        return UNQUOTED.matcher(text).matches() ? '"' + text + '"' : text;
     }
 
     private Class<?> configuredType(String property, String type) {
@@ -288,6 +276,7 @@ final class Deserialization implements AutoCloseable {
         if (jsonb != null) {
             left.add(jsonb);
         }
+        left.add(checked);
         close(left);
     }
 }

@@ -33,8 +33,8 @@ final class MethodSubscription implements Subscription {
     private final Receiver receiver;
     private final boolean readiness;
     private final Object pauseLock = new Object();
-    /** Guarded by {@link #pauseLock}. While there is an activation, that knows better: an operator can pause it too. */
-    private boolean paused;
+    /** Changed under {@link #pauseLock}. While there is an activation, that knows better: an operator can pause it too. */
+    private volatile boolean paused;
     private volatile ActivationControl control;
     private String loggedFailure;
 
@@ -62,6 +62,10 @@ final class MethodSubscription implements Subscription {
                     + " delivery. Remove that, or set transactional = false");
         }
         config = spec.config();
+        for (String topic : config.consumer().topics()) {
+            TopicChannel.validated(topic);
+            TopicChannel.validated(config.deadLetterTopic(topic));
+        }
         paused = spec.startsPaused();
         ListenerTypes types = new ListenerTypes(listener.keyType(), listener.valueType());
         receiver = new Receiver(new MethodEndpoints(application, listener, transactional),
@@ -99,7 +103,7 @@ final class MethodSubscription implements Subscription {
         boolean wanted = demand.get() == Demand.ACTIVE;
         if (wanted && control == null) {
             receiver.statistics().progressed();
-            boolean startsPaused = isPaused();
+            boolean startsPaused = paused;
             ActivationControl started = activations.activate(receiver, spec, startsPaused);
             synchronized (pauseLock) {
                 control = started;
@@ -127,12 +131,6 @@ final class MethodSubscription implements Subscription {
                 loggedFailure = e.toString();
                 LOG.log(Level.ERROR, "Listener " + method + " cannot start, and receives no records. It is retried until the cause is removed", e);
             }
-        }
-    }
-
-    private boolean isPaused() {
-        synchronized (pauseLock) {
-            return paused;
         }
     }
 

@@ -1,16 +1,12 @@
 package org.milena.connector.ra;
 
-import jakarta.json.bind.Jsonb;
-import jakarta.json.bind.JsonbBuilder;
 import jakarta.json.bind.JsonbException;
-import java.lang.System.Logger.Level;
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import org.milena.connector.json.CheckedJson;
 import org.milena.connector.schema.RegistryUnavailableException;
 import org.milena.connector.schema.SchemaFormat;
 import org.milena.connector.schema.SchemaWriter;
@@ -19,23 +15,21 @@ import org.milena.schema.wire.RecordPart;
 /** Serializes the keys and values of one sender by their classes, so that {@link Deserialization} reads them back. Thread-safe. */
 final class ObjectWriter implements AutoCloseable {
 
-    private static final System.Logger LOG = System.getLogger(ObjectWriter.class.getName());
-
     private final MilenaManagedConnectionFactory properties;
     private final SchemaFormat keyFormat;
     private final SchemaFormat valueFormat;
     private final Map<Class<?>, Optional<SchemaFormat>> formats = new ConcurrentHashMap<>();
     private final Map<SchemaFormat, SchemaWriter> writers = new ConcurrentHashMap<>();
-    private volatile Jsonb jsonb;
+    private final CheckedJson json = new CheckedJson();
 
     /** @throws IllegalArgumentException if values of the declared type cannot be written */
     ObjectWriter(MilenaManagedConnectionFactory properties, Type valueType) {
         this.properties = properties;
         this.keyFormat = SchemaFormat.parse("keyFormat", properties.getKeyFormat());
         this.valueFormat = SchemaFormat.parse("valueFormat", properties.getValueFormat());
-        SchemaFormat declared = valueFormat != null ? valueFormat : SchemaFormat.of(JsonProperties.erase(valueType));
+        SchemaFormat declared = valueFormat == null && valueType instanceof Class<?> type ? SchemaFormat.of(type) : valueFormat;
         if (declared == null || declared == SchemaFormat.JSON_SCHEMA) {
-            JsonProperties.checkWritable(valueType);
+            CheckedJson.checkWritable(valueType);
         }
         for (SchemaFormat format : new SchemaFormat[] {keyFormat, declared}) {
             if (format != null) {
@@ -54,7 +48,10 @@ final class ObjectWriter implements AutoCloseable {
         }
         try {
             SchemaFormat format = format(part, data);
-            return format != null ? writer(format).write(part.subject(topic), data) : withoutSchema(data);
+            if (format == SchemaFormat.JSON_SCHEMA) {
+                json.checkObjects(data);
+            }
+            return format != null ? writer(format).write(part.subject(topic), data) : json.write(data);
         } catch (IllegalArgumentException | JsonbException e) {
             throw new IllegalArgumentException("The " + part + " cannot be serialized: " + DeadLetters.message(e), e);
         }
@@ -72,15 +69,8 @@ final class ObjectWriter implements AutoCloseable {
 
     private SchemaFormat format(RecordPart part, Object data) {
         SchemaFormat configured = part == RecordPart.KEY ? keyFormat : valueFormat;
-        return configured != null ? configured : formats.computeIfAbsent(data.getClass(), ObjectWriter::formatOf).orElse(null);
-    }
-
-    private static Optional<SchemaFormat> formatOf(Class<?> type) {
-        SchemaFormat format = SchemaFormat.of(type);
-        if (format == null) {
-            JsonProperties.checkWritable(type);
-        }
-        return Optional.ofNullable(format);
+        return configured != null ? configured
+                : formats.computeIfAbsent(data.getClass(), type -> Optional.ofNullable(SchemaFormat.of(type))).orElse(null);
     }
 
     private SchemaWriter writer(SchemaFormat format) {
@@ -88,39 +78,8 @@ final class ObjectWriter implements AutoCloseable {
                 !Boolean.FALSE.equals(properties.getAutoRegisterSchemas())));
     }
 
-    private byte[] withoutSchema(Object data) {
-        if (data instanceof byte[] bytes) {
-            return bytes;
-        }
-        if (data instanceof ByteBuffer buffer) {
-            byte[] bytes = new byte[buffer.remaining()];
-            buffer.duplicate().get(bytes);
-            return bytes;
-        }
-        boolean plain = data instanceof CharSequence || data instanceof UUID || data instanceof Long || data instanceof Integer;
-        String text = plain ? data.toString() : jsonb().toJson(data);
-        return (data instanceof Enum ? Deserialization.unquoted(text) : text).getBytes(StandardCharsets.UTF_8);
-    }
-
-    private Jsonb jsonb() {
-        if (jsonb == null) {
-            synchronized (this) {
-                if (jsonb == null) {
-                    jsonb = JsonbBuilder.create();
-                }
-            }
-        }
-        return jsonb;
-    }
-
     @Override
-    public synchronized void close() {
-        try {
-            if (jsonb != null) {
-                jsonb.close();
-            }
-        } catch (Exception e) {
-            LOG.log(Level.WARNING, "JSON-B could not be closed, so its adapters may not have been destroyed", e);
-        }
+    public void close() {
+        json.close();
     }
 }

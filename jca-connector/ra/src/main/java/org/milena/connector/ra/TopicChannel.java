@@ -60,10 +60,12 @@ final class TopicChannel implements Channel, AutoCloseable {
         }
     }
 
-    private static String validated(String topic) {
+    /** @throws IllegalArgumentException if no topic can have this name */
+    static String validated(String topic) {
+        String name = topic == null ? "" : topic.strip();
         try {
-            Topic.validate(topic == null ? "" : topic.strip());
-            return topic.strip();
+            Topic.validate(name);
+            return name;
         } catch (InvalidTopicException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }

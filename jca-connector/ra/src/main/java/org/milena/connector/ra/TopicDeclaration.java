@@ -70,8 +70,9 @@ final class TopicDeclaration implements AutoCloseable, Runnable {
     /** Like {@link #declare}, for an application that shares the adapter. The declaration lasts until the result is closed. */
     static AutoCloseable declareFor(Object application, MilenaResourceAdapter adapter, BrokerAccess access, TopicDefinition topic)
             throws ResourceException {
-        TopicDeclaration declaration = new TopicDeclaration(new Key(application, adapter, access.bootstrapServers(), topic), access, adapter.threads());
-        ALL.put(declaration.key, declaration);
+        Key key = new Key(application, adapter, access.bootstrapServers(), topic);
+        TopicDeclaration declaration = new TopicDeclaration(key, access, adapter.threads());
+        ALL.put(key, declaration);
         declaration.begin();
         return declaration;
     }

@@ -14,7 +14,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import org.milena.schema.InvalidPayloadException;
 
 /**
  * Binds JSON text to one type, and refuses a number that an integer property cannot hold. Yasson, the JSON-B of WildFly and Payara, would truncate
@@ -34,16 +33,6 @@ public final class ExactJsonBinding implements Function<String, Object> {
         this.fromParser = Arrays.stream(jsonb.getClass().getInterfaces()).flatMap(each -> Arrays.stream(each.getMethods()))
                 .filter(each -> each.getName().equals("fromJson") && List.of(each.getParameterTypes()).equals(List.of(JsonParser.class, Type.class)))
                 .findFirst().orElse(null);
-    }
-
-    /** Also refuses text after the first value, which JSON-B would ignore. A schema's decoder has checked that before. */
-    public Object applyToWhole(String text) {
-        try {
-            JsonDecoder.requireOneValue(parsers, text);
-        } catch (InvalidPayloadException e) {
-            throw new JsonbException("The data cannot be read as " + type.getTypeName() + ": " + e.getMessage(), e);
-        }
-        return apply(text);
     }
 
     @Override

@@ -3,27 +3,37 @@ package org.milena.connector.ra;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import jakarta.json.Json;
 import jakarta.json.bind.Jsonb;
 import jakarta.json.bind.JsonbBuilder;
 import jakarta.json.bind.JsonbException;
 import jakarta.json.bind.annotation.JsonbCreator;
 import jakarta.json.bind.annotation.JsonbProperty;
+import jakarta.json.bind.annotation.JsonbSubtype;
 import jakarta.json.bind.annotation.JsonbTransient;
+import jakarta.json.bind.annotation.JsonbTypeInfo;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
+import java.util.Currency;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.milena.client.ConsumedRecord;
+import org.milena.connector.json.CheckedJson;
 import org.milena.schema.wire.RecordPart;
 
 /** A sender and a listener agree on every type, and refuse a class of which Yasson, the judge here, would lose data. */
-public class JsonPropertiesTest {
+public class JsonPayloadsTest {
 
     @AutoClose
     private final Jsonb yasson = JsonbBuilder.create();
@@ -77,12 +87,88 @@ public class JsonPropertiesTest {
     record Hidden(String id) {
     }
 
+    /** Has one property of each kind. */
+    public record Mixed(@JsonbProperty("is_paid") Boolean paid, Character grade, Tree tree, List<Line> lines, Map<String, Float> weights,
+                        Optional<String> note, Box<Short> box, Shape shape) {
+    }
+
+    /** Has a primitive. */
+    public record Line(int quantity) {
+    }
+
+    /** A generic class. */
+    public static class Box<T> {
+        public T content;
+    }
+
+    /** Has subtypes that JSON-B knows. */
+    @JsonbTypeInfo(@JsonbSubtype(alias = "square", type = Square.class))
+    public interface Shape {
+    }
+
+    /** The subtype. */
+    public static class Square implements Shape {
+        public long side;
+    }
+
+    /** Yasson cannot choose a constructor. */
+    public record TwoConstructors(String id) {
+        public TwoConstructors() {
+            this("");
+        }
+    }
+
+    /** Yasson cannot resolve the variable. */
+    public record Envelope<T>(T content) {
+    }
+
+    /** JSON-B would write the bean properties of a currency. */
+    public record Price(Currency currency) {
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {TwoConstructors.class, Envelope.class, Price.class})
+    void aTypeThatWouldDeadLetterEveryRecordIsRefused(Class<?> type) {
+        assertThatThrownBy(() -> CheckedJson.checkReadable(type)).hasMessageStartingWith("JSON-B");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            [{"grade":"a"},{"grade":"b"}]              | the value is an array
+            {"is_paid":"yes"}                          | is_paid is "yes"
+            {"is_paid":1}                              | is_paid is 1
+            {"grade":"xyz"}                            | grade is "xyz"
+            {"tree":[{"price":1},{"price":2}]}         | tree is an array
+            {"lines":{"quantity":1}}                   | lines is an object
+            {"lines":[{"quantity":null}]}              | quantity is null
+            {"weights":{"a":1e39}}                     | weights is 1E+39
+            {"note":["x"]}                             | note is an array
+            {"box":{"content":32768}}                  | content is 32768
+            {"shape":{"@type":"square","side":1.5}}    | side is 1.5
+            {}][{}                                     | not
+            """)
+    void jsonThatDoesNotFitIsRefusedWithItsProperty(String json, String message) {
+        assertThatThrownBy(() -> read(Mixed.class, json.getBytes(StandardCharsets.UTF_8))).hasMessageContaining(message);
+    }
+
+    @Test
+    void jsonThatFitsIsReadAndWrittenBack() {
+        String json = "{\"box\":{\"content\":-32768},\"grade\":\"a\",\"is_paid\":true,\"lines\":[{\"quantity\":2}],\"note\":\"x\","
+                + "\"shape\":{\"@type\":\"square\",\"side\":3},\"weights\":{\"a\":1.5}}";
+
+        assertThat(write(read(Mixed.class, json.getBytes(StandardCharsets.UTF_8)))).asString(StandardCharsets.UTF_8).isEqualTo(json);
+        assertThat(write(List.of(Json.createValue("a")))).asString(StandardCharsets.UTF_8).isEqualTo("[\"a\"]");
+        assertThat(write(Json.createValue(1))).asString(StandardCharsets.UTF_8).isEqualTo("1");
+    }
+
     @Test
     void aClassThatWouldBeWrittenEmptyIsRefused() {
         assertThat(yasson.toJson(new Fluent())).isEqualTo("{}");
 
-        assertThatThrownBy(() -> JsonProperties.checkWritable(Basket.class)).hasMessageContainingAll("field id of", "Fluent", "public getter");
+        assertThatThrownBy(() -> CheckedJson.checkWritable(Basket.class)).hasMessageContainingAll("field id of", "Fluent", "public getter");
         assertThatThrownBy(() -> write(new Fluent())).hasMessageContaining("field id of");
+        assertThatThrownBy(() -> write(new Envelope<>(Map.of("a", List.of(new Fluent()))))).hasMessageContaining("field id of");
+        assertThatThrownBy(() -> write("😀".substring(1))).hasMessageContaining("surrogate");
     }
 
     @Test
@@ -97,7 +183,7 @@ public class JsonPropertiesTest {
     void aClassThatIsNotPublicIsRefused() {
         assertThatThrownBy(() -> yasson.toJson(new Hidden("7"))).isInstanceOf(JsonbException.class);
 
-        assertThatThrownBy(() -> JsonProperties.checkWritable(Hidden.class)).hasMessageContaining("Make the class public");
+        assertThatThrownBy(() -> CheckedJson.checkWritable(Hidden.class)).hasMessageContaining("Make the class public");
     }
 
     @Test
@@ -128,7 +214,7 @@ public class JsonPropertiesTest {
 
     private static Object read(Type type, byte[] value) {
         ListenerTypes types = new ListenerTypes(byte[].class, type);
-        try (Deserialization all = Deserialization.ofMethod(JsonPropertiesTest.class, types, new RecordActivationSpec());
+        try (Deserialization all = Deserialization.ofMethod(JsonPayloadsTest.class, types, new RecordActivationSpec());
              RecordReader reader = all.begin()) {
             return reader.read(new ConsumedRecord("t", 0, 0, 1, 0, null, value, List.of(), null), 1).value();
         }

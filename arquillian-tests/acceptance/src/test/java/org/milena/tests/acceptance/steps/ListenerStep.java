@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -52,7 +53,7 @@ public final class ListenerStep extends Step {
         cluster.applicationServers().forEach(server -> server.awaitDeployed(WAR));
     }
 
-    /** The order service uses the server's own name, with another login. */
+    /** The server's own name and client config belong to the order service. */
     private String name(Server server) {
         return id + "-" + server.id();
     }
@@ -67,9 +68,11 @@ public final class ListenerStep extends Step {
             zip.putNextEntry(new ZipEntry("WEB-INF/classes/" + bean));
             classFile.transferTo(zip);
             zip.putNextEntry(new ZipEntry("WEB-INF/classes/META-INF/microprofile-config.properties"));
-            zip.write(String.join("\n", "forwarder.id=" + id, HOLD + "=" + server.base().resolve(HOLD),
-                    "milena.connector.client.config.file=" + clientConfig, "milena.connector.listener.forward.resourceManager=" + name(server),
-                    "milena.connector.sender.out.resourceManager=" + name(server)).getBytes(StandardCharsets.UTF_8));
+            List<String> config = new ArrayList<>(List.of("forwarder.id=" + id, HOLD + "=" + server.base().resolve(HOLD)));
+            for (String prefix : List.of("milena.connector.listener.forward.", "milena.connector.sender.out.")) {
+                config.addAll(List.of(prefix + "clientConfigFile=" + clientConfig, prefix + "resourceManager=" + name(server)));
+            }
+            zip.write(String.join("\n", config).getBytes(StandardCharsets.UTF_8));
             for (String library : List.of("milena-cdi-", "milena-connector-spi-")) {
                 String jar = library + Installation.VERSION + ".jar";
                 zip.putNextEntry(new ZipEntry("WEB-INF/lib/" + jar));

@@ -13,6 +13,7 @@
   <dependencyManagement>
     <dependencies>
       <dependency><groupId>org.milena</groupId><artifactId>milena-cdi</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.milena</groupId><artifactId>milena-connector-spi</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.milena</groupId><artifactId>milena-test</artifactId><version>${project.version}</version><scope>test</scope></dependency>
       <!-- provided: milena-connector.rar brings it -->
       <dependency><groupId>org.milena</groupId><artifactId>milena-connector-api</artifactId><version>${project.version}</version><scope>provided</scope></dependency>

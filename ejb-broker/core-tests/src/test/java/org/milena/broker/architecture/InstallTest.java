@@ -48,7 +48,8 @@ class InstallTest {
 
     @Test
     void onlyWhatApplicationsAndServersNeedIsInstalled() {
-        assertThat(installed.keySet()).containsExactlyInAnyOrder(BOM, "milena-connector-api", "milena-connector", "milena-ear");
+        assertThat(installed.keySet()).containsExactlyInAnyOrder(BOM, "milena-connector-api", "milena-connector", "milena-ear",
+                "milena-cdi", "milena-connector-spi", "milena-test");
     }
 
     /** Else the build of an application looks for parents and internal modules, which are not installed. */

@@ -2,6 +2,7 @@ package org.milena.test;
 
 import jakarta.json.bind.JsonbException;
 import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -46,12 +47,20 @@ final class Formats {
         if (type == ByteBuffer.class) {
             return (T) ByteBuffer.wrap(bytes);
         }
-        String text = new String(bytes, StandardCharsets.UTF_8);
+        String text = text(bytes);
         if (type.isAssignableFrom(String.class)) {
             return (T) text;
         }
         CheckedJson.checkReadable(type);
-        return (T) JSON.read(text, type);
+        return (T) JSON.reader(type).apply(text);
+    }
+
+    private static String text(byte[] bytes) {
+        try {
+            return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+        } catch (CharacterCodingException e) {
+            throw new IllegalArgumentException("The data is not UTF-8. Read it as byte[].", e);
+        }
     }
 
     /** JSON-B would turn an Avro record or a Protobuf message into JSON that no consumer expects. */

@@ -1,7 +1,5 @@
 package org.milena.connector.ra;
 
-import jakarta.json.bind.Jsonb;
-import jakarta.json.bind.JsonbBuilder;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.lang.reflect.InvocationTargetException;
@@ -14,12 +12,12 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.milena.connector.BatchListener;
 import org.milena.connector.RecordDeserializer;
 import org.milena.connector.RecordListener;
 import org.milena.connector.json.CheckedJson;
-import org.milena.connector.schema.ExactJsonBinding;
 import org.milena.connector.schema.LinkageFailures;
 import org.milena.connector.schema.SchemaFormat;
 import org.milena.connector.schema.SchemaReader;
@@ -36,12 +34,11 @@ final class Deserialization implements AutoCloseable {
 
     private final ClassLoader application;
     private final RecordActivationSpec spec;
-    private final boolean exact;
+    private final boolean method;
     private final DeclaredType keys;
     private final DeclaredType values;
     private final Deque<RecordReader> free = new ArrayDeque<>();
     private final CheckedJson checked = new CheckedJson();
-    private Jsonb jsonb;
     private boolean closed;
 
     /** @throws IllegalArgumentException naming the property that is wrong, and what is wrong with it */
@@ -49,7 +46,7 @@ final class Deserialization implements AutoCloseable {
         this(bean, spec, ListenerTypes.of(bean, spec instanceof BatchActivationSpec ? BatchListener.class : RecordListener.class), false);
     }
 
-    /** For a listener method. Unlike for a message-driven bean, JSON that does not fit the type is refused. */
+    /** For a listener method. Unlike a message-driven bean, it is refused if JSON-B would leave a field of its type empty. */
     static Deserialization ofMethod(Class<?> bean, ListenerTypes declared, RecordActivationSpec spec) {
         return new Deserialization(bean, spec, declared, true);
     }
@@ -57,7 +54,7 @@ final class Deserialization implements AutoCloseable {
     private Deserialization(Class<?> bean, RecordActivationSpec spec, ListenerTypes declared, boolean method) {
         this.application = bean.getClassLoader();
         this.spec = spec;
-        this.exact = method;
+        this.method = method;
         this.keys = method ? DeclaredType.ofMethod("key", declared.key()) : new DeclaredType(bean, "key", declared.key());
         this.values = method ? DeclaredType.ofMethod("value", declared.value()) : new DeclaredType(bean, "value", declared.value());
         free.add(create());
@@ -133,10 +130,8 @@ final class Deserialization implements AutoCloseable {
     private RecordReader.Field withSchema(DeclaredType declared, SchemaFormat format, List<? extends Type> types, List<AutoCloseable> closedAtEnd) {
         RecordPart part = declared == keys ? RecordPart.KEY : RecordPart.VALUE;
         List<Class<?>> classes = types.stream().<Class<?>>map(ListenerTypes::erase).toList();
-        SchemaReader reader = new SchemaReader(format, spec.registry(spec.getResourceAdapter()), part, application, classes, target -> {
-            checkJson(declared, types.get(classes.indexOf(target)));
-            return new ExactJsonBinding(jsonb(), types.get(classes.indexOf(target)));
-        });
+        SchemaReader reader = new SchemaReader(format, spec.registry(spec.getResourceAdapter()), part, application, classes,
+                target -> json(declared, types.get(classes.indexOf(target))));
         closedAtEnd.add(reader);
         return (topic, headers, data) -> reader.read(topic, headers.lastValue(part.headerName()), data);
     }
@@ -172,20 +167,17 @@ final class Deserialization implements AutoCloseable {
         if (target == ByteBuffer.class) {
             return (topic, headers, data) -> data == null ? null : ByteBuffer.wrap(data);
         }
-        checkJson(declared, type);
-        if (exact) {
-            return (topic, headers, data) -> data == null ? null : checked.read(text(data), type);
-        }
-        Jsonb json = jsonb();
-        return (topic, headers, data) -> data == null ? null : json.fromJson(CheckedJson.quoted(text(data), target), type);
+        Function<String, Object> json = json(declared, type);
+        return (topic, headers, data) -> data == null ? null : json.apply(text(data));
     }
 
-    private void checkJson(DeclaredType declared, Type type) {
-        if (exact) {
+    private Function<String, Object> json(DeclaredType declared, Type type) {
+        if (method) {
             CheckedJson.checkReadable(type);
         } else {
             declared.checkCreatable(ListenerTypes.erase(type));
         }
+        return checked.reader(type);
     }
 
     private Class<?> configuredType(String property, String type) {
@@ -203,13 +195,6 @@ final class Deserialization implements AutoCloseable {
         } catch (CharacterCodingException e) {
             throw new IllegalArgumentException("not a text in UTF-8: " + e.getMessage(), e);
         }
-    }
-
-    private Jsonb jsonb() {
-        if (jsonb == null) {
-            jsonb = JsonbBuilder.create();
-        }
-        return jsonb;
     }
 
     private Class<?> load(String property, String name) {
@@ -272,9 +257,6 @@ final class Deserialization implements AutoCloseable {
             closed = true;
             free.forEach(reader -> left.addAll(reader.closedAtEnd()));
             free.clear();
-        }
-        if (jsonb != null) {
-            left.add(jsonb);
         }
         left.add(checked);
         close(left);

@@ -62,6 +62,14 @@ class DeclaredTypeTest {
     }
 
     @Test
+    void jsonThatDoesNotFitTheDeclaredTypeIsRefused() {
+        assertThatThrownBy(() -> read(new Items(), ID.toString(), "[" + TEA + "," + TEA + "]")).hasMessageContaining("the value is an array");
+
+        spec.setValueType(Integer.class.getName());
+        assertThatThrownBy(() -> read(new Ignoring<String, Integer>() { }, "k", "12.5")).hasMessageContaining("12.5");
+    }
+
+    @Test
     void typeVariablesAreResolvedThroughSuperclasses() throws Exception {
         DeliveredRecord record = read(new Lists<Item>() { }, "k", "[" + TEA + "]");
 

@@ -12,6 +12,10 @@ import jakarta.json.bind.annotation.JsonbProperty;
 import jakarta.json.bind.annotation.JsonbSubtype;
 import jakarta.json.bind.annotation.JsonbTransient;
 import jakarta.json.bind.annotation.JsonbTypeInfo;
+import jakarta.json.bind.annotation.JsonbVisibility;
+import jakarta.json.bind.config.PropertyVisibilityStrategy;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
@@ -122,6 +126,25 @@ public class JsonPayloadsTest {
     public record Envelope<T>(T content) {
     }
 
+    /** Has a mapping of its own, so its properties are unknown. */
+    @JsonbVisibility(AllFields.class)
+    public static class Custom {
+        int quantity;
+    }
+
+    /** Maps fields instead of accessors. */
+    public static class AllFields implements PropertyVisibilityStrategy {
+        @Override
+        public boolean isVisible(Field field) {
+            return true;
+        }
+
+        @Override
+        public boolean isVisible(Method method) {
+            return false;
+        }
+    }
+
     /** JSON-B would write the bean properties of a currency. */
     public record Price(Currency currency) {
     }
@@ -204,6 +227,10 @@ public class JsonPayloadsTest {
             assertThatThrownBy(() -> read(Integer.class, json.getBytes(StandardCharsets.UTF_8))).as(json).isInstanceOf(RuntimeException.class);
         }
         assertThatThrownBy(() -> read(Short.class, "40000".getBytes(StandardCharsets.UTF_8))).isInstanceOf(RuntimeException.class);
+
+        String fraction = "{\"quantity\":12.5}";
+        assertThat(yasson.fromJson(fraction, Custom.class).quantity).isEqualTo(12);
+        assertThatThrownBy(() -> read(Custom.class, fraction.getBytes(StandardCharsets.UTF_8))).hasMessageContaining("cannot hold 12.5");
     }
 
     private static byte[] write(Object value) {

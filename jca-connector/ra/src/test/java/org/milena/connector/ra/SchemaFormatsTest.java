@@ -181,11 +181,12 @@ class SchemaFormatsTest {
         assertThat(write("json-schema", "paid", List.of(paid))).isEqualTo(json(id, "[" + text + "]"));
         assertThat(read("json-schema", null, json(id, "7"))).isEqualTo("7");
         for (String inexact : List.of("1.5", "99999999999999999999")) {
-            assertThatThrownBy(() -> read("json-schema", Paid.class, json(id, "{\"id\":" + inexact + "}"))).hasMessageContaining("hold " + inexact);
+            assertThatThrownBy(() -> read("json-schema", Paid.class, json(id, "{\"id\":" + inexact + "}"))).hasMessageContaining("id is " + inexact);
             for (Class<?> type : List.of(int[].class, Short[].class)) {
                 assertThatThrownBy(() -> read("json-schema", type, json(id, "[" + inexact + "]"))).isInstanceOf(JsonbException.class);
             }
         }
+        assertThatThrownBy(() -> read("json-schema", Paid.class, json(id, "[" + text + "]"))).hasMessageContaining("the value is an array");
         for (String damaged : List.of("", "tea", "{} {}", "1,2", "1]", "{")) {
             assertThatThrownBy(() -> write("json-schema", "paid", damaged)).hasMessageContaining("not JSON");
             assertThatThrownBy(() -> read("json-schema", null, json(id, damaged))).hasMessageContaining("not JSON");

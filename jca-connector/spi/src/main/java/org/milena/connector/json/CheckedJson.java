@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
@@ -55,11 +56,6 @@ public final class CheckedJson implements AutoCloseable {
     /** @throws IllegalArgumentException naming a class, also a nested one, that cannot be created, or a field that would stay empty */
     public static void checkReadable(Type type) {
         new TypeCheck(true).check(type);
-    }
-
-    /** Returns the word in JSON's quotes, if the type is written without them. */
-    public static String quoted(String text, Class<?> type) {
-        return (type == UUID.class || type.isEnum()) && WORD.matcher(text).matches() ? '"' + text + '"' : text;
     }
 
     /**
@@ -138,11 +134,16 @@ public final class CheckedJson implements AutoCloseable {
         }
     }
 
-    /** @throws JsonbException if the text is not exactly one JSON value, or does not fit the type */
-    public Object read(String text, Type type) {
-        String json = quoted(text, JsonClass.erase(type));
-        shapes.check(parse(json), type);
-        return binding().jsonb().fromJson(json, type);
+    /** Returns a thread-safe function, which throws {@link JsonbException} if a text is not exactly one JSON value, or does not fit the type. */
+    public Function<String, Object> reader(Type type) {
+        Class<?> erased = JsonClass.erase(type);
+        boolean mayLackQuotes = erased == UUID.class || erased.isEnum();
+        ExactJsonBinding exact = new ExactJsonBinding(binding().jsonb(), binding().parsers(), type);
+        return text -> {
+            String json = mayLackQuotes && WORD.matcher(text).matches() ? '"' + text + '"' : text;
+            shapes.check(parse(json), type);
+            return exact.apply(json);
+        };
     }
 
     /** Parsson detects the end of its input only after an array or an object. */

@@ -1,6 +1,5 @@
-package org.milena.connector.schema;
+package org.milena.connector.json;
 
-import jakarta.json.Json;
 import jakarta.json.bind.Jsonb;
 import jakarta.json.bind.JsonbException;
 import jakarta.json.stream.JsonParser;
@@ -12,23 +11,23 @@ import java.lang.reflect.Proxy;
 import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 
 /**
  * Binds JSON text to one type, and refuses a number that an integer property cannot hold. Yasson, the JSON-B of WildFly and Payara, would truncate
- * it, so it gets a parser that checks.
+ * it, so it gets a parser that checks. This also covers the properties that {@link ShapeCheck} does not know.
  */
-public final class ExactJsonBinding implements Function<String, Object> {
+final class ExactJsonBinding implements Function<String, Object> {
 
-    private final JsonParserFactory parsers = Json.createParserFactory(Map.of());
+    private final JsonParserFactory parsers;
     private final Jsonb jsonb;
     private final Type type;
     /** Yasson's extension of JSON-B; null with another implementation. */
     private final Method fromParser;
 
-    public ExactJsonBinding(Jsonb jsonb, Type type) {
+    ExactJsonBinding(Jsonb jsonb, JsonParserFactory parsers, Type type) {
         this.jsonb = jsonb;
+        this.parsers = parsers;
         this.type = type;
         this.fromParser = Arrays.stream(jsonb.getClass().getInterfaces()).flatMap(each -> Arrays.stream(each.getMethods()))
                 .filter(each -> each.getName().equals("fromJson") && List.of(each.getParameterTypes()).equals(List.of(JsonParser.class, Type.class)))

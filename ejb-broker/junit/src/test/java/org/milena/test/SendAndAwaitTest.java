@@ -82,6 +82,27 @@ class SendAndAwaitTest {
     }
 
     @Test
+    void aRecordWhoseHeadersWouldBeTruncatedIsRefused() {
+        OutgoingRecord<String> many = OutgoingRecord.of(null, "many");
+        for (int i = 0; i < 101; i++) {
+            many = many.withHeader("header-" + i, "x");
+        }
+        for (OutgoingRecord<String> record : List.of(many, OutgoingRecord.of(null, "long").withHeader("trace", "x".repeat(20_000)))) {
+            TopicReader<String, String> reader = broker.reader(topic, String.class, String.class).skipExisting();
+            broker.<String>sender(topic).sendRecord(record);
+
+            assertThatThrownBy(() -> reader.await(1)).hasMessageContaining("100 or more headers, or one of 16 KiB");
+        }
+    }
+
+    @Test
+    void bytesThatAreNotUtf8AreNotReadAsText() {
+        broker.send(topic, null, new byte[] {'K', (byte) 0xF6, 'l', 'n'});
+
+        assertThatThrownBy(() -> broker.awaitValues(topic, 1, String.class)).hasMessageContaining("not UTF-8");
+    }
+
+    @Test
     void aTimeoutSaysWhatWasFound() {
         TopicReader<String, String> reader = broker.reader(topic, String.class, String.class);
         assertThatThrownBy(() -> reader.await(1, Duration.ZERO)).isInstanceOf(AssertionError.class).hasMessageEndingWith("does not exist.");

@@ -1,5 +1,8 @@
 package org.milena.broker.operation;
 
+import static org.milena.broker.api.operation.RecordOperations.RecordQuery.MAX_HEADERS;
+import static org.milena.broker.api.operation.RecordOperations.RecordQuery.MAX_HEADER_BYTES;
+
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,11 +27,6 @@ import org.milena.broker.api.operation.RecordOperations.StoredRecord;
  * beginning is kept: a megabyte on disk can hold a value of a gigabyte, and the heap is the broker's.
  */
 final class BatchReader implements AutoCloseable {
-
-    /** With more headers the rest is left out. */
-    private static final int MAX_HEADERS = 100;
-    /** Longer names and values of headers are cut. */
-    private static final int MAX_HEADER_BYTES = 1 << 14;
 
     private final MutableRecordBatch batch;
     private final long from;

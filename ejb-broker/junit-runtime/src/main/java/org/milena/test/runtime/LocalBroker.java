@@ -1,5 +1,6 @@
 package org.milena.test.runtime;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -119,6 +120,9 @@ final class LocalBroker implements RunningBroker {
         List<RawRecord> read = new ArrayList<>();
         for (StoredRecord listed : page.records()) {
             StoredRecord stored = isTruncated(listed) ? readLarge(topic, partition, listed.offset()) : listed;
+            if (stored.headers().size() >= RecordQuery.MAX_HEADERS || stored.headers().stream().anyMatch(LocalBroker::mayBeTruncated)) {
+                throw tooLarge(topic, partition, stored.offset(), RecordQuery.MAX_HEADERS + " or more headers, or one of 16 KiB or more");
+            }
             read.add(new RawRecord(partition, stored.offset(), stored.timestamp(), stored.key(), stored.value(),
                     stored.headers().stream().map(header -> new RawHeader(header.name(), header.value())).toList()));
         }
@@ -128,10 +132,19 @@ final class LocalBroker implements RunningBroker {
     private StoredRecord readLarge(String topic, int partition, long offset) {
         StoredRecord record = call(() -> records.readLarge(ADMINISTRATOR, topic, partition, offset)).records().get(0);
         if (isTruncated(record)) {
-            throw new BrokerException("RECORD_TOO_LARGE", "The record at offset " + offset + " of " + topic + "-" + partition
-                    + " has a key or value of more than 16 MiB. Read it with a Kafka consumer.");
+            throw tooLarge(topic, partition, offset, "a key or value of more than 16 MiB");
         }
         return record;
+    }
+
+    private static BrokerException tooLarge(String topic, int partition, long offset, String excess) {
+        return new BrokerException("RECORD_TOO_LARGE", "The record at offset " + offset + " of " + topic + "-" + partition + " has " + excess
+                + ". Read it with a Kafka consumer.");
+    }
+
+    private static boolean mayBeTruncated(Header header) {
+        return header.name().getBytes(StandardCharsets.UTF_8).length >= RecordQuery.MAX_HEADER_BYTES
+                || header.value() != null && header.value().length >= RecordQuery.MAX_HEADER_BYTES;
     }
 
     private static boolean isTruncated(StoredRecord record) {

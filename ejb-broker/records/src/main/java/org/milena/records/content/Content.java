@@ -1,5 +1,8 @@
 package org.milena.records.content;
 
+import static org.milena.broker.api.operation.RecordOperations.RecordQuery.MAX_HEADERS;
+import static org.milena.broker.api.operation.RecordOperations.RecordQuery.MAX_HEADER_BYTES;
+
 import java.nio.charset.StandardCharsets;
 import org.milena.broker.api.operation.RecordOperations.Header;
 import org.milena.broker.api.operation.RecordOperations.StoredRecord;
@@ -14,10 +17,6 @@ import org.milena.schema.wire.RecordPart;
  * @param part         null if it is neither a record's key nor its value
  */
 public record Content(byte[] bytes, int size, byte[] schemaHeader, RecordPart part) {
-
-    /** The broker returns at most this many headers of a record, and this many bytes of a header's name or value. */
-    private static final int MAX_HEADERS = 100;
-    private static final int MAX_HEADER_BYTES = 1 << 14;
 
     public Content(byte[] bytes, int size) {
         this(bytes, size, null, null);

@@ -66,8 +66,12 @@ public interface RecordOperations {
         public static final int MAX_RECORDS = 1000;
         public static final int MAX_BYTES = 1 << 20;
         public static final int MAX_SHOWN_BYTES = 8 << 20;
-        /** The size at which a key or value is truncated. Headers are truncated beyond 16 KiB and after the first 100. */
+        /** The size at which a key or value is truncated. */
         public static final int MAX_FIELD_BYTES = 1 << 20;
+        /** Further headers of a record are left out. */
+        public static final int MAX_HEADERS = 100;
+        /** The size at which the name or value of a header is truncated. */
+        public static final int MAX_HEADER_BYTES = 16 << 10;
         /** The size at which {@link RecordOperations#readLarge} truncates a key or value. */
         public static final int MAX_LARGE_FIELD_BYTES = 16 << 20;
 

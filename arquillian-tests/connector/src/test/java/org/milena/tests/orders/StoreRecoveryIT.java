@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
@@ -20,6 +21,7 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -65,7 +67,7 @@ class StoreRecoveryIT {
         server.administer(database.script(server.directory()));
         server.deploy(Servers.RAR);
         Servers.deploy(server, StoreArchive.store(AppServer.isWildFly() ? "java:/jdbc/orders" : "jdbc/orders",
-                "milena.connector.client.config.file=" + clientConfig));
+                "milena.connector.client.config.file=" + clientConfig, "milena.connector.listener.Echo.call.readiness=true"));
         store = new StoreClient(server, broker.bootstrap());
         // Payara creates its transaction log in the first XA commit. Concurrent first commits can leave a log that its recovery cannot read.
         store.assertBookedOnce("first", store.sendAll("store-entries", "first", 1));
@@ -116,6 +118,29 @@ class StoreRecoveryIT {
 
     private static void awaitRecovery() {
         server.await("the end of all branches", () -> Database.inDoubt(postgreSql) == 0);
+    }
+
+    @Test
+    void readinessFollowsAListenerThatAsksForIt() throws Exception {
+        store.send(new ProducerRecord<>("store-calls", "valid"));
+        awaitReadiness("OUTAGE", 503);
+        store.get("listeners/Echo.call/repair");
+        awaitReadiness("RUNNING", 200);
+
+        server.undeploy("milena-connector.rar");
+        try {
+            awaitReadiness("STOPPED", 503);
+        } finally {
+            server.deploy(Servers.RAR);
+        }
+        awaitReadiness("RUNNING", 200);
+    }
+
+    private static void awaitReadiness(String state, int status) throws Exception {
+        store.awaitState("Echo.call", state);
+        if (!AppServer.isWildFly()) { // WildFly's standalone.xml has no MicroProfile Health
+            assertThat(server.get("/health/ready").statusCode()).as(state).isEqualTo(status);
+        }
     }
 
     @ParameterizedTest

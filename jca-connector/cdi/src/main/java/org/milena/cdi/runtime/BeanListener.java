@@ -30,6 +30,8 @@ final class BeanListener implements Listener, ListenerControl {
     private volatile String group;
     /** Null while there is no adapter. */
     private volatile Subscription subscription;
+    /** What the last subscription has reported, so that a listener without an adapter is not taken for ready. */
+    private volatile boolean affectsReadiness;
     /** The application's last call of pause or resume, or null. */
     private Boolean paused;
 
@@ -53,6 +55,7 @@ final class BeanListener implements Listener, ListenerControl {
     }
 
     void unsubscribed() {
+        affectsReadiness = affectsReadiness();
         subscription = null;
     }
 
@@ -175,6 +178,6 @@ final class BeanListener implements Listener, ListenerControl {
 
     boolean affectsReadiness() {
         Subscription current = subscription;
-        return current != null && current.affectsReadiness();
+        return current == null ? affectsReadiness : current.affectsReadiness();
     }
 }

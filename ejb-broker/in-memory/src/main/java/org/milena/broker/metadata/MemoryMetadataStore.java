@@ -40,7 +40,7 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
         private String clusterId;
         private long nextProducerId;
         private long changes;
-        /** Whoever has seen no later change is told everything. */
+        /** A reader whose last change number is below this gets a full snapshot. */
         private long wholeBefore = 1;
         private long settingsChanged;
         private int controller = -1;
@@ -417,7 +417,7 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
         return member;
     }
 
-    private static Member beaten(Member member, long beats) {
+    private static Member withHeartbeats(Member member, long beats) {
         return new Member(member.id(), member.incarnation(), beats, member.state(), member.addresses(), member.rack(), member.level(),
                 member.security());
     }
@@ -434,7 +434,7 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
             if (data.controller == member.id() && (before == null || before.incarnation() != member.incarnation())) {
                 data.controller = -1;
             }
-            data.members.put(member.id(), beaten(member, before == null ? 1 : before.beats() + 1));
+            data.members.put(member.id(), withHeartbeats(member, before == null ? 1 : before.beats() + 1));
         }
     }
 
@@ -443,7 +443,7 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
         synchronized (data) {
             reach();
             Member member = member(broker, incarnation);
-            data.members.put(broker, beaten(member, member.beats() + 1));
+            data.members.put(broker, withHeartbeats(member, member.beats() + 1));
             return now();
         }
     }

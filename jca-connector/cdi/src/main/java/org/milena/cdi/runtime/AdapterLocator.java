@@ -28,7 +28,7 @@ final class AdapterLocator implements AutoCloseable {
     private final ObjectName name;
     private final NotificationListener listener;
 
-    /** @param deployed is told true after the adapter has started and false before it stops, on the thread that does so */
+    /** @param deployed receives true after the adapter has started and false before it stops, on the deploying thread */
     AdapterLocator(Consumer<Boolean> deployed) {
         try {
             name = new ObjectName(Adapter.MBEAN);

@@ -14,8 +14,6 @@ import java.util.Set;
  */
 final class FailureRules {
 
-    static final FailureRules NONE = new FailureRules(Map.of());
-
     /** In the order of precedence. */
     private enum Treatment { OUTAGE, RETRY, DEAD_LETTER }
 

@@ -30,7 +30,7 @@ class ResourceOutageTest {
         spec.setGroupId("group");
         spec.setTopics("topic");
         spec.setResourceOutageTimeoutMs(timeoutMs);
-        return new ResourceOutage(spec.config(), FailureRules.NONE, () -> now);
+        return new ResourceOutage(spec.config(), FailureRules.of(spec, getClass().getClassLoader()), () -> now);
     }
 
     private static SQLException state(String state) {

@@ -15,7 +15,7 @@ public interface Subscription {
 
     void resume();
 
-    /** CONNECTING, RUNNING, RETRYING, OUTAGE, STUCK, PAUSED, SUSPENDED or STOPPED. */
+    /** CONNECTING, RUNNING, RETRYING, OUTAGE, STUCK, PAUSED, SUSPENDED or STOPPED. Applications bundle an enum of these, so none may be added. */
     String state();
 
     /** Null if nothing has failed. */

@@ -26,6 +26,10 @@
   </dependencies>
   <build>
     <plugins>
+      <plugin><!-- A class of MicroProfile Config carries an annotation whose library is left out. -->
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration><compilerArgs combine.children="append"><arg>-Xlint:-classfile</arg></compilerArgs></configuration>
+      </plugin>
       <plugin><!-- these tests wait more than they compute -->
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration><forkCount>2</forkCount></configuration>

@@ -29,32 +29,35 @@ import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 
 /**
- * The cluster as one node: sends each request to the broker that the routing of its API names, according to the metadata image. A topic, partition or
- * broker that does not exist fails the request with Kafka's error for it. Thread-safe.
+ * Routes each request to the broker that must serve it, according to the {@link Routing} of its API and the current metadata image: the partition
+ * leader, the group or transaction coordinator, or otherwise this broker. A request for a particular broker must be sent to {@link #broker}.
+ *
+ * <p>If the topic, partition or broker does not exist, the methods throw the Kafka exception for that error instead of returning a failed future.
+ * The router does not retry; {@link Coordinators} adds retries for coordinators. Thread-safe.
  */
 final class Addresses implements Node {
 
     private final ApiRegistry apis;
     private final Supplier<MetadataImage> metadata;
     private final Function<Caller, NameLimits> limits;
-    private final int hereId;
-    private final Node here;
-    private final IntFunction<Node> others;
+    private final int localId;
+    private final Node localBroker;
+    private final IntFunction<Node> remoteBrokers;
     private final FeatureLevel features;
 
     /**
-     * @param limits which names a caller may see
-     * @param hereId this broker's {@code node.id}
-     * @param others by their ids
+     * @param limits        returns the topic and group names that a caller may see
+     * @param localId       this broker's {@code node.id}
+     * @param remoteBrokers returns the target for another broker's id
      */
-    Addresses(ApiRegistry apis, Supplier<MetadataImage> metadata, Function<Caller, NameLimits> limits, int hereId, Node here,
-              IntFunction<Node> others, FeatureLevel features) {
+    Addresses(ApiRegistry apis, Supplier<MetadataImage> metadata, Function<Caller, NameLimits> limits, int localId, Node localBroker,
+              IntFunction<Node> remoteBrokers, FeatureLevel features) {
         this.apis = apis;
         this.metadata = metadata;
         this.limits = limits;
-        this.hereId = hereId;
-        this.here = here;
-        this.others = others;
+        this.localId = localId;
+        this.localBroker = localBroker;
+        this.remoteBrokers = remoteBrokers;
         this.features = features;
     }
 
@@ -67,23 +70,23 @@ final class Addresses implements Node {
         return image().topicsByName().keySet().stream().filter(limits(caller).topics());
     }
 
-    /** If false, no share group exists, and a coordinator may be of a release that does not know their requests. */
+    /** If false, no share group exists, and a coordinator may run a release that does not support the share group requests. */
     boolean mayHaveShareGroups() {
         return image().topic(OffsetsTopic.NAME) != null && features.olderBrokers().isEmpty();
     }
 
-    /** These addresses for a request that affects all topics of a group, but is not sent to its coordinator. */
+    /** Returns this router behind a {@link TopicLimitGuard}, for a request that affects all topics of a group but does not go to its coordinator. */
     Node affectingGroup(Caller caller, String group) {
-        return new TopicLimitGuard(this, here, limits(caller), List.of(Resource.group(group)), mayHaveShareGroups());
+        return new TopicLimitGuard(this, localBroker, limits(caller), List.of(Resource.group(group)), mayHaveShareGroups());
     }
 
-    /** Which names the caller may see. */
+    /** Returns the topic and group names that the caller may see. */
     NameLimits limits(Caller caller) {
         return limits.apply(caller);
     }
 
     @Override
-    public <R extends ApiMessage> CompletableFuture<R> ask(Caller caller, ApiMessage request, Class<R> response) {
+    public <R extends ApiMessage> CompletableFuture<R> ask(Caller caller, ApiMessage request, Class<R> responseType) {
         Api<ApiMessage, ?> api = apis.of(request);
         Routing<ApiMessage> routing = api.routing();
         if (routing instanceof Routing.Addressed) {
@@ -91,65 +94,67 @@ final class Addresses implements Node {
         }
         if (routing instanceof Routing.Leader<ApiMessage> leader) {
             TopicPartition partition = leader.partition().apply(request);
-            return leader(partition.topic(), partition.partition()).ask(caller, request, response);
+            return leader(partition.topic(), partition.partition()).ask(caller, request, responseType);
         }
         if (routing instanceof Routing.Coordinator<ApiMessage> coordinator && coordinator.key().apply(request) != null) {
             List<Resource> affected = api.access().affectedOwners().apply(request);
             return coordinator(caller, coordinator.type(), coordinator.key().apply(request))
-                    .thenCompose(broker -> new TopicLimitGuard(broker, here, limits(caller), affected, mayHaveShareGroups())
-                            .ask(caller, request, response));
+                    .thenCompose(broker -> new TopicLimitGuard(broker, localBroker, limits(caller), affected, mayHaveShareGroups())
+                            .ask(caller, request, responseType));
         }
-        return here.ask(caller, request, response); // this broker forwards what only the controller can serve
+        return localBroker.ask(caller, request, responseType); // this broker forwards what only the controller can serve
     }
 
     private CompletableFuture<Node> coordinator(Caller caller, CoordinatorType type, String key) {
         return coordinatorId(caller, type, key).thenApply(this::broker);
     }
 
-    /** FindCoordinator creates the coordinators' topic if there is none. */
+    /** Sends FindCoordinator, which creates the coordinator's internal topic if it does not exist. */
     CompletableFuture<Integer> coordinatorId(Caller caller, CoordinatorType type, String key) {
         FindCoordinatorRequestData request = new FindCoordinatorRequestData().setKeyType(type.id()).setCoordinatorKeys(List.of(key));
         return ask(caller, request, FindCoordinatorResponseData.class).thenApply(response -> {
-            FindCoordinatorResponseData.Coordinator found = response.coordinators().get(0);
-            Failures.check(found.errorCode(), found.errorMessage());
-            return found.nodeId();
+            FindCoordinatorResponseData.Coordinator coordinator = response.coordinators().get(0);
+            Failures.check(coordinator.errorCode(), coordinator.errorMessage());
+            return coordinator.nodeId();
         });
     }
 
+    /** Returns the target for a live broker, or throws BROKER_NOT_AVAILABLE. */
     Node broker(int id) {
-        if (id == hereId) {
-            return here;
+        if (id == localId) {
+            return localBroker;
         }
-        Set<Integer> known = image().brokers().stream().map(BrokerImage::id).collect(Collectors.toCollection(TreeSet::new));
-        if (known.contains(id)) {
-            return others.apply(id);
+        Set<Integer> liveBrokers = image().brokers().stream().map(BrokerImage::id).collect(Collectors.toCollection(TreeSet::new));
+        if (liveBrokers.contains(id)) {
+            return remoteBrokers.apply(id);
         }
-        throw Errors.BROKER_NOT_AVAILABLE.exception("There is no broker " + id + "; the cluster has " + known);
+        throw Errors.BROKER_NOT_AVAILABLE.exception("There is no broker " + id + "; the cluster has " + liveBrokers);
     }
 
-    /** Of the whole cluster. */
+    /** Returns the targets for all live brokers, including this one. */
     List<Node> brokers() {
         return image().brokers().stream().map(broker -> broker(broker.id())).toList();
     }
 
     Node leader(String topic, int partition) {
-        TopicImage found = topic(topic);
-        if (partition < 0 || partition >= found.partitions().size()) {
+        TopicImage topicImage = topic(topic);
+        if (partition < 0 || partition >= topicImage.partitions().size()) {
             throw Errors.UNKNOWN_TOPIC_OR_PARTITION.exception("Topic " + topic + " has no partition " + partition + ": it has "
-                    + found.partitions().size() + " partition(s), numbered from 0");
+                    + topicImage.partitions().size() + " partition(s), numbered from 0");
         }
-        PartitionImage image = found.partitions().get(partition);
-        if (image.leader() < 0) {
+        PartitionImage partitionImage = topicImage.partitions().get(partition);
+        if (partitionImage.leader() < 0) {
             throw Errors.LEADER_NOT_AVAILABLE.exception("Partition " + topic + "-" + partition + " has no leader: none of its replicas is available");
         }
-        return broker(image.leader());
+        return broker(partitionImage.leader());
     }
 
+    /** Returns the topic's metadata, or throws UNKNOWN_TOPIC_OR_PARTITION. */
     TopicImage topic(String name) {
-        TopicImage found = image().topic(name);
-        if (found == null) {
+        TopicImage topic = image().topic(name);
+        if (topic == null) {
             throw Errors.UNKNOWN_TOPIC_OR_PARTITION.exception("There is no topic " + name);
         }
-        return found;
+        return topic;
     }
 }

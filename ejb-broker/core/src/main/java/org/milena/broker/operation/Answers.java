@@ -7,27 +7,28 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Several answers for one operation. */
+/** Combines the futures of an operation that sends several requests. */
 final class Answers {
 
     private Answers() {
     }
 
-    /** Of all that are asked, in their order; fails when one does. */
-    static <Q, R> CompletableFuture<List<R>> ofAll(List<Q> asked, Function<Q, CompletableFuture<R>> question) {
-        List<CompletableFuture<R>> answers = asked.stream().map(question).toList();
-        return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
-                .thenApply(done -> answers.stream().map(CompletableFuture::join).toList());
+    /** Starts the call for all inputs at once, and returns the results in the order of the inputs. Fails if any call fails. */
+    static <Q, R> CompletableFuture<List<R>> ofAll(List<Q> inputs, Function<Q, CompletableFuture<R>> call) {
+        List<CompletableFuture<R>> futures = inputs.stream().map(call).toList();
+        return CompletableFuture.allOf(futures.toArray(CompletableFuture[]::new))
+                .thenApply(done -> futures.stream().map(CompletableFuture::join).toList());
     }
 
-    /** Both lists in one; fails if either fails. */
+    /** Concatenates the two lists. Fails if either future fails. */
     static <R> CompletableFuture<List<R>> concat(CompletableFuture<List<R>> first, CompletableFuture<List<R>> second) {
         return first.thenCombine(second, (head, tail) -> tail.isEmpty() ? head : Stream.concat(head.stream(), tail.stream()).toList());
     }
 
-    /** The answer; or another one, if it is an error of this kind. */
-    static <R> CompletableFuture<R> orElse(CompletableFuture<R> answer, Class<? extends Throwable> kind, Supplier<CompletableFuture<R>> other) {
-        return answer.handle((result, error) -> error == null ? answer
-                : kind.isInstance(Errors.maybeUnwrapException(error)) ? other.get() : answer).thenCompose(chosen -> chosen);
+    /** Returns the outcome of {@code future}, or that of {@code fallback} if the future fails with an error of the given type. */
+    static <R> CompletableFuture<R> orElse(CompletableFuture<R> future, Class<? extends Throwable> errorType,
+                                           Supplier<CompletableFuture<R>> fallback) {
+        return future.handle((result, error) -> error == null ? future
+                : errorType.isInstance(Errors.maybeUnwrapException(error)) ? fallback.get() : future).thenCompose(chosen -> chosen);
     }
 }

@@ -18,21 +18,24 @@ import org.milena.broker.handler.offsets.BacklogMessages.Position;
 import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.StructMessage;
 
-/** What there is to read in many partitions: one request to each node that leads some of them. */
+/**
+ * Looks up the backlog at many positions: the partition's log start offset, high watermark and last stable offset, and the age of the first unread
+ * record. Sends one DescribeBacklogs request to each leader.
+ */
 final class Backlogs {
 
     private static final Caller SERVER = new Caller("(server)", Caller.Origin.APPLICATION, null);
 
-    private final Addresses addresses;
+    private final Addresses router;
 
-    Backlogs(Addresses addresses) {
-        this.addresses = addresses;
+    Backlogs(Addresses router) {
+        this.router = router;
     }
 
     /**
-     * Without those that nobody can say it of: their topic is deleted, or they have no leader.
+     * Omits a partition that is deleted or has no leader, or for which the leader returns an error. Fails if a leader does not respond.
      *
-     * @param offsets where reading is to begin; {@link BacklogMessages#NO_OFFSET} if only the partition's ends are wanted
+     * @param offsets the next offset to read in each partition; {@link BacklogMessages#NO_OFFSET} if the age is not needed
      */
     CompletableFuture<Map<TopicPartition, Backlog>> of(Caller caller, Map<TopicPartition, Long> offsets) {
         List<Position> positions = offsets.entrySet().stream().map(each -> new Position(each.getKey(), each.getValue())).toList();
@@ -43,7 +46,7 @@ final class Backlogs {
         });
     }
 
-    /** As {@link #of}, on the server's own behalf. It also omits the positions of a leader that does not respond. */
+    /** Like {@link #of}, but runs as the server instead of a caller, and also omits the positions of a leader that does not respond. */
     CompletableFuture<Map<Position, Backlog>> available(Collection<Position> positions) {
         return Answers.ofAll(byLeader(positions), leader -> request(SERVER, leader.getKey(), leader.getValue()).exceptionally(failed -> Map.of()))
                 .thenApply(responses -> {
@@ -57,7 +60,7 @@ final class Backlogs {
         Map<Node, List<Position>> byLeader = new LinkedHashMap<>(); // the simulation needs the same order in every run
         for (Position position : positions) {
             try {
-                byLeader.computeIfAbsent(addresses.leader(position.partition().topic(), position.partition().partition()), node -> new ArrayList<>())
+                byLeader.computeIfAbsent(router.leader(position.partition().topic(), position.partition().partition()), target -> new ArrayList<>())
                         .add(position);
             } catch (InvalidMetadataException | BrokerNotAvailableException e) {
                 // the partition has no leader
@@ -70,13 +73,13 @@ final class Backlogs {
         StructMessage request = new StructMessage(PrivateApiKey.DESCRIBE_BACKLOGS, BacklogMessages.request(positions));
         return leader.ask(caller, request, StructMessage.class).thenApply(response -> {
             List<Backlog> backlogs = BacklogMessages.backlogs(response.struct());
-            Map<Position, Backlog> known = new HashMap<>();
+            Map<Position, Backlog> byPosition = new HashMap<>();
             for (int i = 0; i < backlogs.size(); i++) {
                 if (backlogs.get(i).error() == Errors.NONE) {
-                    known.put(positions.get(i), backlogs.get(i));
+                    byPosition.put(positions.get(i), backlogs.get(i));
                 }
             }
-            return known;
+            return byPosition;
         });
     }
 }

@@ -23,49 +23,49 @@ import org.milena.broker.api.operation.RecordOperations.Header;
 import org.milena.broker.api.operation.RecordOperations.StoredRecord;
 
 /**
- * The records of a batch, one after the other, while it is being decompressed. Of a field that is longer than {@code maxFieldBytes} the
- * beginning is kept: a megabyte on disk can hold a value of a gigabyte, and the heap is the broker's.
+ * Reads the records of a batch one at a time while decompressing it. A key or value is truncated to {@code maxFieldBytes}, because a megabyte on disk
+ * can decompress to a gigabyte, which would exhaust the broker's heap. Records in the message formats before Kafka 0.11 are not truncated.
  */
 final class BatchReader implements AutoCloseable {
 
     private final MutableRecordBatch batch;
-    private final long from;
+    private final long startOffset;
     private final int maxFieldBytes;
     private final InputStream in;
-    /** Of a batch that a Kafka before 0.11 wrote; null for any other. */
-    private final Iterator<Record> old;
-    private int left;
-    private int bytes;
+    /** The records of a batch in a message format before Kafka 0.11; null for a v2 batch. */
+    private final Iterator<Record> legacyRecords;
+    private int remainingRecords;
+    private int lastRecordBytes;
 
-    /** @param from records before this offset are passed over */
-    BatchReader(MutableRecordBatch batch, long from, int maxFieldBytes) {
+    /** @param startOffset records before this offset are skipped */
+    BatchReader(MutableRecordBatch batch, long startOffset, int maxFieldBytes) {
         this.maxFieldBytes = maxFieldBytes;
         this.batch = batch;
-        this.from = from;
-        boolean current = batch instanceof DefaultRecordBatch;
-        this.in = current ? ((DefaultRecordBatch) batch).recordInputStream(BufferSupplier.NO_CACHING) : InputStream.nullInputStream();
-        this.old = current ? null : batch.iterator();
-        this.left = current ? batch.countOrNull() : 0;
+        this.startOffset = startOffset;
+        boolean isV2 = batch instanceof DefaultRecordBatch;
+        this.in = isV2 ? ((DefaultRecordBatch) batch).recordInputStream(BufferSupplier.NO_CACHING) : InputStream.nullInputStream();
+        this.legacyRecords = isV2 ? null : batch.iterator();
+        this.remainingRecords = isV2 ? batch.countOrNull() : 0;
     }
 
-    /** How much the last record takes. */
+    /** The size of the record that {@link #next} returned last, after truncation. */
     int bytes() {
-        return bytes;
+        return lastRecordBytes;
     }
 
-    /** Null after the last one. */
+    /** Returns the next record, or null at the end of the batch. */
     StoredRecord next() {
         try {
-            while (left > 0) {
-                left--;
+            while (remainingRecords > 0) {
+                remainingRecords--;
                 StoredRecord record = read();
                 if (record != null) {
                     return record;
                 }
             }
-            while (old != null && old.hasNext()) {
-                Record record = old.next();
-                if (record.offset() >= from) {
+            while (legacyRecords != null && legacyRecords.hasNext()) {
+                Record record = legacyRecords.next();
+                if (record.offset() >= startOffset) {
                     return stored(record);
                 }
             }
@@ -75,17 +75,17 @@ final class BatchReader implements AutoCloseable {
         }
     }
 
-    /** Null for one that is passed over. */
+    /** Parses one v2 record. Returns null if it lies before the start offset. */
     private StoredRecord read() throws IOException {
         Field record = new Field(in, ByteUtils.readVarint(in));
-        record.read(); // attributes, which mean nothing so far
-        long produced = ((DefaultRecordBatch) batch).baseTimestamp() + ByteUtils.readVarlong(record);
+        record.read(); // the attributes, which the format does not use
+        long createTime = ((DefaultRecordBatch) batch).baseTimestamp() + ByteUtils.readVarlong(record);
         long offset = batch.baseOffset() + ByteUtils.readVarint(record);
-        if (offset < from) {
+        if (offset < startOffset) {
             record.skipRest();
             return null;
         }
-        bytes = 0;
+        lastRecordBytes = 0;
         int keyBytes = ByteUtils.readVarint(record);
         byte[] key = field(record, keyBytes, maxFieldBytes);
         int valueBytes = ByteUtils.readVarint(record);
@@ -96,24 +96,24 @@ final class BatchReader implements AutoCloseable {
             headers.add(new Header(new String(name, StandardCharsets.UTF_8), field(record, ByteUtils.readVarint(record), MAX_HEADER_BYTES)));
         }
         record.skipRest();
-        long timestamp = batch.timestampType() == TimestampType.LOG_APPEND_TIME ? batch.maxTimestamp() : produced;
+        long timestamp = batch.timestampType() == TimestampType.LOG_APPEND_TIME ? batch.maxTimestamp() : createTime;
         return new StoredRecord(offset, Instant.ofEpochMilli(timestamp), key, keyBytes, value, valueBytes, headers);
     }
 
-    private byte[] field(Field record, int length, int most) throws IOException {
+    private byte[] field(Field record, int length, int maxBytes) throws IOException {
         if (length < 0) {
             return null;
         }
-        byte[] kept = record.readNBytes(Math.min(length, most));
-        record.skipNBytes(length - kept.length);
-        bytes += kept.length;
-        return kept;
+        byte[] prefix = record.readNBytes(Math.min(length, maxBytes));
+        record.skipNBytes(length - prefix.length);
+        lastRecordBytes += prefix.length;
+        return prefix;
     }
 
     private StoredRecord stored(Record record) {
         byte[] key = record.hasKey() ? Utils.toArray(record.key()) : null;
         byte[] value = record.hasValue() ? Utils.toArray(record.value()) : null;
-        bytes = record.sizeInBytes();
+        lastRecordBytes = record.sizeInBytes();
         return new StoredRecord(record.offset(), Instant.ofEpochMilli(record.timestamp()), key, record.keySize(), value, record.valueSize(),
                 List.of());
     }
@@ -123,7 +123,7 @@ final class BatchReader implements AutoCloseable {
         Utils.closeQuietly(in, "batch at offset " + batch.baseOffset());
     }
 
-    /** The bytes of one record, and none of the next. */
+    /** Limits a stream to the bytes of one record. */
     private static final class Field extends InputStream {
 
         private final InputStream in;
@@ -148,14 +148,14 @@ final class BatchReader implements AutoCloseable {
         }
 
         @Override
-        public int read(byte[] into, int offset, int length) throws IOException {
+        public int read(byte[] buffer, int offset, int length) throws IOException {
             if (length == 0) {
                 return 0;
             }
             if (remaining <= 0) {
                 return -1;
             }
-            int read = in.read(into, offset, Math.min(length, remaining));
+            int read = in.read(buffer, offset, Math.min(length, remaining));
             remaining -= Math.max(read, 0);
             return read;
         }

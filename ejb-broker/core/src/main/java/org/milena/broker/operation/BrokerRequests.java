@@ -19,25 +19,27 @@ import org.milena.broker.api.operation.Setting;
 import org.milena.broker.cluster.Member;
 import org.milena.broker.log.LogDirectory;
 
-/** The cluster and its brokers, by DescribeCluster, DescribeLogDirs and the requests for settings and reassignments. */
+/**
+ * Implements {@link BrokerOperations}. Sends DescribeCluster and DescribeLogDirs itself, and delegates configs, membership and reassignments.
+ */
 final class BrokerRequests implements BrokerOperations {
 
-    private final Addresses addresses;
-    private final MoveRequests moves;
+    private final Addresses router;
+    private final MoveRequests reassignments;
     private final MemberRequests members;
     private final ReplicationReport replication;
 
-    BrokerRequests(Addresses addresses, MemberRequests members, ReplicationReport replication) {
+    BrokerRequests(Addresses router, MemberRequests members, ReplicationReport replication) {
         this.replication = replication;
         this.members = members;
-        this.addresses = addresses;
-        this.moves = new MoveRequests(addresses);
+        this.router = router;
+        this.reassignments = new MoveRequests(router);
     }
 
     @Override
     public CompletionStage<Cluster> cluster(Caller caller) {
         return Failures.told("The cluster can't be described", () ->
-                addresses.ask(caller, new DescribeClusterRequestData(), DescribeClusterResponseData.class).thenApply(response -> {
+                router.ask(caller, new DescribeClusterRequestData(), DescribeClusterResponseData.class).thenApply(response -> {
                     Failures.check(response.errorCode(), response.errorMessage());
                     return new Cluster(response.clusterId(), response.controllerId(), response.brokers().stream()
                             .map(broker -> new BrokerAddress(broker.brokerId(), broker.host(), broker.port(), broker.rack()))
@@ -63,32 +65,32 @@ final class BrokerRequests implements BrokerOperations {
     @Override
     public CompletionStage<List<LogDirectory>> logDirectories(Caller caller, int broker) {
         return Failures.told("The log directories of broker " + broker + " can't be described", () ->
-                addresses.broker(broker).ask(caller, new DescribeLogDirsRequestData().setTopics(null), DescribeLogDirsResponseData.class)
+                router.broker(broker).ask(caller, new DescribeLogDirsRequestData().setTopics(null), DescribeLogDirsResponseData.class)
                         .thenApply(response -> {
                             Failures.check(response.errorCode(), null);
                             return response.results().stream().map(BrokerRequests::directory).toList();
                         }));
     }
 
-    private static LogDirectory directory(DescribeLogDirsResult found) {
-        return new LogDirectory(found.logDir(), found.errorCode() == 0, found.topics().stream().mapToInt(topic -> topic.partitions().size()).sum(),
-                found.topics().stream().flatMap(topic -> topic.partitions().stream()).mapToLong(partition -> partition.partitionSize()).sum(),
-                found.totalBytes(), found.usableBytes());
+    private static LogDirectory directory(DescribeLogDirsResult result) {
+        return new LogDirectory(result.logDir(), result.errorCode() == 0, result.topics().stream().mapToInt(topic -> topic.partitions().size()).sum(),
+                result.topics().stream().flatMap(topic -> topic.partitions().stream()).mapToLong(partition -> partition.partitionSize()).sum(),
+                result.totalBytes(), result.usableBytes());
     }
 
     @Override
     public CompletionStage<List<Setting>> settings(Caller caller, int broker) {
         return Failures.told("The configs of broker " + broker + " can't be read", () ->
-                SettingRequests.describe(addresses.broker(broker), caller, ConfigResource.Type.BROKER, String.valueOf(broker)));
+                SettingRequests.describe(router.broker(broker), caller, ConfigResource.Type.BROKER, String.valueOf(broker)));
     }
 
     @Override
     public CompletionStage<Void> alterSettings(Caller caller, Integer broker, Map<String, String> changes) {
         return Failures.told("The configs of " + (broker == null ? "all brokers" : "broker " + broker) + " can't be altered", () -> {
             if (broker != null) {
-                addresses.broker(broker); // refuses one that isn't there
+                router.broker(broker); // throws if the broker is not live
             }
-            return SettingRequests.alter(addresses, caller, ConfigResource.Type.BROKER,
+            return SettingRequests.alter(router, caller, ConfigResource.Type.BROKER,
                     broker == null ? "" : broker.toString(), changes);
         });
     }
@@ -96,26 +98,26 @@ final class BrokerRequests implements BrokerOperations {
     @Override
     public CompletionStage<Void> validateSettings(Caller caller, Integer broker, Map<String, String> changes) {
         return Failures.told("Cannot change the configs of " + (broker == null ? "all brokers" : "broker " + broker), () ->
-                SettingRequests.validate(addresses, caller, ConfigResource.Type.BROKER, broker == null ? "" : broker.toString(), changes));
+                SettingRequests.validate(router, caller, ConfigResource.Type.BROKER, broker == null ? "" : broker.toString(), changes));
     }
 
     @Override
     public CompletionStage<BalancePlan> planBalance(Caller caller, Set<Integer> leaving) {
-        return Failures.told("No reassignment can be proposed", () -> moves.plan(caller, leaving));
+        return Failures.told("No reassignment can be proposed", () -> reassignments.plan(caller, leaving));
     }
 
     @Override
     public CompletionStage<BalancePlan> balance(Caller caller, Set<Integer> leaving) {
-        return Failures.told("Partitions can't be reassigned", () -> moves.balance(caller, leaving));
+        return Failures.told("Partitions can't be reassigned", () -> reassignments.balance(caller, leaving));
     }
 
     @Override
     public CompletionStage<List<Move>> moves(Caller caller) {
-        return Failures.told("Reassignments can't be listed", () -> moves.underway(caller));
+        return Failures.told("Reassignments can't be listed", () -> reassignments.underway(caller));
     }
 
     @Override
     public CompletionStage<List<Move>> cancelMoves(Caller caller) {
-        return Failures.told("Reassignments can't be cancelled", () -> moves.cancel(caller));
+        return Failures.told("Reassignments can't be cancelled", () -> reassignments.cancel(caller));
     }
 }

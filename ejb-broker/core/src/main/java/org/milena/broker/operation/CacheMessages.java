@@ -11,7 +11,7 @@ import static org.milena.protocol.schema.CacheSchemas.STATISTICS_RESPONSE;
 import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.api.operation.BrokerOperations.CacheUse;
 
-/** Reads and writes the response to CacheStatistics. */
+/** Reads and writes the response to CacheStatistics, which reports the use of a broker's segment cache. */
 final class CacheMessages {
 
     private CacheMessages() {
@@ -22,12 +22,12 @@ final class CacheMessages {
                 .set(HIT.name, use.hitBytes()).set(MISSED.name, use.missedBytes()).set(ADOPTED.name, use.adoptedBytes());
     }
 
-    static int broker(Struct answer) {
-        return answer.getInt(BROKER.name);
+    static int broker(Struct response) {
+        return response.getInt(BROKER.name);
     }
 
-    static CacheUse use(Struct answer) {
-        return new CacheUse(answer.getLong(BYTES.name), answer.getLong(LIMIT.name), answer.getLong(HIT.name), answer.getLong(MISSED.name),
-                answer.getLong(ADOPTED.name));
+    static CacheUse use(Struct response) {
+        return new CacheUse(response.getLong(BYTES.name), response.getLong(LIMIT.name), response.getLong(HIT.name), response.getLong(MISSED.name),
+                response.getLong(ADOPTED.name));
     }
 }

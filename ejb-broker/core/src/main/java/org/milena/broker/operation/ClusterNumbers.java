@@ -19,65 +19,67 @@ import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.schema.StatisticsSchemas;
 
 /**
- * What the other brokers of the cluster tell for the console's long lists. One that doesn't answer in time is left out: the lists then lack its
- * share.
+ * Collects statistics from the other live brokers with private inter-broker requests, which are not authorized against the caller. A broker that
+ * fails or does not respond within a second is omitted, so a result can be incomplete. Thread-safe.
  */
 final class ClusterNumbers {
 
-    private static final long PATIENCE_MS = 1_000;
+    private static final long TIMEOUT_MS = 1_000;
 
     private final Supplier<MetadataImage> metadata;
-    private final int self;
+    private final int localId;
     private final Peers peers;
-    private final Executor threads;
-    private final LongFunction<CompletableFuture<Void>> pauses;
+    private final Executor executor;
+    private final LongFunction<CompletableFuture<Void>> delay;
 
-    ClusterNumbers(Supplier<MetadataImage> metadata, int self, Peers peers, Executor threads, LongFunction<CompletableFuture<Void>> pauses) {
+    ClusterNumbers(Supplier<MetadataImage> metadata, int localId, Peers peers, Executor executor, LongFunction<CompletableFuture<Void>> delay) {
         this.metadata = metadata;
-        this.self = self;
+        this.localId = localId;
         this.peers = peers;
-        this.threads = threads;
-        this.pauses = pauses;
+        this.executor = executor;
+        this.delay = delay;
     }
 
-    /** By their names. */
+    /** Returns the statistics of the partitions that other brokers lead, merged by topic name. */
     CompletableFuture<Map<String, TopicNumbers>> topics() {
-        return ask(PrivateApiKey.TOPIC_STATISTICS).thenApply(answers -> {
+        return ask(PrivateApiKey.TOPIC_STATISTICS).thenApply(responses -> {
             Map<String, TopicNumbers> all = new HashMap<>();
-            answers.forEach(answer -> NumberMessages.topics(answer).forEach((topic, numbers) -> all.merge(topic, numbers, TopicNumbers::plus)));
+            responses.forEach(response -> NumberMessages.topics(response)
+                    .forEach((topic, statistics) -> all.merge(topic, statistics, TopicNumbers::plus)));
             return all;
         });
     }
 
+    /** Returns the groups that other brokers coordinate. */
     CompletableFuture<List<GroupLag>> groups() {
         return ask(PrivateApiKey.GROUP_STATISTICS)
-                .thenApply(answers -> answers.stream().flatMap(answer -> NumberMessages.groups(answer).stream()).toList());
+                .thenApply(responses -> responses.stream().flatMap(response -> NumberMessages.groups(response).stream()).toList());
     }
 
-    /** By their brokers. */
+    /** Returns the segment cache use by broker id. */
     CompletableFuture<Map<Integer, CacheUse>> caches() {
         return ask(PrivateApiKey.CACHE_STATISTICS)
-                .thenApply(answers -> answers.stream().collect(Collectors.toMap(CacheMessages::broker, CacheMessages::use)));
+                .thenApply(responses -> responses.stream().collect(Collectors.toMap(CacheMessages::broker, CacheMessages::use)));
     }
 
-    /** A broker of a release that does not serve the request is left out. */
+    /** A broker whose release does not support the request is omitted. */
     CompletableFuture<List<StalledFollower>> stalledFollowers() {
         return ask(PrivateApiKey.LIST_STALLED_FOLLOWERS)
-                .thenApply(answers -> answers.stream().flatMap(answer -> StalledMessages.followers(answer).stream()).toList());
+                .thenApply(responses -> responses.stream().flatMap(response -> StalledMessages.followers(response).stream()).toList());
     }
 
-    /** The responses of the brokers that have sent one in time. */
+    /** Sends a request without a body to all other brokers, and returns the responses that arrive in time. */
     CompletableFuture<List<Struct>> ask(PrivateApiKey key) {
         return ask(key, new Struct(StatisticsSchemas.REQUEST));
     }
 
     CompletableFuture<List<Struct>> ask(PrivateApiKey key, Struct request) {
-        List<CompletableFuture<Struct>> asked = metadata.get().brokers().stream().filter(broker -> broker.id() != self).map(broker ->
+        List<CompletableFuture<Struct>> responses = metadata.get().brokers().stream().filter(broker -> broker.id() != localId).map(broker ->
                 peers.send(broker.id(), key, request).exceptionally(unreachable -> null)).toList();
-        if (asked.isEmpty()) {
+        if (responses.isEmpty()) {
             return CompletableFuture.completedFuture(List.of());
         }
-        return CompletableFuture.anyOf(CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new)), pauses.apply(PATIENCE_MS))
-                .thenApplyAsync(done -> asked.stream().map(each -> each.getNow(null)).filter(Objects::nonNull).toList(), threads);
+        return CompletableFuture.anyOf(CompletableFuture.allOf(responses.toArray(CompletableFuture[]::new)), delay.apply(TIMEOUT_MS))
+                .thenApplyAsync(done -> responses.stream().map(each -> each.getNow(null)).filter(Objects::nonNull).toList(), executor);
     }
 }

@@ -15,7 +15,7 @@ import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.GroupOperations.CommittedOffset;
 
 /**
- * Offsets that somebody keeps in a group without being its member, as consumers do that assign partitions to themselves: by OffsetCommit and
+ * Commits and fetches the offsets of a group without joining it, as a consumer with manual partition assignment does. Sends OffsetCommit and
  * OffsetFetch.
  */
 final class CommittedOffsets {
@@ -26,7 +26,7 @@ final class CommittedOffsets {
         this.coordinators = coordinators;
     }
 
-    /** Asks for a retention time, which Kafka's own clients no longer do: by default the offsets of a group without members go after a week. */
+    /** Requests unlimited retention, which Kafka's current clients do not. By default, the offsets of a group without members expire after a week. */
     CompletionStage<Void> commit(Caller caller, String group, List<CommittedOffset> offsets) {
         OffsetCommitRequestData request = new OffsetCommitRequestData().setGroupId(group).setRetentionTimeMs(Long.MAX_VALUE);
         offsets.stream().collect(Collectors.groupingBy(CommittedOffset::topic)).forEach((topic, partitions) -> request.topics().add(

@@ -10,36 +10,44 @@ import org.apache.kafka.common.errors.NotCoordinatorException;
 import org.apache.kafka.common.protocol.Errors;
 import org.milena.common.retry.Backoff;
 
-/** Retries requests to group and transaction coordinators, as a client does, while a coordinator is being elected or is loading. */
+/**
+ * Sends requests to group and transaction coordinators. Like a Kafka client, it retries with backoff on NOT_COORDINATOR and
+ * COORDINATOR_LOAD_IN_PROGRESS, which occur while a coordinator moves to another broker. Other errors are not retried. Thread-safe.
+ */
 final class Coordinators {
 
     private static final Backoff BACKOFF = new Backoff(25, 3_200);
-    /** With pauses that double, an answer is waited for some six seconds. */
+    /** The backoff between these attempts adds up to about six seconds. */
     private static final int ATTEMPTS = 9;
 
-    private final Addresses addresses;
-    private final LongFunction<CompletableFuture<Void>> pauses;
+    private final Addresses router;
+    private final LongFunction<CompletableFuture<Void>> delay;
 
-    /** @param pauses by their length in milliseconds */
-    Coordinators(Addresses addresses, LongFunction<CompletableFuture<Void>> pauses) {
-        this.addresses = addresses;
-        this.pauses = pauses;
+    /** @param delay returns a future that completes after the given number of milliseconds */
+    Coordinators(Addresses router, LongFunction<CompletableFuture<Void>> delay) {
+        this.router = router;
+        this.delay = delay;
     }
 
-    /** @param question is given a node that routes each request to its coordinator, and must fail with the error in a response */
-    <R> CompletableFuture<R> ask(Function<Node, CompletableFuture<R>> question) {
-        return patiently(() -> question.apply(addresses), 1);
+    /**
+     * Runs {@code request} with retries.
+     *
+     * @param request receives a target that routes each request to its coordinator. It must turn an error code in a response into a failed future,
+     *                or the error is not retried
+     */
+    <R> CompletableFuture<R> ask(Function<Node, CompletableFuture<R>> request) {
+        return patiently(() -> request.apply(router), 1);
     }
 
-    /** Asks every broker for what it coordinates. The question must fail with the error of a broker that is still loading. */
-    <R> CompletableFuture<List<R>> askAll(Function<Node, CompletableFuture<R>> question) {
-        return Answers.ofAll(addresses.brokers(), broker -> patiently(() -> question.apply(broker), 1));
+    /** Runs {@code request} against every live broker, each with its own retries. It must turn an error code in a response into a failed future. */
+    <R> CompletableFuture<List<R>> askAll(Function<Node, CompletableFuture<R>> request) {
+        return Answers.ofAll(router.brokers(), broker -> patiently(() -> request.apply(broker), 1));
     }
 
-    private <R> CompletableFuture<R> patiently(Supplier<CompletableFuture<R>> question, int attempt) {
-        CompletableFuture<R> answer = question.get();
-        return attempt == ATTEMPTS ? answer : answer.handle((result, error) -> !isBeingElected(error) ? answer
-                : pauses.apply(BACKOFF.delayMs(attempt - 1)).thenCompose(done -> patiently(question, attempt + 1)))
+    private <R> CompletableFuture<R> patiently(Supplier<CompletableFuture<R>> request, int attempt) {
+        CompletableFuture<R> response = request.get();
+        return attempt == ATTEMPTS ? response : response.handle((result, error) -> !isBeingElected(error) ? response
+                : delay.apply(BACKOFF.delayMs(attempt - 1)).thenCompose(done -> patiently(request, attempt + 1)))
                 .thenCompose(chosen -> chosen);
     }
 

@@ -10,7 +10,7 @@ import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.api.operation.OperationException;
 
-/** Between the layer's inside, where Kafka's exceptions are thrown, and its callers, who know none of Kafka's classes. */
+/** Translates errors. This package throws Kafka's exceptions, but its callers do not depend on Kafka and receive an {@link OperationException}. */
 final class Failures {
 
     private static final Logger LOG = System.getLogger(Failures.class.getName());
@@ -18,7 +18,7 @@ final class Failures {
     private Failures() {
     }
 
-    /** Throws Kafka's exception for an error in a response. */
+    /** Throws Kafka's exception for an error code in a response, unless the code is NONE. A null message selects Kafka's default text. */
     static void check(short code, String message) {
         if (code != Errors.NONE.code()) {
             throw Errors.forCode(code).exception(message);
@@ -26,35 +26,36 @@ final class Failures {
     }
 
     /**
-     * Runs an operation. Whatever fails, at once or later, fails the stage with an {@link OperationException}.
+     * Runs an operation. If it throws or its future fails, the returned stage fails with an {@link OperationException}. An error that is not one of
+     * Kafka's API exceptions is logged, and its message is not passed to the caller.
      *
-     * @param failure what a caller is told then, before the reason
+     * @param summary the start of the exception's message, to which the reason is appended
      */
-    static <T> CompletionStage<T> told(String failure, Supplier<CompletableFuture<T>> operation) {
-        CompletableFuture<T> work;
+    static <T> CompletionStage<T> told(String summary, Supplier<CompletableFuture<T>> operation) {
+        CompletableFuture<T> future;
         try {
-            work = operation.get();
+            future = operation.get();
         } catch (RuntimeException e) {
-            work = CompletableFuture.failedFuture(e);
+            future = CompletableFuture.failedFuture(e);
         }
-        CompletableFuture<T> answer = new CompletableFuture<>();
-        work.whenComplete((result, error) -> {
+        CompletableFuture<T> translated = new CompletableFuture<>();
+        future.whenComplete((result, error) -> {
             if (error == null) {
-                answer.complete(result);
+                translated.complete(result);
             } else {
-                answer.completeExceptionally(exception(failure, Errors.maybeUnwrapException(error)));
+                translated.completeExceptionally(exception(summary, Errors.maybeUnwrapException(error)));
             }
         });
-        return answer;
+        return translated;
     }
 
-    private static OperationException exception(String failure, Throwable error) {
+    private static OperationException exception(String summary, Throwable error) {
         Errors code = Errors.forException(error);
         boolean expected = error instanceof ApiException;
         if (!expected) {
-            LOG.log(Level.ERROR, failure, error);
+            LOG.log(Level.ERROR, summary, error);
         }
         String reason = expected && error.getMessage() != null ? error.getMessage() : code.message();
-        return new OperationException(code.code(), code.name(), code.exception() instanceof RetriableException, failure + ": " + reason);
+        return new OperationException(code.code(), code.name(), code.exception() instanceof RetriableException, summary + ": " + reason);
     }
 }

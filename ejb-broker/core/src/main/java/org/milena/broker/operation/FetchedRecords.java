@@ -9,13 +9,13 @@ import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.milena.broker.log.LogRead;
 
-/** The records of a fetch response hold a segment's file, or a share of a budget, until they are given back. */
+/** Releases the records of a local fetch response. Until they are released, they hold a segment file open or use part of a memory budget. */
 final class FetchedRecords {
 
     private FetchedRecords() {
     }
 
-    /** Replaces them by copies, and gives all of them back whatever happens. May block on a disk. */
+    /** Replaces the records with copies on the heap, and releases all originals even if copying fails. May block on a disk. */
     static void toMemory(FetchResponseData response) {
         try {
             forEach(response, partition -> partition.setRecords(copy((LogRead) partition.records())));

@@ -35,37 +35,40 @@ import org.milena.broker.operation.ShareGroupMessages.StartOffset;
 import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.StructMessage;
 
-/** Where groups are, and where they are to go on: by OffsetFetch, ListOffsets and the broker's private requests. */
+/**
+ * Reads the offsets and the lag of consumer groups and share groups, previews an offset reset, and carries it out. A consumer group is reset with the
+ * private ResetGroupOffsets request, and a share group with AlterShareGroupOffsets.
+ */
 final class GroupOffsets {
 
     private static final long NONE = -1;
     private static final long UNKNOWN = -1;
 
-    private final Addresses addresses;
+    private final Addresses router;
     private final Coordinators coordinators;
     private final Backlogs backlogs;
-    private final OffsetsByTime times;
+    private final OffsetsByTime offsetsByTime;
 
-    GroupOffsets(Addresses addresses, Coordinators coordinators) {
-        this.addresses = addresses;
+    GroupOffsets(Addresses router, Coordinators coordinators) {
+        this.router = router;
         this.coordinators = coordinators;
-        this.backlogs = new Backlogs(addresses);
-        this.times = new OffsetsByTime(addresses);
+        this.backlogs = new Backlogs(router);
+        this.offsetsByTime = new OffsetsByTime(router);
     }
 
     CompletableFuture<Boolean> isShareGroup(String group) {
-        return group == null || !addresses.mayHaveShareGroups() ? CompletableFuture.completedFuture(false)
+        return group == null || !router.mayHaveShareGroups() ? CompletableFuture.completedFuture(false)
                 : coordinators.ask(coordinator -> ShareGroupMessages.isShareGroup(coordinator, group));
     }
 
     CompletionStage<List<Progress>> progress(Caller caller, String group) {
         return Failures.told("The lag of group " + group + " can't be read", () -> positions(caller, group).thenCompose(positions ->
-                backlogs.of(caller, offsets(positions)).thenApply(found -> positions.entrySet().stream()
-                        .map(position -> progress(position.getKey(), position.getValue(), found.get(position.getKey())))
+                backlogs.of(caller, offsets(positions)).thenApply(partitionBacklogs -> positions.entrySet().stream()
+                        .map(position -> progress(position.getKey(), position.getValue(), partitionBacklogs.get(position.getKey())))
                         .sorted(Comparator.comparing(Progress::topic).thenComparing(Progress::partition)).toList())));
     }
 
-    /** @param backlog null when nothing is known of the partition */
+    /** @param backlog null if the partition is unavailable */
     private static Progress progress(TopicPartition partition, StartOffset position, Backlog backlog) {
         long offset = position.offset();
         if (backlog == null) {
@@ -88,7 +91,7 @@ final class GroupOffsets {
         return positions.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, position -> position.getValue().offset()));
     }
 
-    /** The committed offsets of a consumer group, or the start offsets of a share group. A group that has the former needs only one request. */
+    /** Returns the committed offsets of a consumer group, or the start offsets of a share group. Committed offsets take only one request. */
     CompletableFuture<Map<TopicPartition, StartOffset>> positions(Caller caller, String group) {
         return Answers.orElse(consumerOffsets(caller, group), GroupIdNotFoundException.class, () -> CompletableFuture.completedFuture(Map.of()))
                 .thenCompose(offsets -> !offsets.isEmpty() ? CompletableFuture.completedFuture(offsets) : isShareGroup(group).thenCompose(isShare ->
@@ -100,31 +103,31 @@ final class GroupOffsets {
         OffsetFetchRequestData request = new OffsetFetchRequestData()
                 .setGroups(List.of(new OffsetFetchRequestGroup().setGroupId(group).setTopics(null)));
         return coordinators.ask(coordinator -> coordinator.ask(caller, request, OffsetFetchResponseData.class).thenApply(response -> {
-            OffsetFetchResponseGroup found = response.groups().get(0);
-            Failures.check(found.errorCode(), null);
+            OffsetFetchResponseGroup groupResponse = response.groups().get(0);
+            Failures.check(groupResponse.errorCode(), null);
             Map<TopicPartition, StartOffset> offsets = new HashMap<>();
-            found.topics().forEach(topic -> topic.partitions().stream().filter(partition -> partition.committedOffset() >= 0).forEach(partition ->
-                    offsets.put(new TopicPartition(topic.name(), partition.partitionIndex()),
+            groupResponse.topics().forEach(topic -> topic.partitions().stream().filter(partition -> partition.committedOffset() >= 0)
+                    .forEach(partition -> offsets.put(new TopicPartition(topic.name(), partition.partitionIndex()),
                             new StartOffset(partition.committedOffset(), UNKNOWN))));
             return offsets;
         }));
     }
 
-    // ---- the plan
+    // ---- previewing a reset
 
     CompletionStage<List<PlannedOffset>> plan(Caller caller, String group, List<PartitionName> names, OffsetTarget target) {
         return Failures.told("The offset reset of group " + group + " can't be previewed", () -> {
-            Map<TopicPartition, Long> ends = new LinkedHashMap<>();
-            names.forEach(name -> ends.put(existing(name), BacklogMessages.NO_OFFSET));
-            return committed(caller, group).thenCompose(before -> references(caller, ends.keySet(), before, target).thenCompose(references ->
-                    backlogs.of(caller, ends).thenApply(found -> ends.keySet().stream().map(partition ->
-                            planned(partition, before.getOrDefault(partition, NONE), references.get(partition), found.get(partition), target))
+            Map<TopicPartition, Long> lookups = new LinkedHashMap<>();
+            names.forEach(name -> lookups.put(existing(name), BacklogMessages.NO_OFFSET));
+            return committed(caller, group).thenCompose(current -> references(caller, lookups.keySet(), current, target).thenCompose(references ->
+                    backlogs.of(caller, lookups).thenApply(bounds -> lookups.keySet().stream().map(partition ->
+                            planned(partition, current.getOrDefault(partition, NONE), references.get(partition), bounds.get(partition), target))
                                     .toList())));
         });
     }
 
     private TopicPartition existing(PartitionName name) {
-        int partitions = addresses.topic(name.topic()).partitions().size();
+        int partitions = router.topic(name.topic()).partitions().size();
         if (name.partition() < 0 || name.partition() >= partitions) {
             throw Errors.UNKNOWN_TOPIC_OR_PARTITION.exception("Topic " + name.topic() + " has no partition " + name.partition() + ": it has "
                     + partitions + " partition(s), numbered from 0");
@@ -132,53 +135,59 @@ final class GroupOffsets {
         return new TopicPartition(name.topic(), name.partition());
     }
 
-    /** The offsets by which a target is found, in partitions that have one. */
-    private CompletableFuture<Map<TopicPartition, Long>> references(Caller caller, Set<TopicPartition> partitions, Map<TopicPartition, Long> before,
+    /**
+     * Returns the offsets from which the target is computed: those at the target's timestamp, those of another group, or the group's current ones. A
+     * partition without such an offset is omitted.
+     */
+    private CompletableFuture<Map<TopicPartition, Long>> references(Caller caller, Set<TopicPartition> partitions, Map<TopicPartition, Long> current,
                                                                     OffsetTarget target) {
         if (target instanceof OffsetTarget.AtTime at) {
-            return times.of(caller, partitions, at.time());
+            return offsetsByTime.of(caller, partitions, at.time());
         }
-        return target instanceof OffsetTarget.SameAs same ? committed(caller, same.group()) : CompletableFuture.completedFuture(before);
+        return target instanceof OffsetTarget.SameAs same ? committed(caller, same.group()) : CompletableFuture.completedFuture(current);
     }
 
     /**
-     * @param reference null when there is none
-     * @param backlog   null when nothing is known of the partition
+     * @param reference null if the partition has no reference offset
+     * @param backlog   null if the partition is unavailable
      */
-    private static PlannedOffset planned(TopicPartition partition, long before, Long reference, Backlog backlog, OffsetTarget target) {
+    private static PlannedOffset planned(TopicPartition partition, long current, Long reference, Backlog backlog, OffsetTarget target) {
         if (backlog == null) {
-            return planned(partition, before, NONE, Remark.NOT_AVAILABLE);
+            return planned(partition, current, NONE, Remark.NOT_AVAILABLE);
         } else if (target instanceof OffsetTarget.Earliest) {
-            return planned(partition, before, backlog.start(), Remark.NONE);
+            return planned(partition, current, backlog.start(), Remark.NONE);
         } else if (target instanceof OffsetTarget.Latest) {
-            return planned(partition, before, backlog.end(), Remark.NONE);
+            return planned(partition, current, backlog.end(), Remark.NONE);
         } else if (target instanceof OffsetTarget.AtOffset at) {
-            return within(partition, before, at.offset(), backlog);
+            return within(partition, current, at.offset(), backlog);
         } else if (reference == null) {
-            return planned(partition, before, NONE, target instanceof OffsetTarget.AtTime ? Remark.NOT_AVAILABLE : Remark.NO_OFFSET);
+            return planned(partition, current, NONE, target instanceof OffsetTarget.AtTime ? Remark.NOT_AVAILABLE : Remark.NO_OFFSET);
         }
-        return within(partition, before, target instanceof OffsetTarget.ShiftedBy shift ? shifted(reference, shift.records()) : reference, backlog);
+        return within(partition, current, target instanceof OffsetTarget.ShiftedBy shift ? shifted(reference, shift.records()) : reference, backlog);
     }
 
-    private static PlannedOffset within(TopicPartition partition, long before, long wanted, Backlog backlog) {
-        return wanted < backlog.start() ? planned(partition, before, backlog.start(), Remark.MOVED_TO_START)
-                : wanted > backlog.end() ? planned(partition, before, backlog.end(), Remark.MOVED_TO_END)
-                : planned(partition, before, wanted, Remark.NONE);
+    private static PlannedOffset within(TopicPartition partition, long current, long requested, Backlog backlog) {
+        return requested < backlog.start() ? planned(partition, current, backlog.start(), Remark.MOVED_TO_START)
+                : requested > backlog.end() ? planned(partition, current, backlog.end(), Remark.MOVED_TO_END)
+                : planned(partition, current, requested, Remark.NONE);
     }
 
-    private static PlannedOffset planned(TopicPartition partition, long before, long after, Remark remark) {
-        return new PlannedOffset(partition.topic(), partition.partition(), before, after, remark);
+    private static PlannedOffset planned(TopicPartition partition, long current, long newOffset, Remark remark) {
+        return new PlannedOffset(partition.topic(), partition.partition(), current, newOffset, remark);
     }
 
-    /** No offset is negative: only a sum can be too large. */
-    private static long shifted(long offset, long by) {
-        long sum = offset + by;
-        return by > 0 && sum < 0 ? Long.MAX_VALUE : sum;
+    /** Saturates at {@link Long#MAX_VALUE}. The offset is never negative, so the sum cannot underflow. */
+    private static long shifted(long offset, long shift) {
+        long sum = offset + shift;
+        return shift > 0 && sum < 0 ? Long.MAX_VALUE : sum;
     }
 
-    // ---- the change
+    // ---- resetting
 
-    /** A group that is set beside the log would go on wherever its clients' {@code auto.offset.reset} says. */
+    /**
+     * Resets the offsets, and returns the number of members that were removed from the group. An offset outside the log is rejected, because the
+     * consumers would then continue wherever their {@code auto.offset.reset} points.
+     */
     CompletionStage<Integer> set(Caller caller, String group, List<NewOffset> offsets, Members members) {
         return Failures.told("The offsets of group " + group + " can't be reset", () -> ensureWithin(caller, offsets)
                 .thenCompose(checked -> members == Members.NEW_GROUP ? CompletableFuture.completedFuture(false) : isShareGroup(group))
@@ -187,10 +196,10 @@ final class GroupOffsets {
     }
 
     CompletableFuture<Void> ensureWithin(Caller caller, List<NewOffset> offsets) {
-        Map<TopicPartition, Long> ends = new HashMap<>();
-        offsets.forEach(offset -> ends.put(new TopicPartition(offset.topic(), offset.partition()), BacklogMessages.NO_OFFSET));
-        return backlogs.of(caller, ends).thenAccept(found ->
-                offsets.forEach(offset -> ensureWithin(offset, found.get(new TopicPartition(offset.topic(), offset.partition())))));
+        Map<TopicPartition, Long> lookups = new HashMap<>();
+        offsets.forEach(offset -> lookups.put(new TopicPartition(offset.topic(), offset.partition()), BacklogMessages.NO_OFFSET));
+        return backlogs.of(caller, lookups).thenAccept(bounds ->
+                offsets.forEach(offset -> ensureWithin(offset, bounds.get(new TopicPartition(offset.topic(), offset.partition())))));
     }
 
     /** AlterShareGroupOffsets applies the valid partitions of a request, so all are checked first: a reset covers all of them or none. */
@@ -208,11 +217,11 @@ final class GroupOffsets {
         return coordinators.ask(coordinator -> ShareGroupMessages.alterOffsets(coordinator, caller, group, offsets));
     }
 
-    /** What makes no sense at all is left for the coordinator to refuse. */
-    private static void ensureWithin(NewOffset wanted, Backlog backlog) {
-        if (backlog != null && wanted.offset() >= 0 && (wanted.offset() < backlog.start() || wanted.offset() > backlog.end())) {
-            throw Errors.OFFSET_OUT_OF_RANGE.exception("The offset of partition " + wanted.topic() + "-" + wanted.partition() + " must be from "
-                    + backlog.start() + " to " + backlog.end() + ", not " + wanted.offset());
+    /** A negative offset or an unknown partition passes this check, and is rejected when the reset is applied. */
+    private static void ensureWithin(NewOffset requested, Backlog backlog) {
+        if (backlog != null && requested.offset() >= 0 && (requested.offset() < backlog.start() || requested.offset() > backlog.end())) {
+            throw Errors.OFFSET_OUT_OF_RANGE.exception("The offset of partition " + requested.topic() + "-" + requested.partition() + " must be from "
+                    + backlog.start() + " to " + backlog.end() + ", not " + requested.offset());
         }
     }
 

@@ -41,12 +41,15 @@ import org.milena.broker.cluster.Member;
 import org.milena.broker.group.Group;
 import org.milena.broker.handler.member.Members;
 
-/** Consumer groups, by ListGroups, both requests that describe them, LeaveGroup, OffsetDelete and DeleteGroups. */
+/**
+ * Implements {@link GroupOperations}. Sends ListGroups, ConsumerGroupDescribe, DescribeGroups, LeaveGroup, OffsetDelete and DeleteGroups itself, and
+ * delegates offsets, lag and listeners.
+ */
 final class GroupRequests implements GroupOperations {
 
     private static final Caller SERVER = new Caller("(server)", Caller.Origin.APPLICATION, null);
 
-    private final Addresses addresses;
+    private final Addresses router;
     private final Coordinators coordinators;
     private final Overviews overviews;
     private final GroupOffsets offsets;
@@ -55,11 +58,11 @@ final class GroupRequests implements GroupOperations {
     private final GroupTroubles troubles;
     private final GroupListeners listeners;
 
-    GroupRequests(Addresses addresses, Coordinators coordinators, Overviews overviews, LagHistories histories, GroupListeners listeners) {
-        this.addresses = addresses;
+    GroupRequests(Addresses router, Coordinators coordinators, Overviews overviews, LagHistories histories, GroupListeners listeners) {
+        this.router = router;
         this.coordinators = coordinators;
         this.overviews = overviews;
-        this.offsets = new GroupOffsets(addresses, coordinators);
+        this.offsets = new GroupOffsets(router, coordinators);
         this.committed = new CommittedOffsets(coordinators);
         this.histories = histories;
         this.troubles = new GroupTroubles(offsets, histories);
@@ -68,13 +71,13 @@ final class GroupRequests implements GroupOperations {
 
     @Override
     public CompletionStage<Page<GroupOverview>> overview(Caller caller, GroupQuery query, NameLimits limits) {
-        return overviews.groups(query, addresses.limits(caller).and(limits));
+        return overviews.groups(query, router.limits(caller).and(limits));
     }
 
     @Override
     public CompletionStage<Troubles> troubles(Caller caller, NameLimits limits) {
         return Failures.told("The health of the groups can't be determined", () -> overviews.groups().thenCompose(groups ->
-                troubles.among(groups, caller, addresses.limits(caller).and(limits))));
+                troubles.among(groups, caller, router.limits(caller).and(limits))));
     }
 
     @Override
@@ -90,12 +93,15 @@ final class GroupRequests implements GroupOperations {
         });
     }
 
-    /** A coordinator doesn't say of which kind a group is that it doesn't find under the first. */
     @Override
     public CompletionStage<GroupDescription> describe(Caller caller, String group) {
         return Failures.told("Group " + group + " can't be described", () -> description(caller, group));
     }
 
+    /**
+     * Tries ConsumerGroupDescribe first. Its GROUP_ID_NOT_FOUND does not say whether a group of another type exists, so the group is then described
+     * as a share group or a classic group.
+     */
     CompletableFuture<GroupDescription> description(Caller caller, String group) {
         return coordinators.ask(coordinator -> Answers.orElse(describeConsumer(coordinator, caller, group), GroupIdNotFoundException.class,
                 () -> offsets.isShareGroup(group).thenCompose(isShare -> isShare ? ShareGroupMessages.describe(coordinator, caller, group)
@@ -105,9 +111,9 @@ final class GroupRequests implements GroupOperations {
     private static CompletableFuture<GroupDescription> describeConsumer(Node coordinator, Caller caller, String group) {
         ConsumerGroupDescribeRequestData request = new ConsumerGroupDescribeRequestData().setGroupIds(List.of(group));
         return coordinator.ask(caller, request, ConsumerGroupDescribeResponseData.class).thenApply(response -> {
-            ConsumerGroupDescribeResponseData.DescribedGroup found = response.groups().get(0);
-            Failures.check(found.errorCode(), found.errorMessage());
-            return new GroupDescription(group, "consumer", found.groupState(), found.assignorName(), found.members().stream()
+            ConsumerGroupDescribeResponseData.DescribedGroup described = response.groups().get(0);
+            Failures.check(described.errorCode(), described.errorMessage());
+            return new GroupDescription(group, "consumer", described.groupState(), described.assignorName(), described.members().stream()
                     .map(member -> new Member(member.memberId(), member.instanceId(), member.clientId(), member.clientHost(),
                             assigned(member.assignment()))).toList());
         });
@@ -121,16 +127,16 @@ final class GroupRequests implements GroupOperations {
     private static CompletableFuture<GroupDescription> describeClassic(Node coordinator, Caller caller, String group) {
         DescribeGroupsRequestData request = new DescribeGroupsRequestData().setGroups(List.of(group));
         return coordinator.ask(caller, request, DescribeGroupsResponseData.class).thenApply(response -> {
-            DescribeGroupsResponseData.DescribedGroup found = response.groups().get(0);
-            Failures.check(found.errorCode(), found.errorMessage());
-            boolean consumers = found.protocolType().equals(ConsumerProtocol.PROTOCOL_TYPE);
-            return new GroupDescription(group, "classic", found.groupState(), found.protocolData(), found.members().stream()
+            DescribeGroupsResponseData.DescribedGroup described = response.groups().get(0);
+            Failures.check(described.errorCode(), described.errorMessage());
+            boolean isConsumerProtocol = described.protocolType().equals(ConsumerProtocol.PROTOCOL_TYPE);
+            return new GroupDescription(group, "classic", described.groupState(), described.protocolData(), described.members().stream()
                     .map(member -> new Member(member.memberId(), member.groupInstanceId(), member.clientId(), member.clientHost(),
-                            consumers ? assigned(member.memberAssignment()) : List.of())).toList());
+                            isConsumerProtocol ? assigned(member.memberAssignment()) : List.of())).toList());
         });
     }
 
-    /** None while the group still rebalances. */
+    /** The assignment is empty while the group is rebalancing. */
     private static List<String> assigned(byte[] assignment) {
         if (assignment.length == 0) {
             return List.of();
@@ -149,7 +155,7 @@ final class GroupRequests implements GroupOperations {
 
     @Override
     public CompletionStage<List<LagHistory>> lagHistories(Caller caller, List<String> groups) {
-        return Failures.told("Cannot read the lag history", () -> histories.of(groups, addresses.limits(caller)));
+        return Failures.told("Cannot read the lag history", () -> histories.of(groups, router.limits(caller)));
     }
 
     @Override
@@ -173,8 +179,8 @@ final class GroupRequests implements GroupOperations {
     }
 
     @Override
-    public CompletionStage<Integer> setOffsets(Caller caller, String group, List<NewOffset> chosen, Members members) {
-        return offsets.set(caller, group, chosen, members);
+    public CompletionStage<Integer> setOffsets(Caller caller, String group, List<NewOffset> newOffsets, Members members) {
+        return offsets.set(caller, group, newOffsets, members);
     }
 
     @Override
@@ -190,10 +196,11 @@ final class GroupRequests implements GroupOperations {
     @Override
     public CompletionStage<Void> forgetOffsets(Caller caller, String group, String topic) {
         return Failures.told("The offsets of group " + group + " in topic " + topic + " can't be deleted", () -> {
-            OffsetDeleteRequestTopic all = new OffsetDeleteRequestTopic().setName(topic).setPartitions(addresses.topic(topic).partitions().stream()
-                    .map(partition -> new OffsetDeleteRequestPartition().setPartitionIndex(partition.index())).toList());
+            OffsetDeleteRequestTopic topicRequest = new OffsetDeleteRequestTopic().setName(topic)
+                    .setPartitions(router.topic(topic).partitions().stream()
+                            .map(partition -> new OffsetDeleteRequestPartition().setPartitionIndex(partition.index())).toList());
             OffsetDeleteRequestData request = new OffsetDeleteRequestData().setGroupId(group);
-            request.topics().add(all);
+            request.topics().add(topicRequest);
             return offsets.isShareGroup(group).thenCompose(isShare -> coordinators.ask(coordinator -> isShare
                     ? ShareGroupMessages.deleteOffsets(coordinator, caller, group, topic)
                     : coordinator.ask(caller, request, OffsetDeleteResponseData.class).thenAccept(response -> {
@@ -203,7 +210,7 @@ final class GroupRequests implements GroupOperations {
         });
     }
 
-    /** As an administrator does it with Kafka's tools. */
+    /** Sends LeaveGroup on the member's behalf, as Kafka's admin client does. */
     @Override
     public CompletionStage<Void> removeMember(Caller caller, String group, String member) {
         return Failures.told("Member " + member + " of group " + group + " can't be removed", () -> {

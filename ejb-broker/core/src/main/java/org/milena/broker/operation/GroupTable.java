@@ -31,22 +31,22 @@ final class GroupTable {
             case TOPICS -> Comparator.comparingInt(GroupOverview::topics);
             case LAG -> Comparator.comparingLong(GroupOverview::lag);
         };
-        List<GroupOverview> found = groups.stream()
+        List<GroupOverview> matching = groups.stream()
                 .filter(group -> search.isEmpty() || group.groupId().toLowerCase(Locale.ROOT).contains(search))
                 .filter(group -> query.state().isEmpty() || isInState(group, query.state()))
                 .filter(group -> query.kind() == Kind.ALL || (query.kind() == Kind.SHARE) == (group.type() == Group.Type.SHARE))
                 .filter(group -> limits.groups().test(group.groupId()))
                 .map(group -> overview(group, limits))
                 .sorted((query.descending() ? order.reversed() : order).thenComparing(byName)).toList();
-        int from = Math.min(query.part().from(), found.size());
-        return new Page<>(found.subList(from, from + Math.min(query.part().size(), found.size() - from)), found.size());
+        int from = Math.min(query.part().from(), matching.size());
+        return new Page<>(matching.subList(from, from + Math.min(query.part().size(), matching.size() - from)), matching.size());
     }
 
     private static boolean isInState(GroupLag group, String state) {
         return group.state().equalsIgnoreCase(state) || state.equalsIgnoreCase("Rebalancing") && REBALANCING.contains(group.state());
     }
 
-    /** Of topics that somebody may not see nothing is counted. */
+    /** Topics that the caller may not see count toward neither the lag nor the number of topics. */
     private static GroupOverview overview(GroupLag group, NameLimits limits) {
         long lag = 0;
         int topics = 0;

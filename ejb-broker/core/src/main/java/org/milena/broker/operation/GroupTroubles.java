@@ -25,22 +25,22 @@ final class GroupTroubles {
     }
 
     CompletableFuture<Troubles> among(List<GroupLag> groups, Caller caller, NameLimits limits) {
-        List<GroupLag> seen = groups.stream().filter(group -> limits.groups().test(group.groupId())).toList();
+        List<GroupLag> visible = groups.stream().filter(group -> limits.groups().test(group.groupId())).toList();
         Comparator<LagHistory> byDuration = Comparator.comparing(history -> history.stalls().get(0).duration());
         return histories.stalled(limits).thenCompose(stalled -> Answers.ofAll(
                 stalled.stream().sorted(byDuration.reversed().thenComparing(LagHistory::group)).limit(Troubles.MOST).toList(),
                 history -> confirm(caller, history)))
-                .thenApply(found -> new Troubles(found.stream().flatMap(Optional::stream).toList(), missed(seen, limits)));
+                .thenApply(confirmed -> new Troubles(confirmed.stream().flatMap(Optional::stream).toList(), missed(visible, limits)));
     }
 
-    /** The group may have advanced, or been deleted, since the last sample. */
+    /** Checks the stall against the current offsets, because the group may have advanced or been deleted since the last sample. */
     private CompletableFuture<Optional<StuckGroup>> confirm(Caller caller, LagHistory history) {
         return offsets.progress(caller, history.group()).toCompletableFuture().exceptionally(unavailable -> List.of()).thenApply(partitions ->
                 history.stalls().stream().filter(stall -> partitions.stream().anyMatch(stall::matches)).findFirst()
                         .map(stall -> new StuckGroup(history.group(), stall.duration())));
     }
 
-    /** Offsets that were never a member's are a program's own notes: it knows what it does. */
+    /** Skips groups that never had a member: an application stores such offsets for its own purposes, and manages them itself. */
     private static List<MissedRecords> missed(List<GroupLag> groups, NameLimits limits) {
         Stream<MissedRecords> all = groups.stream().filter(group -> group.absentMs() != GroupLag.NEVER).flatMap(group ->
                 group.unread().missed().entrySet().stream().filter(topic -> limits.topics().test(topic.getKey()))

@@ -8,18 +8,18 @@ import java.util.stream.Stream;
 import org.milena.broker.api.operation.ListQuery;
 import org.milena.broker.api.operation.Page;
 
-/** Cuts pages out of lists. */
+/** Searches, sorts and pages a list in memory. */
 final class Lists {
 
     private Lists() {
     }
 
-    /** @param name of an entry: searched, and the order goes by it */
+    /** @param name returns the name of an entry, which is both searched and used as the sort key */
     static <T> Page<T> page(Stream<T> all, Function<T, String> name, ListQuery query) {
         String search = query.search().toLowerCase(Locale.ROOT);
-        List<T> found = all.filter(each -> search.isEmpty() || name.apply(each).toLowerCase(Locale.ROOT).contains(search))
+        List<T> matching = all.filter(each -> search.isEmpty() || name.apply(each).toLowerCase(Locale.ROOT).contains(search))
                 .sorted(Comparator.comparing(name)).toList();
-        int from = Math.min(query.from(), found.size());
-        return new Page<>(found.subList(from, from + Math.min(query.size(), found.size() - from)), found.size());
+        int from = Math.min(query.from(), matching.size());
+        return new Page<>(matching.subList(from, from + Math.min(query.size(), matching.size() - from)), matching.size());
     }
 }

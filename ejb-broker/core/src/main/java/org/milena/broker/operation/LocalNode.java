@@ -17,91 +17,97 @@ import org.milena.broker.handler.RequestHandler;
 import org.milena.broker.handler.RequestProcessor;
 import org.milena.broker.time.Timer;
 
-/** This broker: requests go to the handlers as those of clients do, but without bytes. Thread-safe. */
+/**
+ * Serves requests on this broker. A request passes through the same {@link RequestProcessor} as a client's, including authorization and the audit,
+ * but is never serialized.
+ *
+ * <p>The handler runs on an event loop and the future completes on the response executor, so a slow caller cannot hold up Kafka clients. Every future
+ * completes, at the latest after {@link #TIMEOUT_MS} or when this target is closed. Thread-safe.
+ */
 final class LocalNode implements Node, AutoCloseable {
 
-    /** Longer than any request's own timeout, which says more of the reason. */
-    static final long PATIENCE_MS = 40_000;
+    /** Longer than the timeout within any request, so that the handler's more specific timeout error comes first. */
+    static final long TIMEOUT_MS = 40_000;
 
     private final ApiRegistry registry;
     private final RequestProcessor processor;
-    private final Supplier<Executor> loops;
-    private final Executor answers;
+    private final Supplier<Executor> eventLoops;
+    private final Executor responseExecutor;
     private final Timer timer;
     private final Set<LocalRequest> pending = ConcurrentHashMap.newKeySet();
-    private final Set<CompletableFuture<Void>> pauses = ConcurrentHashMap.newKeySet();
-    private final AtomicInteger numbers = new AtomicInteger();
+    private final Set<CompletableFuture<Void>> pendingDelays = ConcurrentHashMap.newKeySet();
+    private final AtomicInteger correlationIds = new AtomicInteger();
     private volatile boolean closed;
 
     /**
-     * @param loops   an event loop for each request; no disk ever blocks it
-     * @param answers runs what is done with responses, which may take its time
+     * @param eventLoops       supplies an event loop for each request; it must be one that never blocks on a disk
+     * @param responseExecutor completes the futures, and so runs the callers' callbacks, which may be slow
      */
-    LocalNode(ApiRegistry registry, Supplier<Executor> loops, Executor answers, Timer timer) {
+    LocalNode(ApiRegistry registry, Supplier<Executor> eventLoops, Executor responseExecutor, Timer timer) {
         this.registry = registry;
         this.processor = new RequestProcessor(registry);
-        this.loops = loops;
-        this.answers = answers;
+        this.eventLoops = eventLoops;
+        this.responseExecutor = responseExecutor;
         this.timer = timer;
     }
 
     @Override
-    public <R extends ApiMessage> CompletableFuture<R> ask(Caller caller, ApiMessage message, Class<R> response) {
-        return ask(caller, message, response, null);
+    public <R extends ApiMessage> CompletableFuture<R> ask(Caller caller, ApiMessage message, Class<R> responseType) {
+        return ask(caller, message, responseType, null);
     }
 
-    /** Checks the caller's role first, and records the refusal in the audit. */
+    /** Authorizes the caller first, and records the rejection in the audit. */
     @Override
-    public <R extends ApiMessage> CompletableFuture<R> refuse(Caller caller, ApiMessage request, Class<R> response, ApiException reason) {
-        return ask(caller, request, response, (context, refused) -> context.fail(reason));
+    public <R extends ApiMessage> CompletableFuture<R> refuse(Caller caller, ApiMessage request, Class<R> responseType, ApiException reason) {
+        return ask(caller, request, responseType, (context, refused) -> context.fail(reason));
     }
 
-    /** @param elsewhere serves the request in place of this broker's handler; null for that one */
-    <R extends ApiMessage> CompletableFuture<R> ask(Caller caller, ApiMessage message, Class<R> response, RequestHandler<ApiMessage> elsewhere) {
+    /** @param substitute serves the authorized request in place of the API's own handler; null for none */
+    <R extends ApiMessage> CompletableFuture<R> ask(Caller caller, ApiMessage message, Class<R> responseType, RequestHandler<ApiMessage> substitute) {
         ApiSpec api = registry.of(message).spec();
-        LocalRequest request = new LocalRequest(caller, registry.authorizer(), api.kafkaKey(), api.versionOf(message), numbers.incrementAndGet(),
-                loops.get(), answers, timer);
+        LocalRequest request = new LocalRequest(caller, registry.authorizer(), api.kafkaKey(), api.versionOf(message),
+                correlationIds.incrementAndGet(), eventLoops.get(), responseExecutor, timer);
         pending.add(request);
         request.answer().whenComplete((done, error) -> pending.remove(request));
         try {
             request.executor().execute(() -> {
-                request.failAfter(PATIENCE_MS);
-                processor.process(request, message, elsewhere);
+                request.failAfter(TIMEOUT_MS);
+                processor.process(request, message, substitute);
             });
         } catch (RejectedExecutionException e) {
             closed = true;
         }
-        if (closed) { // after the sweep of close, or before: one of both sees it
+        if (closed) { // checked after adding to pending, so either close() sees the request or this check sees the flag
             request.abandon(stopped());
         }
-        return request.answer().thenApply(response::cast);
+        return request.answer().thenApply(responseType::cast);
     }
 
-    /** Over after so many milliseconds, or with the broker. */
+    /** Returns a future that completes on the response executor after the delay, or fails when the broker stops. */
     CompletableFuture<Void> pause(long delayMs) {
-        CompletableFuture<Void> pause = new CompletableFuture<>();
-        pauses.add(pause);
-        pause.whenComplete((done, error) -> pauses.remove(pause));
+        CompletableFuture<Void> delay = new CompletableFuture<>();
+        pendingDelays.add(delay);
+        delay.whenComplete((done, error) -> pendingDelays.remove(delay));
         try {
-            timer.schedule(delayMs, () -> answers.execute(() -> pause.complete(null)));
+            timer.schedule(delayMs, () -> responseExecutor.execute(() -> delay.complete(null)));
         } catch (RejectedExecutionException e) {
             closed = true;
         }
         if (closed) {
-            pause.completeExceptionally(stopped());
+            delay.completeExceptionally(stopped());
         }
-        return pause;
+        return delay;
     }
 
     private static RuntimeException stopped() {
         return Errors.BROKER_NOT_AVAILABLE.exception("The broker has stopped");
     }
 
-    /** Fails whatever is not answered yet. */
+    /** Fails all pending requests and delays. */
     @Override
     public void close() {
         closed = true;
         pending.forEach(request -> request.abandon(stopped()));
-        pauses.forEach(pause -> pause.completeExceptionally(stopped()));
+        pendingDelays.forEach(delay -> delay.completeExceptionally(stopped()));
     }
 }

@@ -11,7 +11,14 @@ import org.milena.broker.group.listener.ListenerRegistry;
 import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.share.SharePartitionStatistics;
 
-/** Where the numbers in lists come from: this broker's partitions and groups, the members that it sees, its segment cache and quotas. */
+/**
+ * The components of this broker that overviews and statistics read directly, without a request.
+ *
+ * @param members   the registered brokers, and whether their heartbeats are current
+ * @param cache     the use of the segment cache
+ * @param throttled the clients that quotas throttle
+ * @param listeners the group listeners that report to this broker
+ */
 public record LocalNumbers(ReplicaManager replicas, GroupCoordinator groups, TopicRates rates, Supplier<List<Seen>> members,
                            Supplier<CacheUse> cache, Supplier<List<ThrottledClient>> throttled,
                            Supplier<List<SharePartitionStatistics>> sharePartitions, FeatureLevel features, ListenerRegistry listeners) {

@@ -21,8 +21,11 @@ import org.milena.broker.handler.RequestContext;
 import org.milena.broker.time.Timer;
 
 /**
- * A request from inside the server: to a handler, a connection that is made for it and closed after its answer. The first that ends it wins: an
- * answer, the end of patience, or of the broker. A response that comes too late gives its records back.
+ * The {@link RequestContext} of a request from inside the application server. To a handler it looks like a connection that is opened for this request
+ * and closed after the response.
+ *
+ * <p>The request ends exactly once, with whichever comes first: the handler's response, the timeout, or the broker's shutdown. Any thread may end it.
+ * The records of a fetch response that arrives too late are released.
  */
 final class LocalRequest implements RequestContext {
 
@@ -30,102 +33,103 @@ final class LocalRequest implements RequestContext {
     private final Authorization authorization;
     private final ApiKeys key;
     private final short version;
-    private final int number;
-    private final Executor loop;
-    private final Executor answers;
+    private final int correlationId;
+    private final Executor eventLoop;
+    private final Executor responseExecutor;
     private final Timer timer;
-    private final CompletableFuture<ApiMessage> answer = new CompletableFuture<>();
+    private final CompletableFuture<ApiMessage> responseFuture = new CompletableFuture<>();
     private final AtomicBoolean ended = new AtomicBoolean();
 
-    /** These belong to the event loop: what is to be done when nobody waits for the answer any more, and when the request has ended either way. */
-    private final List<Runnable> whenAbandoned = new ArrayList<>();
-    private final List<Runnable> whenEnded = new ArrayList<>();
+    // The four fields below are confined to the event loop. Close actions run only if the request is abandoned, disconnect actions however it ends.
+    private final List<Runnable> closeActions = new ArrayList<>();
+    private final List<Runnable> disconnectActions = new ArrayList<>();
     private boolean closed;
     private boolean abandoned;
 
-    /** @param key null for a request of our own */
-    LocalRequest(Caller caller, Authorizer authorizer, ApiKeys key, short version, int number, Executor loop, Executor answers, Timer timer) {
+    /** @param key null for a private API */
+    LocalRequest(Caller caller, Authorizer authorizer, ApiKeys key, short version, int correlationId, Executor eventLoop,
+                 Executor responseExecutor, Timer timer) {
         this.caller = caller;
         this.authorization = new Authorization(authorizer, Principal.of(caller));
         this.key = key;
         this.version = version;
-        this.number = number;
-        this.loop = loop;
-        this.answers = answers;
+        this.correlationId = correlationId;
+        this.eventLoop = eventLoop;
+        this.responseExecutor = responseExecutor;
         this.timer = timer;
     }
 
     CompletableFuture<ApiMessage> answer() {
-        return answer;
+        return responseFuture;
     }
 
-    /** Sets the end of patience. */
+    /** Abandons the request with REQUEST_TIMED_OUT unless it ends within the delay. */
     void failAfter(long delayMs) {
-        Timer.Task patience = timer.schedule(delayMs, () ->
+        Timer.Task timeout = timer.schedule(delayMs, () ->
                 abandon(Errors.REQUEST_TIMED_OUT.exception("The request timed out after " + delayMs + " ms")));
-        answer.whenComplete((done, error) -> patience.cancel());
+        responseFuture.whenComplete((done, error) -> timeout.cancel());
     }
 
-    /** Nobody waits for the response any more. */
-    void abandon(RuntimeException why) {
-        end(true, () -> answer.completeExceptionally(why));
+    /** Fails the request without waiting for the handler, which sees its connection close. */
+    void abandon(RuntimeException reason) {
+        end(true, () -> responseFuture.completeExceptionally(reason));
     }
 
-    /** False when the request has ended before, or nobody is left to run {@code last}. */
-    private boolean end(boolean unanswered, Runnable last) {
+    /** Returns false if {@code completion} will not run, because the request has already ended or the response executor has shut down. */
+    private boolean end(boolean isAbandoned, Runnable completion) {
         if (!ended.compareAndSet(false, true)) {
             return false;
         }
         try {
-            loop.execute(() -> close(unanswered));
+            eventLoop.execute(() -> close(isAbandoned));
         } catch (RejectedExecutionException e) {
-            // the broker has stopped: no handler waits for anything
+            // the broker has stopped, so no handler is waiting
         }
         try {
-            answers.execute(last);
+            responseExecutor.execute(completion);
             return true;
         } catch (RejectedExecutionException e) {
-            answer.completeExceptionally(Errors.BROKER_NOT_AVAILABLE.exception("The broker has stopped"));
+            responseFuture.completeExceptionally(Errors.BROKER_NOT_AVAILABLE.exception("The broker has stopped"));
             return false;
         }
     }
 
-    private void close(boolean unanswered) {
+    private void close(boolean isAbandoned) {
         closed = true;
-        abandoned = unanswered;
+        abandoned = isAbandoned;
         if (abandoned) {
-            whenAbandoned.forEach(Runnable::run);
+            closeActions.forEach(Runnable::run);
         }
-        whenEnded.forEach(Runnable::run);
+        disconnectActions.forEach(Runnable::run);
     }
 
-    // ---- what handlers do
+    // ---- completing the request
 
     @Override
     public void reply(ApiMessage response) {
-        boolean taken = end(false, () -> {
+        boolean accepted = end(false, () -> {
             try {
                 if (response instanceof FetchResponseData fetch) {
                     FetchedRecords.toMemory(fetch);
                 }
-                answer.complete(response);
+                responseFuture.complete(response);
             } catch (RuntimeException | Error e) {
-                answer.completeExceptionally(e);
+                responseFuture.completeExceptionally(e);
             }
         });
-        if (!taken && response instanceof FetchResponseData fetch) {
+        if (!accepted && response instanceof FetchResponseData fetch) {
             FetchedRecords.release(fetch);
         }
     }
 
     @Override
     public void noReply() {
-        end(false, () -> answer.complete(null));
+        end(false, () -> responseFuture.complete(null));
     }
 
     @Override
     public void fail(Throwable error) {
-        end(false, () -> answer.completeExceptionally(error));
+        end(false, () -> responseFuture.completeExceptionally(error));
     }
 
     @Override
@@ -135,9 +139,9 @@ final class LocalRequest implements RequestContext {
 
     @Override
     public void onClose(Runnable action) {
-        loop.execute(() -> {
+        eventLoop.execute(() -> {
             if (!closed) {
-                whenAbandoned.add(action);
+                closeActions.add(action);
             } else if (abandoned) {
                 action.run();
             }
@@ -146,16 +150,16 @@ final class LocalRequest implements RequestContext {
 
     @Override
     public void onDisconnect(Runnable action) {
-        loop.execute(() -> {
+        eventLoop.execute(() -> {
             if (closed) {
                 action.run();
             } else {
-                whenEnded.add(action);
+                disconnectActions.add(action);
             }
         });
     }
 
-    // ---- who asks
+    // ---- the caller and the simulated connection
 
     @Override
     public ApiKeys apiKey() {
@@ -169,7 +173,7 @@ final class LocalRequest implements RequestContext {
 
     @Override
     public int correlationId() {
-        return number;
+        return correlationId;
     }
 
     @Override
@@ -204,19 +208,19 @@ final class LocalRequest implements RequestContext {
 
     @Override
     public String connectionId() {
-        return listenerName() + "-" + number;
+        return listenerName() + "-" + correlationId;
     }
 
     @Override
     public Executor executor() {
-        return loop;
+        return eventLoop;
     }
 
-    /** The timer runs actions on any event loop, a handler expects them on this one. */
+    /** Hands the action to this request's event loop, where the handler expects it; the timer may fire on any loop. */
     @Override
     public Timer.Task schedule(long delayMs, Runnable action) {
         AtomicBoolean cancelled = new AtomicBoolean();
-        Timer.Task task = timer.schedule(delayMs, () -> loop.execute(() -> {
+        Timer.Task task = timer.schedule(delayMs, () -> eventLoop.execute(() -> {
             if (!cancelled.get()) {
                 action.run();
             }

@@ -16,12 +16,15 @@ import org.milena.broker.cluster.Membership.Seen;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 
-/** The brokers that belong to the cluster. Whoever may describe the cluster may see them; UnregisterBroker takes one out. */
+/**
+ * Lists the registered brokers with their state and load, and removes a broker with UnregisterBroker. Listing requires permission to describe the
+ * cluster, which is checked by sending DescribeCluster.
+ */
 record MemberRequests(Addresses addresses, int self, LocalNumbers here, ClusterNumbers others) {
 
     CompletableFuture<List<Member>> list(Caller caller) {
-        return addresses.ask(caller, new DescribeClusterRequestData(), DescribeClusterResponseData.class).thenCompose(allowed -> {
-            Failures.check(allowed.errorCode(), allowed.errorMessage());
+        return addresses.ask(caller, new DescribeClusterRequestData(), DescribeClusterResponseData.class).thenCompose(response -> {
+            Failures.check(response.errorCode(), response.errorMessage());
             return others.caches();
         }).thenApply(caches -> members(caller, caches));
     }
@@ -40,18 +43,18 @@ record MemberRequests(Addresses addresses, int self, LocalNumbers here, ClusterN
                 }
             }
         }
-        return here.members().get().stream().map(seen -> {
-            int id = seen.member().id();
-            return new Member(id, state(seen), leaders.getOrDefault(id, 0), replicas.getOrDefault(id, 0), outOfSync.getOrDefault(id, 0),
+        return here.members().get().stream().map(broker -> {
+            int id = broker.member().id();
+            return new Member(id, state(broker), leaders.getOrDefault(id, 0), replicas.getOrDefault(id, 0), outOfSync.getOrDefault(id, 0),
                     id == self ? here.cache().get() : caches.get(id));
         }).toList();
     }
 
-    private static MemberState state(Seen seen) {
-        return switch (seen.member().state()) {
+    private static MemberState state(Seen broker) {
+        return switch (broker.member().state()) {
             case STOPPED -> MemberState.STOPPED;
-            case STARTING -> seen.beats() ? MemberState.STARTING : MemberState.AWAY;
-            case ACTIVE -> seen.beats() ? MemberState.UP : MemberState.AWAY;
+            case STARTING -> broker.beats() ? MemberState.STARTING : MemberState.AWAY;
+            case ACTIVE -> broker.beats() ? MemberState.UP : MemberState.AWAY;
         };
     }
 

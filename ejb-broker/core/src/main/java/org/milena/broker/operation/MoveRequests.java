@@ -27,19 +27,23 @@ import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.metadata.Reassignment;
 
-/** Partitions that move between brokers: what {@link PartitionBalance} suggests, and what is under way, by AlterPartitionReassignments. */
+/**
+ * Plans a balanced replica assignment with {@link PartitionBalance}, and starts, lists and cancels partition reassignments. Changes are sent as
+ * AlterPartitionReassignments. Only topics that the caller may see are included.
+ */
 final class MoveRequests {
 
-    private static final Load NOTHING = new Load(0, 0, 0);
+    private static final Load NO_LOAD = new Load(0, 0, 0);
 
-    private final Addresses addresses;
+    private final Addresses router;
 
-    MoveRequests(Addresses addresses) {
-        this.addresses = addresses;
+    MoveRequests(Addresses router) {
+        this.router = router;
     }
 
+    /** @param leaving the brokers from which all replicas are to be moved */
     CompletableFuture<BalancePlan> plan(Caller caller, Set<Integer> leaving) {
-        return ReplicaSizes.ask(addresses, caller).thenApply(sizes -> plan(caller, leaving, sizes));
+        return ReplicaSizes.ask(router, caller).thenApply(sizes -> plan(caller, leaving, sizes));
     }
 
     CompletableFuture<BalancePlan> balance(Caller caller, Set<Integer> leaving) {
@@ -47,9 +51,9 @@ final class MoveRequests {
     }
 
     CompletableFuture<List<Move>> underway(Caller caller) {
-        return ReplicaSizes.ask(addresses, caller).thenApply(sizes -> {
+        return ReplicaSizes.ask(router, caller).thenApply(sizes -> {
             List<Move> moves = new ArrayList<>();
-            for (TopicImage topic : topics(addresses.image(), caller)) {
+            for (TopicImage topic : topics(router.image(), caller)) {
                 topic.partitions().stream().filter(partition -> partition.reassignment().isUnderway())
                         .forEach(partition -> moves.add(underway(topic.name(), partition, sizes)));
             }
@@ -62,41 +66,42 @@ final class MoveRequests {
     }
 
     private List<TopicImage> topics(MetadataImage image, Caller caller) {
-        return image.topicsByName().keySet().stream().filter(addresses.limits(caller).topics()).sorted().map(image::topic).toList();
+        return image.topicsByName().keySet().stream().filter(router.limits(caller).topics()).sorted().map(image::topic).toList();
     }
 
     private static Move underway(String topic, PartitionImage partition, ReplicaSizes sizes) {
-        TopicPartition name = new TopicPartition(topic, partition.index());
-        Reassignment way = partition.reassignment();
-        return new Move(topic, partition.index(), way.before(partition.replicas()), way.after(partition.replicas()),
-                way.adding().size() * sizes.of(name), way.adding().stream().mapToLong(broker -> sizes.of(name, broker)).sum());
+        TopicPartition topicPartition = new TopicPartition(topic, partition.index());
+        Reassignment reassignment = partition.reassignment();
+        return new Move(topic, partition.index(), reassignment.before(partition.replicas()), reassignment.after(partition.replicas()),
+                reassignment.adding().size() * sizes.of(topicPartition),
+                reassignment.adding().stream().mapToLong(broker -> sizes.of(topicPartition, broker)).sum());
     }
 
     private BalancePlan plan(Caller caller, Set<Integer> leaving, ReplicaSizes sizes) {
-        MetadataImage image = addresses.image();
+        MetadataImage image = router.image();
         List<TopicImage> topics = topics(image, caller);
-        Map<TopicPartition, List<Integer>> chosen = PartitionBalance.of(image, topics, leaving);
+        Map<TopicPartition, List<Integer>> proposed = PartitionBalance.of(image, topics, leaving);
         SortedMap<Integer, Load> before = new TreeMap<>();
         Map<Integer, Load> after = new HashMap<>();
-        image.brokers().forEach(broker -> before.put(broker.id(), NOTHING));
+        image.brokers().forEach(broker -> before.put(broker.id(), NO_LOAD));
         List<Move> moves = new ArrayList<>();
         topics.forEach(topic -> topic.partitions().forEach(partition -> {
-            TopicPartition name = new TopicPartition(topic.name(), partition.index());
+            TopicPartition topicPartition = new TopicPartition(topic.name(), partition.index());
             List<Integer> from = partition.reassignment().after(partition.replicas());
-            List<Integer> to = chosen.getOrDefault(name, from);
-            long size = sizes.of(name);
+            List<Integer> to = proposed.getOrDefault(topicPartition, from);
+            long size = sizes.of(topicPartition);
             add(before, from, size);
             add(after, to, size);
-            if (chosen.containsKey(name)) {
+            if (proposed.containsKey(topicPartition)) {
                 moves.add(new Move(topic.name(), partition.index(), from, to, size * to.stream().filter(each -> !from.contains(each)).count(), 0));
             }
         }));
         checkKnown(leaving, before.keySet());
         return new BalancePlan(before.entrySet().stream()
-                .map(each -> new BrokerLoad(each.getKey(), each.getValue(), after.getOrDefault(each.getKey(), NOTHING))).toList(), moves);
+                .map(each -> new BrokerLoad(each.getKey(), each.getValue(), after.getOrDefault(each.getKey(), NO_LOAD))).toList(), moves);
     }
 
-    /** A mistyped id must not be answered as if its broker were empty. */
+    /** Rejects an unknown broker id. Otherwise a mistyped id would yield a plan that suggests the broker is already empty. */
     private static void checkKnown(Set<Integer> leaving, Set<Integer> known) {
         for (int broker : new TreeSet<>(leaving)) {
             if (!known.contains(broker)) {
@@ -107,19 +112,19 @@ final class MoveRequests {
 
     private static void add(Map<Integer, Load> loads, List<Integer> replicas, long bytes) {
         for (int broker : replicas) {
-            Load load = loads.getOrDefault(broker, NOTHING);
+            Load load = loads.getOrDefault(broker, NO_LOAD);
             loads.put(broker, new Load(load.leaders() + (broker == replicas.get(0) ? 1 : 0), load.replicas() + 1, load.bytes() + bytes));
         }
     }
 
-    /** @param target gives null to cancel a move, which may have ended meanwhile */
+    /** @param target returns the new replicas, or null to cancel the reassignment. Cancelling one that has completed meanwhile is not an error */
     private CompletableFuture<Void> reassign(Caller caller, List<Move> moves, Function<Move, List<Integer>> target) {
         Map<String, ReassignableTopic> topics = new TreeMap<>();
         moves.forEach(move -> topics.computeIfAbsent(move.topic(), name -> new ReassignableTopic().setName(name)).partitions()
                 .add(new ReassignablePartition().setPartitionIndex(move.partition()).setReplicas(target.apply(move))));
         AlterPartitionReassignmentsRequestData request = new AlterPartitionReassignmentsRequestData().setTimeoutMs(TopicRequests.TIMEOUT_MS)
                 .setTopics(List.copyOf(topics.values()));
-        return addresses.ask(caller, request, AlterPartitionReassignmentsResponseData.class).thenAccept(response -> {
+        return router.ask(caller, request, AlterPartitionReassignmentsResponseData.class).thenAccept(response -> {
             Failures.check(response.errorCode(), response.errorMessage());
             response.responses().stream().flatMap(topic -> topic.partitions().stream())
                     .filter(partition -> partition.errorCode() != Errors.NO_REASSIGNMENT_IN_PROGRESS.code())

@@ -5,19 +5,21 @@ import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.milena.broker.api.operation.Caller;
 
-/** A broker that can be asked: this one, or another one over the network. */
+/** The destination of a request: this broker, another broker, or a router that chooses the broker for each request. */
 interface Node {
 
     /**
-     * Sends a request in the version that {@link org.milena.broker.handler.ApiSpec#versionOf} returns.
+     * Sends a request in the version that {@link org.milena.broker.handler.ApiSpec#versionOf} returns. Error codes within the response are left for
+     * the caller to check.
      *
-     * @param request one of Kafka's, or a {@link org.milena.protocol.StructMessage}
-     * @return the response, with all records in memory; or an {@link ApiException}. Comes in any case, after some time
+     * @param request a Kafka request, or a {@link org.milena.protocol.StructMessage} for a private API
+     * @return a future that always completes within a bounded time: with the response, whose records are all on the heap, or with an
+     *         {@link ApiException}
      */
-    <R extends ApiMessage> CompletableFuture<R> ask(Caller caller, ApiMessage request, Class<R> response);
+    <R extends ApiMessage> CompletableFuture<R> ask(Caller caller, ApiMessage request, Class<R> responseType);
 
     /** Fails a request without serving it. */
-    default <R extends ApiMessage> CompletableFuture<R> refuse(Caller caller, ApiMessage request, Class<R> response, ApiException reason) {
+    default <R extends ApiMessage> CompletableFuture<R> refuse(Caller caller, ApiMessage request, Class<R> responseType, ApiException reason) {
         return CompletableFuture.failedFuture(reason);
     }
 }

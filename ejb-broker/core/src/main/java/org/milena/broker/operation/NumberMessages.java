@@ -49,26 +49,28 @@ final class NumberMessages {
     private NumberMessages() {
     }
 
+    /** Writes a TopicStatistics response. */
     static Struct topics(Map<String, TopicNumbers> topics) {
-        Struct answer = new Struct(TOPICS_RESPONSE);
-        return answer.set(ALL_TOPICS.name, topics.entrySet().stream().map(entry -> {
-            TopicNumbers numbers = entry.getValue();
-            Retention retention = numbers.retention();
-            Struct topic = answer.instance(ALL_TOPICS.name).set(NAME.name, entry.getKey()).set(BYTES.name, numbers.bytes())
-                    .set(RECORD_RATE.name, numbers.rate().records()).set(BYTE_RATE.name, numbers.rate().bytes()).set(DELETE.name, retention.delete())
-                    .set(COMPACT.name, retention.compact()).set(RETENTION_MS.name, retention.ms()).set(RETENTION_BYTES.name, retention.bytes())
-                    .set(HELD.name, retention.held());
-            topic.set(BEHIND.name, numbers.behind().stream().map(follower -> topic.instance(BEHIND.name).set(PARTITION.name, follower.partition())
-                    .set(BROKER.name, follower.broker()).set(RECORDS.name, follower.behind())).toArray());
-            return topic.set(PARTITIONS.name, numbers.partitions().entrySet().stream().map(partition -> topic.instance(PARTITIONS.name)
+        Struct response = new Struct(TOPICS_RESPONSE);
+        return response.set(ALL_TOPICS.name, topics.entrySet().stream().map(entry -> {
+            TopicNumbers statistics = entry.getValue();
+            Retention retention = statistics.retention();
+            Struct topic = response.instance(ALL_TOPICS.name).set(NAME.name, entry.getKey()).set(BYTES.name, statistics.bytes())
+                    .set(RECORD_RATE.name, statistics.rate().records()).set(BYTE_RATE.name, statistics.rate().bytes())
+                    .set(DELETE.name, retention.delete()).set(COMPACT.name, retention.compact()).set(RETENTION_MS.name, retention.ms())
+                    .set(RETENTION_BYTES.name, retention.bytes()).set(HELD.name, retention.held());
+            topic.set(BEHIND.name, statistics.behind().stream().map(follower -> topic.instance(BEHIND.name)
+                    .set(PARTITION.name, follower.partition()).set(BROKER.name, follower.broker()).set(RECORDS.name, follower.behind())).toArray());
+            return topic.set(PARTITIONS.name, statistics.partitions().entrySet().stream().map(partition -> topic.instance(PARTITIONS.name)
                     .set(PARTITION.name, partition.getKey()).set(START.name, partition.getValue().start())
                     .set(END.name, partition.getValue().end())).toArray());
         }).toArray());
     }
 
-    static Map<String, TopicNumbers> topics(Struct answer) {
+    /** Reads a TopicStatistics response. */
+    static Map<String, TopicNumbers> topics(Struct response) {
         Map<String, TopicNumbers> topics = new HashMap<>();
-        array(answer, ALL_TOPICS).forEach(topic -> {
+        array(response, ALL_TOPICS).forEach(topic -> {
             Map<Integer, Readable> partitions = new HashMap<>();
             array(topic, PARTITIONS).forEach(partition ->
                     partitions.put(partition.getInt(PARTITION.name), new Readable(partition.getLong(START.name), partition.getLong(END.name))));
@@ -82,28 +84,31 @@ final class NumberMessages {
         return topics;
     }
 
+    /** Writes a GroupStatistics response. */
     static Struct groups(Collection<GroupLag> groups) {
-        Struct answer = new Struct(GROUPS_RESPONSE);
-        return answer.set(ALL_GROUPS.name, groups.stream().map(group -> {
-            Struct each = answer.instance(ALL_GROUPS.name).set(NAME.name, group.groupId()).set(TYPE.name, group.type().name())
+        Struct response = new Struct(GROUPS_RESPONSE);
+        return response.set(ALL_GROUPS.name, groups.stream().map(group -> {
+            Struct groupStruct = response.instance(ALL_GROUPS.name).set(NAME.name, group.groupId()).set(TYPE.name, group.type().name())
                     .set(STATE.name, group.state()).set(MEMBERS.name, group.members()).set(ABSENT.name, group.absentMs())
                     .set(STANDING.name, group.unread().standingMs());
-            return each.set(LAGS.name, records(each, LAGS, group.byTopic())).set(MISSED.name, records(each, MISSED, group.unread().missed()));
+            return groupStruct.set(LAGS.name, writeCounts(groupStruct, LAGS, group.byTopic()))
+                    .set(MISSED.name, writeCounts(groupStruct, MISSED, group.unread().missed()));
         }).toArray());
     }
 
-    private static Object[] records(Struct group, Field field, Map<String, Long> byTopic) {
+    private static Object[] writeCounts(Struct group, Field field, Map<String, Long> byTopic) {
         return byTopic.entrySet().stream().map(topic -> group.instance(field.name).set(NAME.name, topic.getKey())
                 .set(RECORDS.name, topic.getValue())).toArray();
     }
 
-    static List<GroupLag> groups(Struct answer) {
-        return array(answer, ALL_GROUPS).map(group -> new GroupLag(group.getString(NAME.name), Group.Type.valueOf(group.getString(TYPE.name)),
+    /** Reads a GroupStatistics response. */
+    static List<GroupLag> groups(Struct response) {
+        return array(response, ALL_GROUPS).map(group -> new GroupLag(group.getString(NAME.name), Group.Type.valueOf(group.getString(TYPE.name)),
                 group.getString(STATE.name), group.getInt(MEMBERS.name), group.getLong(ABSENT.name),
-                new Unread(records(group, LAGS), records(group, MISSED), group.getLong(STANDING.name)))).toList();
+                new Unread(readCounts(group, LAGS), readCounts(group, MISSED), group.getLong(STANDING.name)))).toList();
     }
 
-    private static Map<String, Long> records(Struct group, Field field) {
+    private static Map<String, Long> readCounts(Struct group, Field field) {
         Map<String, Long> byTopic = new HashMap<>();
         array(group, field).forEach(topic -> byTopic.put(topic.getString(NAME.name), topic.getLong(RECORDS.name)));
         return byTopic;

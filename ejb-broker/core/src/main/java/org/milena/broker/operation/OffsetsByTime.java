@@ -16,30 +16,30 @@ import org.apache.kafka.common.message.ListOffsetsResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.api.operation.Caller;
 
-/** The offsets that belong to a time, in many partitions: one request to each node that leads some of them. */
+/** Looks up the offsets for a timestamp in many partitions. Sends one ListOffsets request to each leader. */
 final class OffsetsByTime {
 
-    private final Addresses addresses;
+    private final Addresses router;
 
-    OffsetsByTime(Addresses addresses) {
-        this.addresses = addresses;
+    OffsetsByTime(Addresses router) {
+        this.router = router;
     }
 
     /**
-     * The first record that is not older, by partition; {@link Long#MAX_VALUE} where all are. Without those that nobody can say it of: their topic is
-     * deleted, or they have no leader.
+     * Returns each partition's first offset with a timestamp at or after {@code time}, or {@link Long#MAX_VALUE} if all its records are older. Omits
+     * a partition that is deleted or has no leader, or for which the leader returns an error.
      */
     CompletableFuture<Map<TopicPartition, Long>> of(Caller caller, Collection<TopicPartition> partitions, Instant time) {
-        long timestamp = Math.max(0, time.toEpochMilli()); // the negative ones mean something else
+        long timestamp = Math.max(0, time.toEpochMilli()); // negative timestamps have special meanings in ListOffsets
         Map<Node, Map<String, ListOffsetsTopic>> byLeader = new HashMap<>();
         for (TopicPartition partition : partitions) {
             Node leader;
             try {
-                leader = addresses.leader(partition.topic(), partition.partition());
+                leader = router.leader(partition.topic(), partition.partition());
             } catch (InvalidMetadataException e) {
                 continue;
             }
-            byLeader.computeIfAbsent(leader, node -> new HashMap<>())
+            byLeader.computeIfAbsent(leader, target -> new HashMap<>())
                     .computeIfAbsent(partition.topic(), topic -> new ListOffsetsTopic().setName(topic).setPartitions(new ArrayList<>()))
                     .partitions().add(new ListOffsetsPartition().setPartitionIndex(partition.partition()).setTimestamp(timestamp));
         }
@@ -49,11 +49,11 @@ final class OffsetsByTime {
     }
 
     private static Map<TopicPartition, Long> found(List<ListOffsetsResponseData> responses) {
-        Map<TopicPartition, Long> found = new HashMap<>();
+        Map<TopicPartition, Long> offsets = new HashMap<>();
         responses.forEach(response -> response.topics().forEach(topic -> topic.partitions().stream()
                 .filter(partition -> partition.errorCode() == Errors.NONE.code())
-                .forEach(partition -> found.put(new TopicPartition(topic.name(), partition.partitionIndex()),
+                .forEach(partition -> offsets.put(new TopicPartition(topic.name(), partition.partitionIndex()),
                         partition.offset() < 0 ? Long.MAX_VALUE : partition.offset()))));
-        return found;
+        return offsets;
     }
 }

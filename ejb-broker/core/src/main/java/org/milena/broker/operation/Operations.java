@@ -27,11 +27,20 @@ import org.milena.broker.time.Timer;
 import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.StructMessage;
 
-/** All operations of one broker, by subject. */
+/**
+ * The entry point of the operations layer: creates this broker's implementation of each operations interface, and serves the statistics that other
+ * brokers request for their own operations.
+ *
+ * <p>An operation is sent as the Kafka request for it, so it is validated, authorized and audited by the same code as a client's request. Overviews
+ * are read from memory instead, and filtered by the caller's {@link NameLimits}.
+ *
+ * <p>Any thread may call an operation. Responses are processed on the response executor, so a slow callback delays other operations but no Kafka
+ * client. A failed operation completes with an {@link org.milena.broker.api.operation.OperationException}.
+ */
 public final class Operations implements AutoCloseable {
 
     private final int nodeId;
-    private final LocalNode here;
+    private final LocalNode localBroker;
     private final TopicOperations topics;
     private final BrokerOperations brokers;
     private final TransactionOperations transactions;
@@ -42,70 +51,72 @@ public final class Operations implements AutoCloseable {
     private final AclAuthorizer authorizer;
     private final AclOperations acls;
     private final QuotaRequests quotas;
-    private final LocalNumbers numbers;
-    private final Executor answers;
-    private final TopicReaders readers;
+    private final LocalNumbers sources;
+    private final Executor responseExecutor;
+    private final TopicReaders lagCache;
     private final LagSampler lagSampler;
     private final LagHistories lagHistories;
     private final GroupListeners listeners;
 
     /**
-     * @param registry what clients are served by
-     * @param limits   which topics and groups a caller may see in lists
-     * @param config   this broker's
-     * @param loops    gives an event loop that no disk ever blocks
-     * @param answers  runs what callers do with answers, which may take its time
-     * @param numbers  of this broker, for long lists
-     * @param peers    the other brokers
+     * @param registry         the APIs that serve clients
+     * @param limits           returns the topics and groups that a caller may see in lists
+     * @param eventLoops       supplies an event loop that never blocks on a disk
+     * @param responseExecutor runs the callers' callbacks, which may be slow
+     * @param sources          the components that this broker's statistics are read from
+     * @param peers            the connections to the other brokers
      */
     public Operations(ApiRegistry registry, Supplier<MetadataImage> metadata, Function<Caller, NameLimits> limits,
-                      Supplier<BrokerConfig> config,
-                      Supplier<Executor> loops, Executor answers, Timer timer, BrokerClock clock, LocalNumbers numbers, Peers peers,
-                      AclAuthorizer authorizer) {
+                      Supplier<BrokerConfig> config, Supplier<Executor> eventLoops, Executor responseExecutor, Timer timer, BrokerClock clock,
+                      LocalNumbers sources, Peers peers, AclAuthorizer authorizer) {
         this.nodeId = config.get().nodeId();
-        this.here = new LocalNode(registry, loops, answers, timer);
-        Addresses addresses = new Addresses(registry, metadata, limits, nodeId, here, id -> new OtherNode(id, here, peers), numbers.features());
-        this.numbers = numbers;
-        this.answers = answers;
-        ClusterNumbers others = new ClusterNumbers(metadata, nodeId, peers, answers, here::pause);
-        CoordinatedShareGroups coordinatedShares = new CoordinatedShareGroups(numbers.groups(), answers, here::pause);
-        this.readers = new TopicReaders(numbers.groups(), coordinatedShares, numbers.replicas(), answers, here::pause, clock, others);
-        Overviews overviews = new Overviews(metadata, numbers, readers);
-        this.topics = new TopicRequests(addresses, overviews, config);
-        this.brokers = new BrokerRequests(addresses, new MemberRequests(addresses, nodeId, numbers, others),
-                new ReplicationReport(addresses, config, numbers, others));
-        Coordinators coordinators = new Coordinators(addresses, here::pause);
-        this.transactions = new TransactionRequests(addresses, coordinators);
-        this.lagSampler = new LagSampler(() -> Answers.concat(numbers.groups().activity(), coordinatedShares.activity()),
-                new Backlogs(addresses)::available, answers, clock);
-        this.lagHistories = new LagHistories(lagSampler, others);
-        this.listeners = new GroupListeners(addresses, coordinators, nodeId, numbers.listeners(), peers, authorizer, answers);
-        GroupRequests groupRequests = new GroupRequests(addresses, coordinators, overviews, lagHistories, listeners);
+        this.localBroker = new LocalNode(registry, eventLoops, responseExecutor, timer);
+        Addresses router = new Addresses(registry, metadata, limits, nodeId, localBroker,
+                id -> new OtherNode(id, localBroker, peers), sources.features());
+        this.sources = sources;
+        this.responseExecutor = responseExecutor;
+        ClusterNumbers peerStatistics = new ClusterNumbers(metadata, nodeId, peers, responseExecutor, localBroker::pause);
+        CoordinatedShareGroups coordinatedShares = new CoordinatedShareGroups(sources.groups(), responseExecutor, localBroker::pause);
+        this.lagCache = new TopicReaders(sources.groups(), coordinatedShares, sources.replicas(), responseExecutor, localBroker::pause, clock,
+                peerStatistics);
+        Overviews overviews = new Overviews(metadata, sources, lagCache);
+        this.topics = new TopicRequests(router, overviews, config);
+        this.brokers = new BrokerRequests(router, new MemberRequests(router, nodeId, sources, peerStatistics),
+                new ReplicationReport(router, config, sources, peerStatistics));
+        Coordinators coordinators = new Coordinators(router, localBroker::pause);
+        this.transactions = new TransactionRequests(router, coordinators);
+        this.lagSampler = new LagSampler(() -> Answers.concat(sources.groups().activity(), coordinatedShares.activity()),
+                new Backlogs(router)::available, responseExecutor, clock);
+        this.lagHistories = new LagHistories(lagSampler, peerStatistics);
+        this.listeners = new GroupListeners(router, coordinators, nodeId, sources.listeners(), peers, authorizer, responseExecutor);
+        GroupRequests groupRequests = new GroupRequests(router, coordinators, overviews, lagHistories, listeners);
         this.groups = groupRequests;
-        this.shareStatistics = new ShareStatistics(numbers.sharePartitions(), coordinatedShares, others);
-        this.shareGroups = new ShareGroupRequests(addresses, coordinators, groupRequests, shareStatistics);
-        this.quotas = new QuotaRequests(addresses, numbers.throttled(), others);
-        this.records = new RecordRequests(addresses, clock);
+        this.shareStatistics = new ShareStatistics(sources.sharePartitions(), coordinatedShares, peerStatistics);
+        this.shareGroups = new ShareGroupRequests(router, coordinators, groupRequests, shareStatistics);
+        this.quotas = new QuotaRequests(router, sources.throttled(), peerStatistics);
+        this.records = new RecordRequests(router, clock);
         this.authorizer = authorizer;
-        this.acls = new AclRequests(addresses, nodeId, authorizer, others);
+        this.acls = new AclRequests(router, nodeId, authorizer, peerStatistics);
     }
 
-    /** Tells other brokers what their consoles show of this one. */
+    /** Registers the inter-broker APIs with which other brokers collect this broker's statistics. A standalone broker does not need them. */
     public void register(ApiRegistry registry) {
         registry.register(api(PrivateApiKey.TOPIC_STATISTICS, () -> CompletableFuture.supplyAsync(() ->
-                NumberMessages.topics(TopicNumbers.here(numbers.replicas(), numbers.rates())), answers)));
-        registry.register(api(PrivateApiKey.GROUP_STATISTICS, () -> readers.ownGroups().thenApply(NumberMessages::groups)));
+                NumberMessages.topics(TopicNumbers.here(sources.replicas(), sources.rates())), responseExecutor)));
+        registry.register(api(PrivateApiKey.GROUP_STATISTICS, () -> lagCache.ownGroups().thenApply(NumberMessages::groups)));
         registry.register(api(PrivateApiKey.CACHE_STATISTICS, () ->
-                CompletableFuture.completedFuture(CacheMessages.answer(nodeId, numbers.cache().get()))));
+                CompletableFuture.completedFuture(CacheMessages.answer(nodeId, sources.cache().get()))));
         registry.register(api(PrivateApiKey.LIST_DENIALS, () ->
-                CompletableFuture.supplyAsync(() -> DenialMessages.response(nodeId, authorizer.openDenials()), answers)));
-        registry.register(api(PrivateApiKey.LIST_THROTTLED_CLIENTS, () -> CompletableFuture.supplyAsync(quotas::localResponse, answers)));
+                CompletableFuture.supplyAsync(() -> DenialMessages.response(nodeId, authorizer.openDenials()), responseExecutor)));
+        registry.register(api(PrivateApiKey.LIST_THROTTLED_CLIENTS, () ->
+                CompletableFuture.supplyAsync(quotas::localResponse, responseExecutor)));
         registry.register(api(PrivateApiKey.LIST_STALLED_FOLLOWERS, () ->
-                CompletableFuture.supplyAsync(() -> StalledMessages.response(StalledMessages.local(numbers.replicas())), answers)));
+                CompletableFuture.supplyAsync(() -> StalledMessages.response(StalledMessages.local(sources.replicas())), responseExecutor)));
         registry.register(api(PrivateApiKey.DESCRIBE_LAG_HISTORY, request ->
-                CompletableFuture.supplyAsync(() -> lagHistories.respond(request), answers)));
+                CompletableFuture.supplyAsync(() -> lagHistories.respond(request), responseExecutor)));
         registry.register(api(PrivateApiKey.SHARE_GROUP_STATISTICS, request -> shareStatistics.respond(request)));
-        registry.register(api(PrivateApiKey.DESCRIBE_LISTENERS, request -> CompletableFuture.supplyAsync(() -> listeners.respond(request), answers)));
+        registry.register(api(PrivateApiKey.DESCRIBE_LISTENERS, request ->
+                CompletableFuture.supplyAsync(() -> listeners.respond(request), responseExecutor)));
     }
 
     private static Api<StructMessage, StructMessage> api(PrivateApiKey key, Supplier<CompletableFuture<Struct>> response) {
@@ -122,7 +133,7 @@ public final class Operations implements AutoCloseable {
         }));
     }
 
-    /** Samples the lag of this broker's groups when a sample is due. To be called about once a second; does not block. */
+    /** Samples the lag of this broker's groups when a sample is due. Must be called about once a second; does not block. */
     public void tick() {
         lagSampler.tick();
     }
@@ -163,9 +174,9 @@ public final class Operations implements AutoCloseable {
         return brokers;
     }
 
-    /** Fails what is not answered yet. */
+    /** Fails all pending requests with BROKER_NOT_AVAILABLE. */
     @Override
     public void close() {
-        here.close();
+        localBroker.close();
     }
 }

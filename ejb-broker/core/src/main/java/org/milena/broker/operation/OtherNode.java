@@ -9,25 +9,25 @@ import org.milena.broker.handler.RequestContext;
 import org.milena.protocol.StructMessage;
 
 /**
- * Another broker of the cluster. A request is authorized and audited here, like one to this broker, and then forwarded with its principal.
- *
- * @param here this broker
+ * Sends requests to another broker of the cluster. A request is authorized and audited on this broker, like a local one, and then forwarded with the
+ * caller's principal. If forwarding fails, the request fails with BROKER_NOT_AVAILABLE.
  */
 record OtherNode(int id, LocalNode here, Peers peers) implements Node {
 
     @Override
-    public <R extends ApiMessage> CompletableFuture<R> ask(Caller caller, ApiMessage request, Class<R> response) {
-        return here.ask(caller, request, response, this::send);
+    public <R extends ApiMessage> CompletableFuture<R> ask(Caller caller, ApiMessage request, Class<R> responseType) {
+        return here.ask(caller, request, responseType, this::send);
     }
 
     private void send(RequestContext context, ApiMessage request) {
         Peers brokers = peers.onBehalfOf(context.authorization().forwardedPrincipal());
-        CompletableFuture<? extends ApiMessage> answer = request instanceof StructMessage ours
-                ? brokers.send(id, ours.api(), ours.struct()).thenApply(struct -> new StructMessage(ours.api(), struct))
+        CompletableFuture<? extends ApiMessage> future = request instanceof StructMessage privateRequest
+                ? brokers.send(id, privateRequest.api(), privateRequest.struct())
+                        .thenApply(struct -> new StructMessage(privateRequest.api(), struct))
                 : brokers.send(id, context.apiKey(), context.apiVersion(), request);
-        answer.whenComplete((done, error) -> {
+        future.whenComplete((response, error) -> {
             if (error == null) {
-                context.reply(done);
+                context.reply(response);
             } else {
                 context.fail(Errors.BROKER_NOT_AVAILABLE.exception("Broker " + id + " is unavailable: "
                         + Errors.maybeUnwrapException(error).getMessage()));

@@ -18,54 +18,57 @@ import org.milena.broker.group.GroupLag;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 
-/** The long lists of the console, from memory: requests would cost more the more topics and groups there are. */
+/**
+ * Builds the console's topic and group overviews from memory, because the cost of Kafka requests would grow with the number of topics and groups.
+ * Lag and the statistics of other brokers come from {@link TopicReaders}, and can be a few seconds old. Thread-safe.
+ */
 final class Overviews {
 
     private final Supplier<MetadataImage> metadata;
     private final LocalNumbers sources;
-    private final TopicReaders readers;
+    private final TopicReaders lagCache;
     private volatile TopicTable table;
 
-    Overviews(Supplier<MetadataImage> metadata, LocalNumbers sources, TopicReaders readers) {
+    Overviews(Supplier<MetadataImage> metadata, LocalNumbers sources, TopicReaders lagCache) {
         this.metadata = metadata;
         this.sources = sources;
-        this.readers = readers;
+        this.lagCache = lagCache;
     }
 
     CompletionStage<Page<TopicOverview>> topics(TopicQuery query, NameLimits limits) {
-        return Failures.told("Topics can't be listed", () -> readers.snapshot().thenApply(snapshot -> table(snapshot).page(query, limits)));
+        return Failures.told("Topics can't be listed", () -> lagCache.snapshot().thenApply(snapshot -> table(snapshot).page(query, limits)));
     }
 
-    /** One topic with all its consumer groups, without building the table. */
+    /** Returns the overview of one topic with all its consumer groups, without building the table of all topics. */
     CompletableFuture<TopicOverview> topic(TopicImage topic, NameLimits limits) {
-        return readers.snapshot().thenApply(snapshot ->
+        return lagCache.snapshot().thenApply(snapshot ->
                 new TopicFigures(snapshot, sources.replicas(), sources.rates()).overview(topic, limits, Integer.MAX_VALUE));
     }
 
-    /** Followers of a topic's partitions that lack records, by partition. */
+    /** Returns the topic's lagging followers, sorted by partition. Uses other brokers' statistics only if they lead a replicated partition. */
     CompletableFuture<List<Follower>> behind(TopicImage topic) {
-        List<Follower> here = topic.partitions().stream().map(partition -> sources.replicas().led(topic.name(), partition.index()))
+        List<Follower> local = topic.partitions().stream().map(partition -> sources.replicas().led(topic.name(), partition.index()))
                 .filter(Objects::nonNull).flatMap(partition -> TopicNumbers.behind(partition).stream()).toList();
-        boolean isAllHere = topic.partitions().stream().allMatch(partition -> partition.replicas().size() == 1
+        boolean isLocalComplete = topic.partitions().stream().allMatch(partition -> partition.replicas().size() == 1
                 || sources.replicas().led(topic.name(), partition.index()) != null);
-        return isAllHere ? CompletableFuture.completedFuture(here) : readers.snapshot().thenApply(snapshot -> {
-            TopicNumbers elsewhere = snapshot.others().get(topic.name());
-            return Stream.concat(here.stream(), elsewhere == null ? Stream.of() : elsewhere.behind().stream())
+        return isLocalComplete ? CompletableFuture.completedFuture(local) : lagCache.snapshot().thenApply(snapshot -> {
+            TopicNumbers remote = snapshot.others().get(topic.name());
+            return Stream.concat(local.stream(), remote == null ? Stream.of() : remote.behind().stream())
                     .sorted(Comparator.comparingInt(Follower::partition).thenComparing(Follower::broker)).toList();
         });
     }
 
     CompletionStage<Page<GroupOverview>> groups(GroupQuery query, NameLimits limits) {
-        return Failures.told("Groups can't be listed", () -> readers.snapshot()
+        return Failures.told("Groups can't be listed", () -> lagCache.snapshot()
                 .thenApply(snapshot -> GroupTable.page(snapshot.groups(), query, limits)));
     }
 
-    /** All groups with their lag; the same for two seconds. */
+    /** Returns all groups with their lag. The result is cached for two seconds. */
     CompletableFuture<List<GroupLag>> groups() {
-        return readers.snapshot().thenApply(TopicReaders.Snapshot::groups);
+        return lagCache.snapshot().thenApply(TopicReaders.Snapshot::groups);
     }
 
-    /** Two at the same time may make one each; either will do. */
+    /** Not synchronized: concurrent callers may each build a table, and either table is valid. */
     private TopicTable table(TopicReaders.Snapshot snapshot) {
         MetadataImage image = metadata.get();
         TopicTable current = table;

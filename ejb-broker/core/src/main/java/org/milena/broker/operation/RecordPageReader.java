@@ -12,8 +12,8 @@ import org.milena.broker.api.operation.RecordOperations.StoredRecord;
 import org.milena.protocol.CommittedBatchFilter;
 
 /**
- * Makes a page of the batches that a fetch gave. As a consumer does, it leaves out control records and, for readers of committed ones, what
- * belongs to transactions that were aborted. However far a batch blows up, the page doesn't: see {@link BatchReader}.
+ * Builds a page of records from the batches of a fetch response. Like a consumer, it skips control records and, with {@code read_committed}, the
+ * records of aborted transactions. The size of a page is bounded however far a batch expands when it is decompressed; see {@link BatchReader}.
  */
 final class RecordPageReader {
 
@@ -21,49 +21,49 @@ final class RecordPageReader {
     private final PartitionData fetched;
     private final int maxFieldBytes;
     private final List<StoredRecord> records = new ArrayList<>();
-    private final CommittedBatchFilter visible;
-    private long bytes;
-    private long next;
+    private final CommittedBatchFilter batchFilter;
+    private long pageBytes;
+    private long nextOffset;
 
     RecordPageReader(RecordQuery query, PartitionData fetched, int maxFieldBytes) {
         this.maxFieldBytes = maxFieldBytes;
         this.query = query;
         this.fetched = fetched;
-        this.next = query.from();
-        this.visible = new CommittedBatchFilter(query.committed() ? fetched.abortedTransactions() : List.of());
+        this.nextOffset = query.from();
+        this.batchFilter = new CommittedBatchFilter(query.committed() ? fetched.abortedTransactions() : List.of());
     }
 
     RecordPage read() {
         long end = query.committed() ? fetched.lastStableOffset() : fetched.highWatermark();
         MemoryRecords batches = (MemoryRecords) fetched.records();
         boolean empty = batches == null || batches.sizeInBytes() == 0;
-        if (empty && next < end) {
+        if (empty && nextOffset < end) {
             throw Errors.REQUEST_TIMED_OUT.exception("The read timed out, because the disk is slow or the broker is busy. Try again");
         }
         if (!empty) {
             for (MutableRecordBatch batch : batches.batches()) {
-                if (visible.accept(batch) && !add(batch)) {
-                    return new RecordPage(records, next, end);
+                if (batchFilter.accept(batch) && !add(batch)) {
+                    return new RecordPage(records, nextOffset, end);
                 }
-                next = Math.max(next, batch.nextOffset());
+                nextOffset = Math.max(nextOffset, batch.nextOffset());
             }
         }
-        return new RecordPage(records, next, end);
+        return new RecordPage(records, nextOffset, end);
     }
 
-    /** False when the page is full. */
+    /** Adds the batch's records to the page. Returns false if the page is full before the end of the batch. */
     private boolean add(MutableRecordBatch batch) {
         try (BatchReader reader = new BatchReader(batch, query.from(), maxFieldBytes)) {
             StoredRecord record;
             while ((record = reader.next()) != null) {
                 int size = reader.bytes();
-                if (records.size() == query.limit() || !records.isEmpty() && bytes + size > RecordQuery.MAX_SHOWN_BYTES) {
-                    next = record.offset();
+                if (records.size() == query.limit() || !records.isEmpty() && pageBytes + size > RecordQuery.MAX_SHOWN_BYTES) {
+                    nextOffset = record.offset();
                     return false;
                 }
-                bytes += size;
+                pageBytes += size;
                 records.add(record);
-                next = record.offset() + 1;
+                nextOffset = record.offset() + 1;
             }
         }
         return true;

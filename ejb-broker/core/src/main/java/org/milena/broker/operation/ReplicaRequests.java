@@ -23,24 +23,27 @@ import org.milena.broker.metadata.MetadataImage.BrokerImage;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 
-/** More replicas for topics that have fewer than new ones get, by DescribeLogDirs and AlterPartitionReassignments. */
+/**
+ * Raises the replication factor of topics to the default for new topics, with AlterPartitionReassignments. The amount of data to copy is estimated
+ * with DescribeLogDirs.
+ */
 final class ReplicaRequests {
 
-    /** By topic and partition, the replicas that it is to have. */
+    /** The target replicas by topic and partition, for the partitions that gain replicas. */
     private record Choice(int replicationFactor, Map<String, Map<Integer, List<Integer>>> replicas) {
     }
 
-    private final Addresses addresses;
+    private final Addresses router;
     private final Supplier<BrokerConfig> config;
 
-    ReplicaRequests(Addresses addresses, Supplier<BrokerConfig> config) {
-        this.addresses = addresses;
+    ReplicaRequests(Addresses router, Supplier<BrokerConfig> config) {
+        this.router = router;
         this.config = config;
     }
 
-    /** @param topics that the caller may see */
+    /** @param topics topics that the caller may see */
     CompletableFuture<ReplicaPlan> plan(Caller caller, Collection<String> topics) {
-        return choose(caller, topics).thenCompose(choice -> plan(caller, choice));
+        return choose(caller, topics).thenCompose(assignment -> plan(caller, assignment));
     }
 
     /** The replication factor of a new topic that specifies none. */
@@ -49,15 +52,15 @@ final class ReplicaRequests {
     }
 
     CompletableFuture<ReplicaPlan> add(Caller caller, Collection<String> topics) {
-        return choose(caller, topics).thenCompose(choice -> add(caller, choice));
+        return choose(caller, topics).thenCompose(assignment -> add(caller, assignment));
     }
 
-    private CompletableFuture<ReplicaPlan> add(Caller caller, Choice choice) {
+    private CompletableFuture<ReplicaPlan> add(Caller caller, Choice assignment) {
         AlterPartitionReassignmentsRequestData request = new AlterPartitionReassignmentsRequestData().setTimeoutMs(TopicRequests.TIMEOUT_MS);
-        choice.replicas.forEach((topic, partitions) -> request.topics().add(new ReassignableTopic().setName(topic).setPartitions(
+        assignment.replicas.forEach((topic, partitions) -> request.topics().add(new ReassignableTopic().setName(topic).setPartitions(
                 partitions.entrySet().stream().map(each -> new ReassignablePartition().setPartitionIndex(each.getKey()).setReplicas(each.getValue()))
                         .toList())));
-        return plan(caller, choice).thenCompose(plan -> addresses.ask(caller, request, AlterPartitionReassignmentsResponseData.class)
+        return plan(caller, assignment).thenCompose(plan -> router.ask(caller, request, AlterPartitionReassignmentsResponseData.class)
                 .thenApply(response -> {
                     Failures.check(response.errorCode(), response.errorMessage());
                     response.responses().forEach(topic -> topic.partitions()
@@ -66,9 +69,9 @@ final class ReplicaRequests {
                 }));
     }
 
-    /** Offline brokers and their racks count, as for a new topic. */
+    /** Offline brokers and their racks are candidates too, as they are for a new topic. */
     private CompletableFuture<Choice> choose(Caller caller, Collection<String> topics) {
-        return addresses.ask(caller, new DescribeClusterRequestData().setIncludeFencedBrokers(true), DescribeClusterResponseData.class)
+        return router.ask(caller, new DescribeClusterRequestData().setIncludeFencedBrokers(true), DescribeClusterResponseData.class)
                 .thenApply(cluster -> {
                     Failures.check(cluster.errorCode(), cluster.errorMessage());
                     return choose(topics, cluster.brokers().stream()
@@ -76,14 +79,14 @@ final class ReplicaRequests {
                 });
     }
 
-    /** The broker's own topics get theirs by themselves. */
+    /** Skips internal topics, whose replication factor the controller raises automatically. */
     private Choice choose(Collection<String> topics, List<BrokerImage> registered) {
-        MetadataImage image = addresses.image();
-        MoreReplicas more = new MoreReplicas(image, registered);
-        int factor = more.usual(config.get());
+        MetadataImage image = router.image();
+        MoreReplicas placement = new MoreReplicas(image, registered);
+        int factor = placement.usual(config.get());
         Map<String, Map<Integer, List<Integer>>> replicas = new TreeMap<>();
         topics.stream().sorted().map(image::topic).filter(topic -> topic != null && !topic.internal()).forEach(topic -> {
-            Map<Integer, List<Integer>> chosen = more.of(topic, factor);
+            Map<Integer, List<Integer>> chosen = placement.of(topic, factor);
             if (!chosen.isEmpty()) {
                 replicas.put(topic.name(), chosen);
             }
@@ -91,18 +94,19 @@ final class ReplicaRequests {
         return new Choice(factor, replicas);
     }
 
-    private CompletableFuture<ReplicaPlan> plan(Caller caller, Choice choice) {
-        MetadataImage image = addresses.image();
-        return ReplicaSizes.ask(addresses, caller).thenApply(sizes -> new ReplicaPlan(choice.replicationFactor, choice.replicas.entrySet().stream()
-                .map(topic -> new GrowingTopic(topic.getKey(), topic.getValue().size(), topic.getValue().entrySet().stream().mapToLong(partition ->
-                        copies(partition(image, topic.getKey(), partition.getKey()), partition.getValue())
-                                * sizes.of(new TopicPartition(topic.getKey(), partition.getKey()))).sum())).toList()));
+    private CompletableFuture<ReplicaPlan> plan(Caller caller, Choice assignment) {
+        MetadataImage image = router.image();
+        return ReplicaSizes.ask(router, caller).thenApply(sizes -> new ReplicaPlan(assignment.replicationFactor,
+                assignment.replicas.entrySet().stream().map(topic -> new GrowingTopic(topic.getKey(), topic.getValue().size(),
+                        topic.getValue().entrySet().stream().mapToLong(partition ->
+                                copies(partition(image, topic.getKey(), partition.getKey()), partition.getValue())
+                                        * sizes.of(new TopicPartition(topic.getKey(), partition.getKey()))).sum())).toList()));
     }
 
     private static PartitionImage partition(MetadataImage image, String topic, int index) {
-        TopicImage found = image.topic(topic); // may have been deleted, or made again, since it was chosen
-        return found == null || index >= found.partitions().size() ? new PartitionImage(index, -1, -1, List.of(), List.of())
-                : found.partitions().get(index);
+        TopicImage topicImage = image.topic(topic); // may have been deleted or re-created since the replicas were chosen
+        return topicImage == null || index >= topicImage.partitions().size() ? new PartitionImage(index, -1, -1, List.of(), List.of())
+                : topicImage.partitions().get(index);
     }
 
     private static long copies(PartitionImage partition, List<Integer> replicas) {

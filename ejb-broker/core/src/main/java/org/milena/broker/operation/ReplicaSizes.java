@@ -14,7 +14,7 @@ import org.milena.broker.api.operation.Caller;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 
-/** How large the logs on all live brokers are, by DescribeLogDirs. */
+/** The log size of each replica on the live brokers, as reported by DescribeLogDirs. */
 final class ReplicaSizes {
 
     private final Map<TopicPartition, Map<Integer, Long>> sizes = new HashMap<>();
@@ -22,40 +22,42 @@ final class ReplicaSizes {
     private ReplicaSizes() {
     }
 
-    static CompletableFuture<ReplicaSizes> ask(Addresses addresses, Caller caller) {
-        Map<Integer, CompletableFuture<DescribeLogDirsResponseData>> answers = new HashMap<>();
-        addresses.image().brokers().forEach(broker -> answers.put(broker.id(), addresses.broker(broker.id())
+    /** Requests the sizes from all live brokers. Fails if any of them fails. */
+    static CompletableFuture<ReplicaSizes> ask(Addresses router, Caller caller) {
+        Map<Integer, CompletableFuture<DescribeLogDirsResponseData>> responses = new HashMap<>();
+        router.image().brokers().forEach(broker -> responses.put(broker.id(), router.broker(broker.id())
                 .ask(caller, new DescribeLogDirsRequestData().setTopics(null), DescribeLogDirsResponseData.class)));
-        return CompletableFuture.allOf(answers.values().toArray(CompletableFuture[]::new)).thenApply(done -> {
+        return CompletableFuture.allOf(responses.values().toArray(CompletableFuture[]::new)).thenApply(done -> {
             ReplicaSizes all = new ReplicaSizes();
-            answers.forEach((broker, answer) -> all.add(broker, answer.join()));
+            responses.forEach((broker, response) -> all.add(broker, response.join()));
             return all;
         });
     }
 
-    /** The sizes of one topic's partitions on their leaders. The partitions of a leader that fails to respond are left out. */
-    static CompletableFuture<Map<Integer, Long>> onLeaders(Addresses addresses, Caller caller, TopicImage topic) {
+    /** Requests the sizes of one topic's partitions from their leaders. The partitions of a leader that fails to respond are omitted. */
+    static CompletableFuture<Map<Integer, Long>> onLeaders(Addresses router, Caller caller, TopicImage topic) {
         Map<Integer, List<Integer>> byLeader = topic.partitions().stream()
                 .collect(Collectors.groupingBy(PartitionImage::leader, Collectors.mapping(PartitionImage::index, Collectors.toList())));
         Map<Integer, Long> sizes = new ConcurrentHashMap<>();
-        return CompletableFuture.allOf(addresses.image().brokers().stream().filter(broker -> byLeader.containsKey(broker.id())).map(leader -> {
+        return CompletableFuture.allOf(router.image().brokers().stream().filter(broker -> byLeader.containsKey(broker.id())).map(leader -> {
             DescribeLogDirsRequestData request = new DescribeLogDirsRequestData();
             request.topics().add(new DescribableLogDirTopic().setTopic(topic.name()).setPartitions(byLeader.get(leader.id())));
-            return addresses.broker(leader.id()).ask(caller, request, DescribeLogDirsResponseData.class)
+            return router.broker(leader.id()).ask(caller, request, DescribeLogDirsResponseData.class)
                     .thenAccept(response -> response.results().stream().flatMap(directory -> directory.topics().stream())
-                            .flatMap(found -> found.partitions().stream()).forEach(log -> sizes.put(log.partitionIndex(), log.partitionSize())))
+                            .flatMap(logDirTopic -> logDirTopic.partitions().stream())
+                            .forEach(log -> sizes.put(log.partitionIndex(), log.partitionSize())))
                     .exceptionally(unavailable -> null);
         }).toArray(CompletableFuture[]::new)).thenApply(done -> Map.copyOf(sizes));
     }
 
-    private void add(int broker, DescribeLogDirsResponseData answer) {
-        Failures.check(answer.errorCode(), null);
-        answer.results().forEach(directory -> directory.topics().forEach(topic -> topic.partitions().forEach(partition ->
+    private void add(int broker, DescribeLogDirsResponseData response) {
+        Failures.check(response.errorCode(), null);
+        response.results().forEach(directory -> directory.topics().forEach(topic -> topic.partitions().forEach(partition ->
                 sizes.computeIfAbsent(new TopicPartition(topic.name(), partition.partitionIndex()), key -> new HashMap<>())
                         .put(broker, partition.partitionSize()))));
     }
 
-    /** That of its largest replica; 0 where no live broker has one. */
+    /** Returns the size of the partition's largest replica, or 0 if no live broker has one. */
     long of(TopicPartition partition) {
         return sizes.getOrDefault(partition, Map.of()).values().stream().mapToLong(Long::longValue).max().orElse(0);
     }

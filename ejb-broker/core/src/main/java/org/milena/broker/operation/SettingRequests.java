@@ -20,7 +20,7 @@ import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigType;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.Setting;
 
-/** Settings of whatever has some. */
+/** Describes and alters the configs of a topic, broker or group, with DescribeConfigs and IncrementalAlterConfigs. */
 final class SettingRequests {
 
     private static final byte SET = 0;
@@ -29,10 +29,10 @@ final class SettingRequests {
     private SettingRequests() {
     }
 
-    static CompletableFuture<List<Setting>> describe(Node node, Caller caller, ConfigResource.Type type, String name) {
+    static CompletableFuture<List<Setting>> describe(Node target, Caller caller, ConfigResource.Type type, String name) {
         DescribeConfigsRequestData request = new DescribeConfigsRequestData().setIncludeDocumentation(true).setIncludeSynonyms(true)
                 .setResources(List.of(new DescribeConfigsResource().setResourceType(type.id()).setResourceName(name).setConfigurationKeys(null)));
-        return node.ask(caller, request, DescribeConfigsResponseData.class).thenApply(response -> {
+        return target.ask(caller, request, DescribeConfigsResponseData.class).thenApply(response -> {
             DescribeConfigsResponseData.DescribeConfigsResult result = response.results().get(0);
             Failures.check(result.errorCode(), result.errorMessage());
             return result.configs().stream().map(SettingRequests::setting).sorted(Comparator.comparing(Setting::name)).toList();
@@ -44,7 +44,10 @@ final class SettingRequests {
                 config.readOnly(), config.isSensitive(), ConfigType.forId(config.configType()).name(), config.documentation(), otherwise(config));
     }
 
-    /** The first synonym is what holds now, unless the setting is at its default. */
+    /**
+     * Returns the value that would apply if the dynamic config were deleted, or null if the config is sensitive, is not set dynamically or has no
+     * such value. Synonyms are ordered by precedence, so the first is the current value and the second is the fallback.
+     */
     private static String otherwise(DescribeConfigsResourceResult config) {
         List<DescribeConfigsSynonym> synonyms = config.synonyms();
         ConfigSource source = ConfigSource.forId(config.configSource());
@@ -55,14 +58,14 @@ final class SettingRequests {
         return next.name().equals(config.name()) ? next.value() : next.name() + "=" + next.value();
     }
 
-    /** @param changes null as a value returns a setting to its default */
-    static CompletableFuture<Void> alter(Node node, Caller caller, ConfigResource.Type type, String name, Map<String, String> changes) {
-        return send(node, caller, request(type, name, changes));
+    /** @param changes the new values; a null value resets the config to its default */
+    static CompletableFuture<Void> alter(Node target, Caller caller, ConfigResource.Type type, String name, Map<String, String> changes) {
+        return send(target, caller, request(type, name, changes));
     }
 
     /** Runs every check of {@link #alter}, and changes nothing. */
-    static CompletableFuture<Void> validate(Node node, Caller caller, ConfigResource.Type type, String name, Map<String, String> changes) {
-        return send(node, caller, request(type, name, changes).setValidateOnly(true));
+    static CompletableFuture<Void> validate(Node target, Caller caller, ConfigResource.Type type, String name, Map<String, String> changes) {
+        return send(target, caller, request(type, name, changes).setValidateOnly(true));
     }
 
     private static IncrementalAlterConfigsRequestData request(ConfigResource.Type type, String name, Map<String, String> changes) {
@@ -74,8 +77,8 @@ final class SettingRequests {
         return request;
     }
 
-    private static CompletableFuture<Void> send(Node node, Caller caller, IncrementalAlterConfigsRequestData request) {
-        return node.ask(caller, request, IncrementalAlterConfigsResponseData.class).thenAccept(response ->
+    private static CompletableFuture<Void> send(Node target, Caller caller, IncrementalAlterConfigsRequestData request) {
+        return target.ask(caller, request, IncrementalAlterConfigsResponseData.class).thenAccept(response ->
                 response.responses().forEach(result -> Failures.check(result.errorCode(), result.errorMessage())));
     }
 }

@@ -12,14 +12,15 @@ import org.milena.broker.replication.Partition;
 import org.milena.broker.replication.ReplicaManager;
 
 /**
- * What brokers can tell of a topic by the partitions that they lead.
+ * The statistics of a topic, summed over the partitions that one or more brokers lead.
  *
- * @param partitions what can be read of each now, by its number
- * @param behind     followers that lack records
+ * @param bytes            the size of the leaders' logs
+ * @param partitions       the log start offset and the high watermark, by partition index
+ * @param laggingFollowers the followers whose lag is unknown or not zero
  */
 record TopicNumbers(long bytes, TopicRates.Rate rate, Retention retention, Map<Integer, Readable> partitions, List<Follower> behind) {
 
-    /** Of everything that this broker leads. */
+    /** Returns the statistics of all online partitions that this broker leads, by topic name. */
     static Map<String, TopicNumbers> here(ReplicaManager replicas, TopicRates rates) {
         Map<String, TopicNumbers> topics = new HashMap<>();
         for (Partition partition : replicas.partitions()) {
@@ -27,8 +28,9 @@ record TopicNumbers(long bytes, TopicRates.Rate rate, Retention retention, Map<I
                 String topic = partition.topicPartition().topic();
                 Map<Integer, Readable> readable = new HashMap<>();
                 readable.put(partition.topicPartition().partition(), new Readable(partition.log().logStartOffset(), partition.highWatermark()));
-                TopicNumbers before = topics.get(topic);
-                TopicRates.Rate rate = before == null ? rates.of(topic, partition.counters().sums()) : TopicRates.Rate.ZERO; // one for all partitions
+                TopicNumbers existing = topics.get(topic);
+                // All partitions of a topic share its counters, so the rate is added only once.
+                TopicRates.Rate rate = existing == null ? rates.of(topic, partition.counters().sums()) : TopicRates.Rate.ZERO;
                 topics.merge(topic, new TopicNumbers(partition.log().size(), rate, retention(partition.log().config()), readable,
                         behind(partition)), TopicNumbers::plus);
             }
@@ -36,7 +38,7 @@ record TopicNumbers(long bytes, TopicRates.Rate rate, Retention retention, Map<I
         return topics;
     }
 
-    /** Those of one partition that is led here. */
+    /** Returns the lagging followers of a partition that this broker leads. */
     static List<Follower> behind(Partition partition) {
         return partition.lags().entrySet().stream().filter(lag -> lag.getValue() != 0)
                 .map(lag -> new Follower(partition.topicPartition().partition(), lag.getKey(), lag.getValue())).toList();
@@ -46,7 +48,7 @@ record TopicNumbers(long bytes, TopicRates.Rate rate, Retention retention, Map<I
         return new Retention(config.cleanupDelete(), config.cleanupCompact(), config.retentionMs(), config.retentionBytes(), config.held());
     }
 
-    /** Takes the other's partitions over. */
+    /** Merges the statistics of two sets of partitions. Modifies this instance's partition map, which the result shares. */
     TopicNumbers plus(TopicNumbers other) {
         partitions.putAll(other.partitions);
         return new TopicNumbers(bytes + other.bytes, rate.plus(other.rate), retention, partitions,

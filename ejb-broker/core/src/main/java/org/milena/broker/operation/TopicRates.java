@@ -8,24 +8,24 @@ import org.milena.broker.replication.TopicCounters;
 import org.milena.broker.time.BrokerClock;
 
 /**
- * How much comes into each topic per second, over the last {@value #PERIOD_SECONDS} to {@value #LONGEST_SECONDS} seconds: whoever looks for the
- * first time sees it at once. Thread-safe.
+ * Computes the messages-in and bytes-in rates of each topic over the last {@value #PERIOD_SECONDS} to {@value #LONGEST_SECONDS} seconds. The counters
+ * are sampled in the background, so that even the first caller gets a rate. Thread-safe.
  */
 public final class TopicRates {
 
     static final int PERIOD_SECONDS = 15;
     static final int LONGEST_SECONDS = 2 * PERIOD_SECONDS;
 
-    private static final double NANOS = 1e9;
+    private static final double NANOS_PER_SECOND = 1e9;
 
-    /** What topics had counted at a moment. */
+    /** The counters of all topics at one moment. */
     private record Sample(long nanos, Map<String, Counted> topics) {
     }
 
     private record Counted(long records, long bytes) {
     }
 
-    /** What came in per second. */
+    /** Messages in and bytes in per second. */
     record Rate(double records, double bytes) {
         static final Rate ZERO = new Rate(0, 0);
 
@@ -36,20 +36,20 @@ public final class TopicRates {
 
     private final Supplier<TrafficSnapshot> traffic;
     private final BrokerClock clock;
-    private volatile Sample before;
+    private volatile Sample previous;
     private volatile Sample latest;
 
     public TopicRates(Supplier<TrafficSnapshot> traffic, BrokerClock clock) {
         this.traffic = traffic;
         this.clock = clock;
         this.latest = sample();
-        this.before = latest;
+        this.previous = latest;
     }
 
-    /** To be called about once a second; reads the counters when it is time. */
+    /** Samples the counters when a sample is due. Must be called about once a second. */
     public void tick() {
-        if (clock.nanoTime() - latest.nanos >= PERIOD_SECONDS * NANOS) {
-            before = latest;
+        if (clock.nanoTime() - latest.nanos >= PERIOD_SECONDS * NANOS_PER_SECOND) {
+            previous = latest;
             latest = sample();
         }
     }
@@ -64,13 +64,13 @@ public final class TopicRates {
         return new Sample(clock.nanoTime(), topics);
     }
 
-    /** @param now what the topic has counted by now; it begins anew when it is made again */
-    Rate of(String topic, TopicCounters.Sums now) {
-        Sample since = before;
-        double seconds = (clock.nanoTime() - since.nanos) / NANOS;
-        Counted then = since.topics.getOrDefault(topic, new Counted(0, 0));
-        long records = now.messagesIn() < then.records ? now.messagesIn() : now.messagesIn() - then.records;
-        long bytes = now.bytesIn() < then.bytes ? now.bytesIn() : now.bytesIn() - then.bytes;
+    /** @param current the topic's counters, which restart from zero if the topic is re-created */
+    Rate of(String topic, TopicCounters.Sums current) {
+        Sample baseline = previous;
+        double seconds = (clock.nanoTime() - baseline.nanos) / NANOS_PER_SECOND;
+        Counted start = baseline.topics.getOrDefault(topic, new Counted(0, 0));
+        long records = current.messagesIn() < start.records ? current.messagesIn() : current.messagesIn() - start.records;
+        long bytes = current.bytesIn() < start.bytes ? current.bytesIn() : current.bytesIn() - start.bytes;
         return records == 0 ? Rate.ZERO : new Rate(records / Math.max(1, seconds), bytes / Math.max(1, seconds));
     }
 }

@@ -22,44 +22,46 @@ import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.time.BrokerClock;
 
 /**
- * All groups with their lag, and by topic who reads it. Made of the coordinator's memory in one go, and kept for two seconds: however many pages are
- * open, and however often they ask, the broker's share of the work is the same. Thread-safe.
+ * Caches the lag of all groups in the cluster, and the topic statistics of the other brokers. A snapshot is read from the coordinators' memory in one
+ * pass and reused for two seconds, so the load on the broker does not depend on how many console pages are open or how often they refresh.
+ *
+ * <p>A broker or coordinator shard that does not respond within a second is omitted from the snapshot. Thread-safe.
  */
 final class TopicReaders {
 
-    private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(2);
-    /** A coordinator thread that hangs keeps nobody from seeing the other groups. */
-    private static final long PATIENCE_MS = 1_000;
+    private static final long MAX_AGE_NANOS = TimeUnit.SECONDS.toNanos(2);
+    /** Limits the wait for each shard, so that one stuck coordinator thread does not hide the groups of the others. */
+    private static final long SHARD_TIMEOUT_MS = 1_000;
 
     /**
-     * The groups at one moment.
+     * The groups of the cluster at one moment.
      *
-     * @param byTopic the one furthest behind first; a topic without readers is not there
-     * @param others  what the other brokers tell of topics
+     * @param readersByTopic the groups that consume each topic, largest lag first; a topic without groups has no entry
+     * @param remoteTopics   the statistics of the partitions that other brokers lead, by topic name
      */
     record Snapshot(List<GroupLag> groups, Map<String, List<Reader>> byTopic, Map<String, TopicNumbers> others) {
     }
 
-    /** The groups that this broker coordinates. */
+    /** The groups that this broker coordinates, and the statistics of other brokers from which their lag was computed. */
     private record Own(List<GroupLag> groups, Map<String, TopicNumbers> others) {
     }
 
-    /** Made anew when somebody asks and it is no longer fresh, or has failed. */
+    /** A value that is reloaded on access if it has expired or failed. Concurrent callers share a load that is in progress. */
     private final class Kept<T> {
-        private final Supplier<CompletableFuture<T>> make;
+        private final Supplier<CompletableFuture<T>> loader;
         private CompletableFuture<T> latest;
-        private long askedNanos;
+        private long loadedAtNanos;
 
-        private Kept(Supplier<CompletableFuture<T>> make) {
-            this.make = make;
+        private Kept(Supplier<CompletableFuture<T>> loader) {
+            this.loader = loader;
         }
 
         private synchronized CompletableFuture<T> get() {
             long now = clock.nanoTime();
-            boolean usable = latest != null && !latest.isCompletedExceptionally() && (!latest.isDone() || now - askedNanos < FRESH_NANOS);
+            boolean usable = latest != null && !latest.isCompletedExceptionally() && (!latest.isDone() || now - loadedAtNanos < MAX_AGE_NANOS);
             if (!usable) {
-                askedNanos = now;
-                latest = make.get();
+                loadedAtNanos = now;
+                latest = loader.get();
             }
             return latest;
         }
@@ -68,76 +70,79 @@ final class TopicReaders {
     private final GroupCoordinator groups;
     private final CoordinatedShareGroups shareGroups;
     private final ReplicaManager replicas;
-    private final Executor threads;
-    private final LongFunction<CompletableFuture<Void>> pauses;
+    private final Executor executor;
+    private final LongFunction<CompletableFuture<Void>> delay;
     private final BrokerClock clock;
-    private final ClusterNumbers cluster;
-    private final Kept<Own> own = new Kept<>(this::makeOwn);
-    private final Kept<Snapshot> all = new Kept<>(this::makeAll);
+    private final ClusterNumbers peerStatistics;
+    private final Kept<Own> cachedLocal = new Kept<>(this::makeOwn);
+    private final Kept<Snapshot> cachedSnapshot = new Kept<>(this::makeAll);
 
     /**
-     * @param threads where snapshots are put together: no coordinator's
-     * @param pauses  by their length in milliseconds
-     * @param cluster the other brokers
+     * @param executor assembles the snapshots; must not be a coordinator's thread
+     * @param delay    returns a future that completes after the given number of milliseconds
      */
-    TopicReaders(GroupCoordinator groups, CoordinatedShareGroups shareGroups, ReplicaManager replicas, Executor threads,
-                 LongFunction<CompletableFuture<Void>> pauses, BrokerClock clock, ClusterNumbers cluster) {
+    TopicReaders(GroupCoordinator groups, CoordinatedShareGroups shareGroups, ReplicaManager replicas, Executor executor,
+                 LongFunction<CompletableFuture<Void>> delay, BrokerClock clock, ClusterNumbers peerStatistics) {
         this.groups = groups;
         this.shareGroups = shareGroups;
         this.replicas = replicas;
-        this.threads = threads;
-        this.pauses = pauses;
+        this.executor = executor;
+        this.delay = delay;
         this.clock = clock;
-        this.cluster = cluster;
+        this.peerStatistics = peerStatistics;
     }
 
-    /** Of all groups. */
+    /** Returns a snapshot of all groups in the cluster. */
     CompletableFuture<Snapshot> snapshot() {
-        return all.get();
+        return cachedSnapshot.get();
     }
 
-    /** Of those that this broker coordinates. */
+    /** Returns the groups that this broker coordinates. */
     CompletableFuture<List<GroupLag>> ownGroups() {
-        return own.get().thenApply(Own::groups);
+        return cachedLocal.get().thenApply(Own::groups);
     }
 
     private CompletableFuture<Snapshot> makeAll() {
-        return own.get().thenCombine(cluster.groups(), (here, elsewhere) -> {
-            List<GroupLag> groups = new ArrayList<>(here.groups);
-            groups.addAll(elsewhere);
-            return new Snapshot(List.copyOf(groups), byTopic(groups), here.others);
+        return cachedLocal.get().thenCombine(peerStatistics.groups(), (local, remote) -> {
+            List<GroupLag> groups = new ArrayList<>(local.groups);
+            groups.addAll(remote);
+            return new Snapshot(List.copyOf(groups), byTopic(groups), local.others);
         });
     }
 
     private CompletableFuture<Own> makeOwn() {
-        return cluster.topics().thenCompose(others -> Answers.concat(lags((partition, topicId) -> readable(partition, topicId, others)),
-                shareGroups.lags(partition -> readable(partition, Uuid.ZERO_UUID, others))).thenApply(found -> new Own(found, others)));
+        return peerStatistics.topics().thenCompose(remoteTopics -> Answers.concat(
+                lags((partition, topicId) -> readable(partition, topicId, remoteTopics)),
+                shareGroups.lags(partition -> readable(partition, Uuid.ZERO_UUID, remoteTopics))).thenApply(lags -> new Own(lags, remoteTopics)));
     }
 
     private CompletableFuture<List<GroupLag>> lags(BiFunction<TopicPartition, Uuid, Readable> readable) {
-        List<CompletableFuture<List<GroupLag>>> asked = groups.partitions().stream().map(partition -> groups.lags(partition, readable)).toList();
-        CompletableFuture<Void> answered = CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new));
-        return CompletableFuture.anyOf(answered, pauses.apply(PATIENCE_MS)).thenApplyAsync(done -> {
+        List<CompletableFuture<List<GroupLag>>> shards = groups.partitions().stream().map(partition -> groups.lags(partition, readable)).toList();
+        CompletableFuture<Void> allDone = CompletableFuture.allOf(shards.toArray(CompletableFuture[]::new));
+        return CompletableFuture.anyOf(allDone, delay.apply(SHARD_TIMEOUT_MS)).thenApplyAsync(done -> {
             List<GroupLag> lags = new ArrayList<>();
-            for (CompletableFuture<List<GroupLag>> answer : asked) {
-                List<GroupLag> found = answer.getNow(null); // null, too, while groups are being loaded
-                if (found != null) {
-                    lags.addAll(found);
+            for (CompletableFuture<List<GroupLag>> shard : shards) {
+                List<GroupLag> shardLags = shard.getNow(null); // also null while the shard is loading
+                if (shardLags != null) {
+                    lags.addAll(shardLags);
                 }
             }
             return List.copyOf(lags);
-        }, threads);
+        }, executor);
     }
 
-    /** An offset of a topic that was deleted and made again says nothing about the new one. */
-    private Readable readable(TopicPartition tp, Uuid topicId, Map<String, TopicNumbers> others) {
+    /**
+     * Returns the log start offset and the high watermark, or null if they are unknown. Also returns null if the topic id differs, because an offset
+     * in a deleted topic is meaningless in a new one of the same name. The id can be compared only for partitions that this broker leads.
+     */
+    private Readable readable(TopicPartition tp, Uuid topicId, Map<String, TopicNumbers> remoteTopics) {
         Partition partition = replicas.led(tp.topic(), tp.partition());
         if (partition != null && partition.online()) {
-            boolean isAnother = !Uuid.ZERO_UUID.equals(topicId) && !partition.topicId().equals(topicId);
-            return isAnother ? null : new Readable(partition.log().logStartOffset(), partition.highWatermark());
+            boolean isRecreated = !Uuid.ZERO_UUID.equals(topicId) && !partition.topicId().equals(topicId);
+            return isRecreated ? null : new Readable(partition.log().logStartOffset(), partition.highWatermark());
         }
-        TopicNumbers elsewhere = others.get(tp.topic());
-        return elsewhere == null ? null : elsewhere.partitions().get(tp.partition());
+        TopicNumbers remote = remoteTopics.get(tp.topic());
+        return remote == null ? null : remote.partitions().get(tp.partition());
     }
 
     private static Map<String, List<Reader>> byTopic(List<GroupLag> groups) {

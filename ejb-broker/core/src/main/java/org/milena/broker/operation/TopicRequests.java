@@ -41,42 +41,45 @@ import org.milena.broker.config.ConfigDescriber;
 import org.milena.broker.replication.Follower;
 import org.milena.broker.replication.Partition;
 
-/** Topics, by Metadata, CreateTopics, DeleteTopics, CreatePartitions, ElectLeaders and the requests for replicas and settings. */
+/**
+ * Implements {@link TopicOperations}. Sends Metadata, CreateTopics, DeleteTopics, CreatePartitions and ElectLeaders itself, and delegates overviews,
+ * configs and the replication factor.
+ */
 final class TopicRequests implements TopicOperations {
 
-    /** What a request to change topics gives the broker. */
+    /** The timeout field of requests that change topics or their records. */
     static final int TIMEOUT_MS = 30_000;
 
     private static final byte PREFERRED = 0;
     private static final byte UNCLEAN = 1;
 
-    private final Addresses addresses;
+    private final Addresses router;
     private final Overviews overviews;
     private final ReplicaRequests replicas;
     private final Supplier<BrokerConfig> config;
 
-    TopicRequests(Addresses addresses, Overviews overviews, Supplier<BrokerConfig> config) {
-        this.addresses = addresses;
+    TopicRequests(Addresses router, Overviews overviews, Supplier<BrokerConfig> config) {
+        this.router = router;
         this.overviews = overviews;
-        this.replicas = new ReplicaRequests(addresses, config);
+        this.replicas = new ReplicaRequests(router, config);
         this.config = config;
     }
 
     @Override
     public CompletionStage<Page<TopicOverview>> overview(Caller caller, TopicQuery query, NameLimits limits) {
-        return overviews.topics(query, addresses.limits(caller).and(limits));
+        return overviews.topics(query, router.limits(caller).and(limits));
     }
 
     @Override
     public CompletionStage<TopicOverview> summary(Caller caller, String topic) {
         return Failures.told("Cannot describe topic " + topic,
-                () -> seen(caller, List.of(topic)).thenCompose(found -> overviews.topic(addresses.topic(topic), addresses.limits(caller))));
+                () -> seen(caller, List.of(topic)).thenCompose(visible -> overviews.topic(router.topic(topic), router.limits(caller))));
     }
 
     @Override
     public CompletionStage<Map<Integer, Long>> partitionSizes(Caller caller, String topic) {
         return Failures.told("Cannot read the partition sizes of topic " + topic,
-                () -> seen(caller, List.of(topic)).thenCompose(found -> ReplicaSizes.onLeaders(addresses, caller, addresses.topic(topic))));
+                () -> seen(caller, List.of(topic)).thenCompose(visible -> ReplicaSizes.onLeaders(router, caller, router.topic(topic))));
     }
 
     @Override
@@ -84,10 +87,10 @@ final class TopicRequests implements TopicOperations {
         return Failures.told("Cannot describe topic " + topic, () -> {
             MetadataRequestData request = new MetadataRequestData().setAllowAutoTopicCreation(false).setIncludeTopicAuthorizedOperations(true)
                     .setTopics(List.of(new MetadataRequestTopic().setName(topic)));
-            return addresses.ask(caller, request, MetadataResponseData.class).thenApply(response -> {
-                MetadataResponseTopic found = response.topics().iterator().next();
-                Failures.check(found.errorCode(), null);
-                return Utils.from32BitField(found.topicAuthorizedOperations()).stream().map(code -> AclOperation.fromCode(code).name())
+            return router.ask(caller, request, MetadataResponseData.class).thenApply(response -> {
+                MetadataResponseTopic result = response.topics().iterator().next();
+                Failures.check(result.errorCode(), null);
+                return Utils.from32BitField(result.topicAuthorizedOperations()).stream().map(code -> AclOperation.fromCode(code).name())
                         .collect(Collectors.toUnmodifiableSet());
             });
         });
@@ -106,18 +109,18 @@ final class TopicRequests implements TopicOperations {
     @Override
     public CompletionStage<Void> validateSettings(Caller caller, String topic, Map<String, String> changes) {
         return Failures.told("Cannot change the configs of topic " + topic,
-                () -> SettingRequests.validate(addresses, caller, ConfigResource.Type.TOPIC, topic, changes));
+                () -> SettingRequests.validate(router, caller, ConfigResource.Type.TOPIC, topic, changes));
     }
 
     @Override
     public CompletionStage<Page<Topic>> list(Caller caller, ListQuery query) {
         return Failures.told("Topics can't be listed", () -> {
-            Page<String> names = Lists.page(addresses.topics(caller), name -> name, query);
+            Page<String> names = Lists.page(router.topics(caller), name -> name, query);
             if (names.entries().isEmpty()) {
                 return CompletableFuture.completedFuture(new Page<>(List.of(), names.total()));
             }
             return metadata(caller, names.entries()).thenApply(response -> new Page<>(response.topics().stream()
-                    .filter(topic -> topic.errorCode() == 0) // else it was deleted just now
+                    .filter(topic -> topic.errorCode() == 0) // skips a topic that has just been deleted
                     .map(TopicRequests::listed).toList(), names.total()));
         });
     }
@@ -125,7 +128,7 @@ final class TopicRequests implements TopicOperations {
     private CompletableFuture<MetadataResponseData> metadata(Caller caller, List<String> names) {
         MetadataRequestData request = new MetadataRequestData().setAllowAutoTopicCreation(false)
                 .setTopics(names.stream().map(name -> new MetadataRequestTopic().setName(name)).toList());
-        return addresses.ask(caller, request, MetadataResponseData.class);
+        return router.ask(caller, request, MetadataResponseData.class);
     }
 
     private static Topic listed(MetadataResponseTopic topic) {
@@ -136,9 +139,9 @@ final class TopicRequests implements TopicOperations {
     @Override
     public CompletionStage<TopicDescription> describe(Caller caller, String topic) {
         return Failures.told("Topic " + topic + " can't be described", () -> metadata(caller, List.of(topic)).thenApply(response -> {
-            MetadataResponseTopic found = response.topics().iterator().next();
-            Failures.check(found.errorCode(), found.errorCode() == Errors.UNKNOWN_TOPIC_OR_PARTITION.code() ? "There is no topic " + topic : null);
-            return new TopicDescription(found.name(), found.topicId().toString(), found.isInternal(), found.partitions().stream()
+            MetadataResponseTopic result = response.topics().iterator().next();
+            Failures.check(result.errorCode(), result.errorCode() == Errors.UNKNOWN_TOPIC_OR_PARTITION.code() ? "There is no topic " + topic : null);
+            return new TopicDescription(result.name(), result.topicId().toString(), result.isInternal(), result.partitions().stream()
                     .map(partition -> new Partition(partition.partitionIndex(), partition.leaderId(), partition.leaderEpoch(),
                             partition.replicaNodes(), partition.isrNodes())).toList());
         }));
@@ -147,7 +150,7 @@ final class TopicRequests implements TopicOperations {
     @Override
     public CompletionStage<List<Follower>> followersBehind(Caller caller, String topic) {
         return Failures.told("The follower lag of topic " + topic + " can't be read",
-                () -> seen(caller, List.of(topic)).thenCompose(found -> overviews.behind(addresses.topic(topic))));
+                () -> seen(caller, List.of(topic)).thenCompose(visible -> overviews.behind(router.topic(topic))));
     }
 
     @Override
@@ -156,12 +159,12 @@ final class TopicRequests implements TopicOperations {
             if (topic.replicationFactor() != (short) topic.replicationFactor()) {
                 throw Errors.INVALID_REPLICATION_FACTOR.exception("The replication factor " + topic.replicationFactor() + " is out of range");
             }
-            CreatableTopic wanted = new CreatableTopic().setName(topic.name()).setNumPartitions(topic.partitions())
+            CreatableTopic creatable = new CreatableTopic().setName(topic.name()).setNumPartitions(topic.partitions())
                     .setReplicationFactor((short) topic.replicationFactor());
-            topic.settings().forEach((name, value) -> wanted.configs().add(new CreatableTopicConfig().setName(name).setValue(value)));
+            topic.settings().forEach((name, value) -> creatable.configs().add(new CreatableTopicConfig().setName(name).setValue(value)));
             CreateTopicsRequestData request = new CreateTopicsRequestData().setTimeoutMs(TIMEOUT_MS);
-            request.topics().add(wanted);
-            return addresses.ask(caller, request, CreateTopicsResponseData.class).thenAccept(response ->
+            request.topics().add(creatable);
+            return router.ask(caller, request, CreateTopicsResponseData.class).thenAccept(response ->
                     response.topics().forEach(result -> Failures.check(result.errorCode(), result.errorMessage())));
         });
     }
@@ -171,7 +174,7 @@ final class TopicRequests implements TopicOperations {
         return Failures.told("Topic " + topic + " can't be deleted", () -> {
             DeleteTopicsRequestData request = new DeleteTopicsRequestData().setTimeoutMs(TIMEOUT_MS)
                     .setTopics(List.of(new DeleteTopicState().setName(topic)));
-            return addresses.ask(caller, request, DeleteTopicsResponseData.class).thenAccept(response ->
+            return router.ask(caller, request, DeleteTopicsResponseData.class).thenAccept(response ->
                     response.responses().forEach(result -> Failures.check(result.errorCode(), result.errorMessage())));
         });
     }
@@ -181,7 +184,7 @@ final class TopicRequests implements TopicOperations {
         return Failures.told("The partition count of topic " + topic + " can't be increased to " + total, () -> {
             CreatePartitionsRequestData request = new CreatePartitionsRequestData().setTimeoutMs(TIMEOUT_MS);
             request.topics().add(new CreatePartitionsTopic().setName(topic).setCount(total).setAssignments(null));
-            return addresses.ask(caller, request, CreatePartitionsResponseData.class).thenAccept(response ->
+            return router.ask(caller, request, CreatePartitionsResponseData.class).thenAccept(response ->
                     response.results().forEach(result -> Failures.check(result.errorCode(), result.errorMessage())));
         });
     }
@@ -189,13 +192,13 @@ final class TopicRequests implements TopicOperations {
     @Override
     public CompletionStage<List<Setting>> settings(Caller caller, String topic) {
         return Failures.told("The configs of topic " + topic + " can't be read",
-                () -> SettingRequests.describe(addresses, caller, ConfigResource.Type.TOPIC, topic));
+                () -> SettingRequests.describe(router, caller, ConfigResource.Type.TOPIC, topic));
     }
 
     @Override
     public CompletionStage<Void> alterSettings(Caller caller, String topic, Map<String, String> changes) {
         return Failures.told("The configs of topic " + topic + " can't be altered",
-                () -> SettingRequests.alter(addresses, caller, ConfigResource.Type.TOPIC, topic, changes));
+                () -> SettingRequests.alter(router, caller, ConfigResource.Type.TOPIC, topic, changes));
     }
 
     @Override
@@ -203,7 +206,7 @@ final class TopicRequests implements TopicOperations {
         return Failures.told("No leader can be elected for partition " + topic + "-" + partition, () -> {
             ElectLeadersRequestData request = new ElectLeadersRequestData().setElectionType(unclean ? UNCLEAN : PREFERRED).setTimeoutMs(TIMEOUT_MS);
             request.topicPartitions().add(new TopicPartitions().setTopic(topic).setPartitions(List.of(partition)));
-            return addresses.ask(caller, request, ElectLeadersResponseData.class).thenAccept(response -> {
+            return router.ask(caller, request, ElectLeadersResponseData.class).thenAccept(response -> {
                 Failures.check(response.errorCode(), null);
                 response.replicaElectionResults().forEach(results -> results.partitionResult()
                         .forEach(result -> Failures.check(result.errorCode(), result.errorMessage())));
@@ -223,9 +226,12 @@ final class TopicRequests implements TopicOperations {
                 () -> seen(caller, topics).thenCompose(names -> replicas.add(caller, names)));
     }
 
-    /** All where none is named. Fails for one that is not there, or that the caller may not see. */
+    /**
+     * Returns the given topic names, or all that the caller may see if none is given. Fails if a given topic does not exist or the caller may not
+     * see it.
+     */
     private CompletableFuture<List<String>> seen(Caller caller, Collection<String> topics) {
-        List<String> names = topics.isEmpty() ? addresses.topics(caller).toList() : List.copyOf(topics);
+        List<String> names = topics.isEmpty() ? router.topics(caller).toList() : List.copyOf(topics);
         return metadata(caller, names).thenApply(response -> {
             if (!topics.isEmpty()) {
                 response.topics().forEach(topic -> Failures.check(topic.errorCode(),

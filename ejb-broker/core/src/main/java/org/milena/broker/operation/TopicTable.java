@@ -17,16 +17,12 @@ import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 
 /**
- * All topics at one moment, to be sorted, searched and paged. An order is made when it is first asked for, and kept as long as the table; what a page
- * shows is looked up for its topics only. Thread-safe.
+ * Sorts, searches and pages all topics of one metadata image. Each sort order is computed on first use and cached for the life of the table, unless
+ * it depends on the caller's limits. The full overview is computed only for the topics on the requested page. Thread-safe.
  */
 final class TopicTable {
 
-    /**
-     * What depends on the metadata alone.
-     *
-     * @param searched the name as searches compare it
-     */
+    /** The values of a topic that depend only on the metadata. */
     private record Row(TopicImage topic, String searched, int replicationFactor, int underReplicated, int offline) {
 
         Row(TopicImage topic) {
@@ -46,43 +42,44 @@ final class TopicTable {
     private final MetadataImage image;
     private final TopicFigures figures;
     private final List<Row> byName;
-    private final Map<List<Object>, List<Row>> orders = new ConcurrentHashMap<>();
+    private final Map<List<Object>, List<Row>> sortedRows = new ConcurrentHashMap<>();
 
-    /** @param earlier null when there is none; its names are taken over if nothing has changed */
-    TopicTable(MetadataImage image, TopicFigures figures, TopicTable earlier) {
+    /** @param previous the previous table, or null. Its rows are reused if the metadata image is the same */
+    TopicTable(MetadataImage image, TopicFigures figures, TopicTable previous) {
         this.image = image;
         this.figures = figures;
-        this.byName = earlier != null && earlier.image == image ? earlier.byName : image.topicsByName().values().stream()
+        this.byName = previous != null && previous.image == image ? previous.byName : image.topicsByName().values().stream()
                 .sorted(Comparator.comparing(TopicImage::name)).map(Row::new).toList();
     }
 
-    /** Still right, but for numbers that grow. */
+    /** Whether this table can be reused. Local sizes and rates may have changed since its sort orders were computed. */
     boolean isOf(MetadataImage current, TopicReaders.Snapshot latest) {
         return image == current && figures.snapshot() == latest;
     }
 
     Page<TopicOverview> page(TopicQuery query, NameLimits limits) {
         String search = query.part().search().toLowerCase(Locale.ROOT);
-        List<TopicImage> found = new ArrayList<>();
+        List<TopicImage> pageTopics = new ArrayList<>();
         int total = 0;
         for (Row row : ordered(query, limits)) {
             if (row.matches(query, search) && limits.topics().test(row.topic.name())
-                    && total++ >= query.part().from() && found.size() < query.part().size()) {
-                found.add(row.topic);
+                    && total++ >= query.part().from() && pageTopics.size() < query.part().size()) {
+                pageTopics.add(row.topic);
             }
         }
-        return new Page<>(found.stream().map(topic -> figures.overview(topic, limits, TopicOverview.MAX_READERS)).toList(), total);
+        return new Page<>(pageTopics.stream().map(topic -> figures.overview(topic, limits, TopicOverview.MAX_READERS)).toList(), total);
     }
 
     private List<Row> ordered(TopicQuery query, NameLimits limits) {
         if (query.order() == TopicQuery.Order.NAME && !query.descending()) {
             return byName;
         }
-        boolean depends = query.order() == TopicQuery.Order.LAG && limits != NameLimits.NONE;
-        return depends ? sorted(query, limits) : orders.computeIfAbsent(List.of(query.order(), query.descending()), key -> sorted(query, limits));
+        boolean dependsOnCaller = query.order() == TopicQuery.Order.LAG && limits != NameLimits.NONE;
+        return dependsOnCaller ? sorted(query, limits)
+                : sortedRows.computeIfAbsent(List.of(query.order(), query.descending()), key -> sorted(query, limits));
     }
 
-    /** The sort is stable: what is equal stays in the order of names. */
+    /** The sort is stable, so topics with equal keys stay in name order. */
     private List<Row> sorted(TopicQuery query, NameLimits limits) {
         if (query.order() == TopicQuery.Order.NAME) {
             List<Row> reversed = new ArrayList<>(byName);

@@ -30,23 +30,23 @@ import org.milena.protocol.StructMessage;
 import org.milena.protocol.schema.XaAdminSchemas.Action;
 
 /**
- * Transactions, by ListTransactions, DescribeTransactions and InitProducerId; XA branches by the request that the command {@code
- * milena-transactions} sends.
+ * Implements {@link TransactionOperations} with ListTransactions, DescribeTransactions and InitProducerId. XA branches use the private
+ * OperateXaBranches request, which the {@code milena-transactions} command also sends.
  */
 final class TransactionRequests implements TransactionOperations {
 
     private static final String ONGOING = "Ongoing";
-    /** The producer is there to shut out the other one, and writes nothing. */
+    /** The transaction timeout for an abort's InitProducerId, which only fences the current producer and never writes. */
     private static final int SHORTEST_TIMEOUT_MS = 1;
 
-    private final Addresses addresses;
+    private final Addresses router;
     private final Coordinators coordinators;
     private final UnfinishedTransactions unfinished;
 
-    TransactionRequests(Addresses addresses, Coordinators coordinators) {
-        this.addresses = addresses;
+    TransactionRequests(Addresses router, Coordinators coordinators) {
+        this.router = router;
         this.coordinators = coordinators;
-        this.unfinished = new UnfinishedTransactions(addresses, coordinators);
+        this.unfinished = new UnfinishedTransactions(router, coordinators);
     }
 
     @Override
@@ -92,7 +92,10 @@ final class TransactionRequests implements TransactionOperations {
                         .map(TopicPartition::toString).toList());
     }
 
-    /** As a new producer with the same transactional id does. The coordinator tells that one to come again, as markers are still to be written. */
+    /**
+     * Sends InitProducerId, as a new producer with the same transactional id does. The coordinator responds with CONCURRENT_TRANSACTIONS while it
+     * writes the abort markers, so the outcome is checked by describing the transaction again.
+     */
     @Override
     public CompletionStage<Void> abort(Caller caller, String transactionalId) {
         return Failures.told("The transaction of " + transactionalId + " can't be aborted", () ->
@@ -102,9 +105,9 @@ final class TransactionRequests implements TransactionOperations {
                             InitProducerIdRequestData request = new InitProducerIdRequestData().setTransactionalId(transactionalId)
                                     .setTransactionTimeoutMs(SHORTEST_TIMEOUT_MS).setProducerId(-1).setProducerEpoch((short) -1);
                             return coordinator.ask(caller, request, InitProducerIdResponseData.class);
-                        }).thenCompose(answer -> {
-                            if (answer.errorCode() != Errors.CONCURRENT_TRANSACTIONS.code()) {
-                                Failures.check(answer.errorCode(), null);
+                        }).thenCompose(response -> {
+                            if (response.errorCode() != Errors.CONCURRENT_TRANSACTIONS.code()) {
+                                Failures.check(response.errorCode(), null);
                             }
                             return state(coordinator, caller, transactionalId);
                         }).thenAccept(after -> {
@@ -122,16 +125,17 @@ final class TransactionRequests implements TransactionOperations {
 
     // ---- XA branches
 
-    private CompletableFuture<List<OperatorMessages.Answer>> ask(Node node, Caller caller, Action action, BranchRequest... branches) {
-        return node.ask(caller, new StructMessage(PrivateApiKey.OPERATE_XA_BRANCHES, OperatorMessages.request(action, branches)), StructMessage.class)
+    private CompletableFuture<List<OperatorMessages.Answer>> ask(Node target, Caller caller, Action action, BranchRequest... branches) {
+        return target.ask(caller, new StructMessage(PrivateApiKey.OPERATE_XA_BRANCHES, OperatorMessages.request(action, branches)),
+                        StructMessage.class)
                 .thenApply(response -> {
                     ensureAvailable(OperatorMessages.answer(response.struct()));
                     return OperatorMessages.answers(response.struct());
                 });
     }
 
-    private static void ensureAvailable(XaAnswer answer) {
-        if (answer == XaAnswer.UNAVAILABLE) {
+    private static void ensureAvailable(XaAnswer result) {
+        if (result == XaAnswer.UNAVAILABLE) {
             throw Errors.COORDINATOR_NOT_AVAILABLE.exception("The transaction coordinator is not available. Try again");
         }
     }
@@ -143,15 +147,15 @@ final class TransactionRequests implements TransactionOperations {
 
     /** Any broker returns the branches of all coordinators in the cluster. */
     private CompletableFuture<List<WaitingBranch>> branches(Caller caller) {
-        return ask(addresses, caller, Action.LIST).thenApply(answers ->
-                answers.stream().map(TransactionRequests::shown).sorted(Comparator.comparing(WaitingBranch::preparedAt)).toList());
+        return ask(router, caller, Action.LIST).thenApply(results ->
+                results.stream().map(TransactionRequests::shown).sorted(Comparator.comparing(WaitingBranch::preparedAt)).toList());
     }
 
-    private static WaitingBranch shown(OperatorMessages.Answer found) {
-        BranchRequest name = found.branch();
-        return new WaitingBranch(name.xid().toString(), name.resourceManager(), name.transactionalId(), name.producerId(), name.producerEpoch(),
-                Instant.ofEpochMilli(found.preparedTimeMs()), WaitingBranch.State.values()[found.state()],
-                found.partitions().stream().map(TopicPartition::toString).toList());
+    private static WaitingBranch shown(OperatorMessages.Answer result) {
+        BranchRequest branch = result.branch();
+        return new WaitingBranch(branch.xid().toString(), branch.resourceManager(), branch.transactionalId(), branch.producerId(),
+                branch.producerEpoch(), Instant.ofEpochMilli(result.preparedTimeMs()), WaitingBranch.State.values()[result.state()],
+                result.partitions().stream().map(TopicPartition::toString).toList());
     }
 
     @Override
@@ -168,10 +172,10 @@ final class TransactionRequests implements TransactionOperations {
     private CompletableFuture<BranchAnswer> decide(Caller caller, Action action, WaitingBranch branch) {
         BranchRequest request = new BranchRequest(branch.transactionalId(), branch.producerId(), branch.producerEpoch(), xid(branch),
                 branch.resourceManager());
-        return coordinators.ask(coordinator -> ask(coordinator, caller, action, request)).thenApply(answers -> {
-                    XaAnswer answer = answers.get(0).answer();
-                    ensureAvailable(answer);
-                    return switch (answer) {
+        return coordinators.ask(coordinator -> ask(coordinator, caller, action, request)).thenApply(results -> {
+                    XaAnswer result = results.get(0).answer();
+                    ensureAvailable(result);
+                    return switch (result) {
                         case OK -> BranchAnswer.DONE;
                         case HEURISTICALLY_COMMITTED -> BranchAnswer.COMMITTED_BEFORE;
                         case HEURISTICALLY_ROLLED_BACK -> BranchAnswer.ROLLED_BACK_BEFORE;

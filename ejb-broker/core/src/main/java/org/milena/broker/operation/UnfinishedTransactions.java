@@ -36,38 +36,39 @@ import org.milena.broker.handler.offsets.BacklogMessages;
 import org.milena.broker.handler.offsets.BacklogMessages.Backlog;
 
 /**
- * The transactions that are not over. Their coordinators know all but one thing: whether, and from where on, they hold back the readers of a
- * partition. That the partitions' leaders are asked, by DescribeProducers, for the page that is shown only.
+ * Lists the transactions that are open or completing, and the waiting XA branches. The coordinators do not know whether, or from which offset, a
+ * transaction blocks {@code read_committed} consumers of a partition. That is requested from the partition leaders with DescribeProducers, and only
+ * for the transactions on the requested page.
  */
 final class UnfinishedTransactions {
 
     private static final String ONGOING = "Ongoing";
     private static final List<String> UNFINISHED = List.of(ONGOING, "PrepareCommit", "PrepareAbort");
 
-    private final Addresses addresses;
+    private final Addresses router;
     private final Coordinators coordinators;
     private final Backlogs backlogs;
 
-    UnfinishedTransactions(Addresses addresses, Coordinators coordinators) {
-        this.addresses = addresses;
+    UnfinishedTransactions(Addresses router, Coordinators coordinators) {
+        this.router = router;
         this.coordinators = coordinators;
-        this.backlogs = new Backlogs(addresses);
+        this.backlogs = new Backlogs(router);
     }
 
-    /** A transaction, and where it may hold back readers. */
+    /** A transaction and the partitions in which it may block consumers. */
     private record Found(UnfinishedTransaction transaction, List<TopicPartition> partitions) {
     }
 
-    /** @param branches gives all that wait; asked when the coordinators have answered, and so are loaded */
+    /** @param branches lists the waiting XA branches. It is called after the coordinators have responded, when they are known to be loaded */
     CompletableFuture<Page<UnfinishedTransaction>> page(Caller caller, ListQuery query, Supplier<CompletableFuture<List<WaitingBranch>>> branches) {
         return coordinators.askAll(coordinator -> states(caller, coordinator)).thenCompose(states -> branches.get().thenApply(waiting ->
-                all(states.stream().flatMap(List::stream).toList(), waiting))).thenCompose(all -> {
+                merge(states.stream().flatMap(List::stream).toList(), waiting))).thenCompose(transactions -> {
                     String search = query.search().toLowerCase(Locale.ROOT);
-                    List<Found> matching = all.stream().filter(each -> matches(each.transaction(), search))
+                    List<Found> matching = transactions.stream().filter(each -> matches(each.transaction(), search))
                             .sorted(Comparator.comparing((Found each) -> each.transaction().since())
                                     .thenComparing(each -> each.transaction().transactionalId())).toList();
-                    List<Found> shown = matching.stream().skip(query.from()).limit(query.size()).toList();
-                    return held(caller, shown).thenApply(entries -> new Page<>(entries, matching.size()));
+                    List<Found> onPage = matching.stream().skip(query.from()).limit(query.size()).toList();
+                    return withBlockedPartitions(caller, onPage).thenApply(entries -> new Page<>(entries, matching.size()));
                 });
     }
 
@@ -84,7 +85,7 @@ final class UnfinishedTransactions {
         });
     }
 
-    /** It may have ended since it was listed. */
+    /** A transaction may have ended between ListTransactions and DescribeTransactions. */
     private static boolean isUnfinished(TransactionState state) {
         if (state.errorCode() != Errors.TRANSACTIONAL_ID_NOT_FOUND.code()) {
             Failures.check(state.errorCode(), null);
@@ -92,32 +93,32 @@ final class UnfinishedTransactions {
         return UNFINISHED.contains(state.transactionState());
     }
 
-    /** To the coordinators a prepared branch is an ongoing transaction as well. */
-    private static List<Found> all(List<TransactionState> states, List<WaitingBranch> branches) {
+    /** The coordinators also report a prepared XA branch as an Ongoing transaction, so the two are merged into one entry. */
+    private static List<Found> merge(List<TransactionState> states, List<WaitingBranch> branches) {
         Map<String, TransactionState> byId = new HashMap<>();
         states.forEach(state -> byId.put(state.transactionalId(), state));
-        List<Found> all = new ArrayList<>();
+        List<Found> transactions = new ArrayList<>();
         for (WaitingBranch branch : branches) {
             boolean inDoubt = branch.state() == WaitingBranch.State.IN_DOUBT;
             TransactionState state = byId.get(branch.transactionalId());
-            boolean isSame = state != null && (inDoubt || !state.transactionState().equals(ONGOING));
-            if (isSame) {
+            boolean isSameTransaction = state != null && (inDoubt || !state.transactionState().equals(ONGOING));
+            if (isSameTransaction) {
                 byId.remove(branch.transactionalId());
             }
-            all.add(new Found(new UnfinishedTransaction(branch.transactionalId(), branch.producerId(), branch.producerEpoch(),
+            transactions.add(new Found(new UnfinishedTransaction(branch.transactionalId(), branch.producerId(), branch.producerEpoch(),
                     inDoubt ? State.IN_DOUBT : State.DECIDED, branch.preparedAt(), null, branch, List.of()),
-                    inDoubt ? partitions(branch) : isSame ? partitions(state) : List.of()));
+                    inDoubt ? partitions(branch) : isSameTransaction ? partitions(state) : List.of()));
         }
         byId.values().forEach(state -> {
             boolean open = state.transactionState().equals(ONGOING);
-            all.add(new Found(new UnfinishedTransaction(state.transactionalId(), state.producerId(), state.producerEpoch(),
+            transactions.add(new Found(new UnfinishedTransaction(state.transactionalId(), state.producerId(), state.producerEpoch(),
                     open ? State.OPEN : State.ENDING, Instant.ofEpochMilli(state.transactionStartTimeMs()),
                     open ? Duration.ofMillis(state.transactionTimeoutMs()) : null, null, List.of()), partitions(state)));
         });
-        return all;
+        return transactions;
     }
 
-    /** Who is limited to some topics may see a branch, and not its transactional id. */
+    /** Reads the partitions from the branch, because a caller with topic limits may see a branch without being able to describe its transaction. */
     private static List<TopicPartition> partitions(WaitingBranch branch) {
         return branch.partitions().stream().map(name -> new TopicPartition(name.substring(0, name.lastIndexOf('-')),
                 Integer.parseInt(name.substring(name.lastIndexOf('-') + 1)))).toList();
@@ -135,42 +136,42 @@ final class UnfinishedTransactions {
         return names.anyMatch(name -> name.toLowerCase(Locale.ROOT).contains(search));
     }
 
-    // ---- what they hold back
+    // ---- the partitions in which consumers are blocked
 
-    private CompletableFuture<List<UnfinishedTransaction>> held(Caller caller, List<Found> shown) {
-        Set<TopicPartition> partitions = shown.stream().flatMap(each -> each.partitions().stream()).collect(Collectors.toSet());
+    private CompletableFuture<List<UnfinishedTransaction>> withBlockedPartitions(Caller caller, List<Found> onPage) {
+        Set<TopicPartition> partitions = onPage.stream().flatMap(each -> each.partitions().stream()).collect(Collectors.toSet());
         if (partitions.isEmpty()) {
-            return CompletableFuture.completedFuture(shown.stream().map(Found::transaction).toList());
+            return CompletableFuture.completedFuture(onPage.stream().map(Found::transaction).toList());
         }
-        Map<TopicPartition, Long> places = new HashMap<>();
-        partitions.forEach(partition -> places.put(partition, BacklogMessages.NO_OFFSET));
-        return producers(caller, partitions).thenCombine(backlogs.of(caller, places), (producers, ends) ->
-                shown.stream().map(each -> with(each.transaction(), each.partitions().stream().flatMap(partition ->
-                        held(each.transaction(), partition, producers.get(partition), ends.get(partition))).toList())).toList());
+        Map<TopicPartition, Long> lookups = new HashMap<>();
+        partitions.forEach(partition -> lookups.put(partition, BacklogMessages.NO_OFFSET));
+        return producers(caller, partitions).thenCombine(backlogs.of(caller, lookups), (producers, bounds) ->
+                onPage.stream().map(each -> with(each.transaction(), each.partitions().stream().flatMap(partition ->
+                        blockedPartition(each.transaction(), partition, producers.get(partition), bounds.get(partition))).toList())).toList());
     }
 
-    /** @param producers null where nobody can say it now, likewise {@code end} */
-    private static Stream<HeldPartition> held(UnfinishedTransaction transaction, TopicPartition partition, List<ProducerState> producers,
-                                              Backlog end) {
-        if (producers == null || end == null) {
+    /** The record count is -1 if {@code producers} or {@code backlog} is null, which means that the partition is unavailable. */
+    private static Stream<HeldPartition> blockedPartition(UnfinishedTransaction transaction, TopicPartition partition,
+                                                          List<ProducerState> producers, Backlog backlog) {
+        if (producers == null || backlog == null) {
             return Stream.of(new HeldPartition(partition.topic(), partition.partition(), -1));
         }
         return producers.stream().filter(producer -> producer.producerId() == transaction.producerId() && producer.currentTxnStartOffset() >= 0)
-                .map(producer -> Math.max(0, end.end() - producer.currentTxnStartOffset()))
+                .map(producer -> Math.max(0, backlog.end() - producer.currentTxnStartOffset()))
                 .map(records -> new HeldPartition(partition.topic(), partition.partition(), records));
     }
 
-    private static UnfinishedTransaction with(UnfinishedTransaction transaction, List<HeldPartition> held) {
+    private static UnfinishedTransaction with(UnfinishedTransaction transaction, List<HeldPartition> blocked) {
         return new UnfinishedTransaction(transaction.transactionalId(), transaction.producerId(), transaction.producerEpoch(), transaction.state(),
-                transaction.since(), transaction.timeout(), transaction.branch(), held);
+                transaction.since(), transaction.timeout(), transaction.branch(), blocked);
     }
 
-    /** Without partitions that have no leader, or another one by now. */
+    /** Omits a partition that has no leader, or for which the broker returns an error, for example because the leader has changed. */
     private CompletableFuture<Map<TopicPartition, List<ProducerState>>> producers(Caller caller, Set<TopicPartition> partitions) {
         Map<Node, DescribeProducersRequestData> byLeader = new HashMap<>();
         for (TopicPartition partition : partitions) {
             try {
-                DescribeProducersRequestData request = byLeader.computeIfAbsent(addresses.leader(partition.topic(), partition.partition()),
+                DescribeProducersRequestData request = byLeader.computeIfAbsent(router.leader(partition.topic(), partition.partition()),
                         leader -> new DescribeProducersRequestData());
                 TopicRequest topic = request.topics().find(partition.topic());
                 if (topic == null) {
@@ -179,17 +180,17 @@ final class UnfinishedTransactions {
                 }
                 topic.partitionIndexes().add(partition.partition());
             } catch (InvalidMetadataException e) {
-                // nobody leads it
+                // the partition is deleted or has no leader
             }
         }
         return Answers.ofAll(List.copyOf(byLeader.entrySet()), leader ->
-                leader.getKey().ask(caller, leader.getValue(), DescribeProducersResponseData.class)).thenApply(answers -> {
-                    Map<TopicPartition, List<ProducerState>> found = new HashMap<>();
-                    answers.forEach(answer -> answer.topics().forEach(topic -> topic.partitions().stream()
+                leader.getKey().ask(caller, leader.getValue(), DescribeProducersResponseData.class)).thenApply(responses -> {
+                    Map<TopicPartition, List<ProducerState>> producers = new HashMap<>();
+                    responses.forEach(response -> response.topics().forEach(topic -> topic.partitions().stream()
                             .filter(partition -> partition.errorCode() == Errors.NONE.code())
                             .forEach(partition ->
-                                    found.put(new TopicPartition(topic.name(), partition.partitionIndex()), partition.activeProducers()))));
-                    return found;
+                                    producers.put(new TopicPartition(topic.name(), partition.partitionIndex()), partition.activeProducers()))));
+                    return producers;
                 });
     }
 }

@@ -28,8 +28,8 @@ import org.omnifaces.util.Faces;
 @RequestScoped
 public class BalancePage {
 
-    /** The most rows in a table. The REST API returns all reassignments. */
-    private static final int ROWS = 100;
+    /** The maximum number of rows in a table. The REST API returns all reassignments. */
+    private static final int MAX_ROWS = 100;
 
     @EJB
     private BrokerOperations brokers;
@@ -40,12 +40,12 @@ public class BalancePage {
     @Inject
     private Notices notices;
 
-    /** Null until loaded. */
+    /** The reassignments in progress; null until loaded. */
     private List<Move> moves;
     private BalancePlan plan;
     private String problem;
 
-    /** Reassignments in progress are shown even if no plan can be made, for example while a broker is offline. */
+    /** Loads the reassignments in progress first, so that they are shown even if no plan can be made, for example while a broker is offline. */
     private void load() {
         if (moves != null) {
             return;
@@ -53,31 +53,32 @@ public class BalancePage {
         moves = List.of();
         try {
             moves = Answers.of(brokers.moves(me.caller()));
-            plan = Answers.of(brokers.planBalance(me.caller(), leaving()));
+            plan = Answers.of(brokers.planBalance(me.caller(), brokersToDrain()));
         } catch (OperationException | InputException e) {
             problem = e.getMessage();
         }
     }
 
-    /** The brokers to drain, as typed. */
+    /** Returns the ids of the brokers to drain, as the user entered them. */
     public String getEmptied() {
-        String typed = Faces.getRequestParameter("empty");
-        return typed == null ? "" : typed.strip();
+        String input = Faces.getRequestParameter("empty");
+        return input == null ? "" : input.strip();
     }
 
-    private Set<Integer> leaving() {
+    private Set<Integer> brokersToDrain() {
         return brokerIds(getEmptied());
     }
 
-    /** Reads ids that are separated by commas or spaces. */
-    static Set<Integer> brokerIds(String typed) {
+    /** Parses broker ids that are separated by commas or spaces. */
+    static Set<Integer> brokerIds(String input) {
         try {
-            return Stream.of(typed.split("[,\\s]+")).filter(id -> !id.isEmpty()).map(Integer::valueOf).collect(Collectors.toSet());
+            return Stream.of(input.split("[,\\s]+")).filter(id -> !id.isEmpty()).map(Integer::valueOf).collect(Collectors.toSet());
         } catch (NumberFormatException e) {
-            throw new InputException(Texts.of("Brokers", "empty.wrong", typed));
+            throw new InputException(Texts.of("Brokers", "empty.wrong", input));
         }
     }
 
+    /** Returns the reassignments in progress. */
     public List<Move> getMoves() {
         load();
         return moves;
@@ -91,7 +92,7 @@ public class BalancePage {
         return getMoves().stream().mapToLong(Move::copiedBytes).sum();
     }
 
-    /** Null if there is a {@link #getProblem}. */
+    /** Returns the proposed reassignments, or null if no plan could be made; {@link #getProblem} then returns the error message. */
     public BalancePlan getPlan() {
         load();
         return plan;
@@ -112,28 +113,31 @@ public class BalancePage {
                 .collect(Collectors.joining()).getBytes(StandardCharsets.UTF_8)).toString();
     }
 
-    public List<Move> first(List<Move> all) {
-        return all.subList(0, Math.min(ROWS, all.size()));
+    /** Returns the first {@value #MAX_ROWS} reassignments, for display in a table. */
+    public List<Move> first(List<Move> reassignments) {
+        return reassignments.subList(0, Math.min(MAX_ROWS, reassignments.size()));
     }
 
+    /** Formats the replicas before and after a reassignment, such as {@code 1,2 → 1,3}. */
     public String way(Move move) {
-        return change(listed(move.from()), listed(move.to()));
+        return change(joinIds(move.from()), joinIds(move.to()));
     }
 
-    private static String listed(List<Integer> ids) {
+    private static String joinIds(List<Integer> ids) {
         return ids.stream().map(String::valueOf).collect(Collectors.joining(","));
     }
 
+    /** Formats a value as {@code before → after}, or as a single value if it does not change. */
     public String change(String before, String after) {
         return before.equals(after) ? before : before + " → " + after;
     }
 
-    /** Refuses to start a plan other than the one that was shown. */
+    /** Starts the reassignments. The request is rejected if the current plan differs from the one that the page showed. */
     public void start() {
-        if (!fingerprint(Answers.of(brokers.planBalance(me.caller(), leaving())).moves()).equals(Faces.getRequestParameter("plan"))) {
+        if (!fingerprint(Answers.of(brokers.planBalance(me.caller(), brokersToDrain())).moves()).equals(Faces.getRequestParameter("plan"))) {
             throw new InputException(Texts.of("Brokers", "balance.changed"));
         }
-        BalancePlan started = Answers.of(brokers.balance(me.caller(), leaving()));
+        BalancePlan started = Answers.of(brokers.balance(me.caller(), brokersToDrain()));
         notices.done(Texts.of("Brokers", "balance.started", Format.count(started.moves().size())),
                 getEmptied().isEmpty() ? CurrentUrl.of("balance") : CurrentUrl.of("balance", "empty", getEmptied()));
     }

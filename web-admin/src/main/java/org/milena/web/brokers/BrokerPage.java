@@ -21,13 +21,13 @@ import org.milena.web.page.ListParameters;
 import org.milena.web.page.Texts;
 import org.omnifaces.util.Faces;
 
-/** The brokers of the cluster, and who is connected to this one. */
+/** The page that shows the brokers of the cluster and the clients that are connected to this broker. */
 @Named
 @RequestScoped
 public class BrokerPage {
 
-    /** Of a client's sources, as long as nobody asks for all. */
-    private static final int FEW = 5;
+    /** The number of connection sources that are listed for each client library, unless the user requests all of them. */
+    private static final int DEFAULT_SOURCE_COUNT = 5;
 
     @EJB
     private BrokerOperations brokers;
@@ -39,11 +39,11 @@ public class BrokerPage {
     private CurrentUser me;
 
     @Inject
-    private ListParameters asked;
+    private ListParameters parameters;
 
     private Cluster cluster;
     private Clients clients;
-    private List<Client> found;
+    private List<Client> matchingClients;
 
     public Cluster getCluster() {
         if (cluster == null) {
@@ -52,69 +52,72 @@ public class BrokerPage {
         return cluster;
     }
 
-    /** Null for a broker that doesn't run. */
+    /** Returns the address of a broker, or null if the broker is not running. */
     public BrokerAddress address(int broker) {
-        return getCluster().brokers().stream().filter(each -> each.id() == broker).findAny().orElse(null);
+        return getCluster().brokers().stream().filter(address -> address.id() == broker).findAny().orElse(null);
     }
 
     public Totals getTotals() {
         return monitoring.totals();
     }
 
-    /** All connections. */
+    /** Returns the total number of client connections, regardless of the search. */
     public int getConnections() {
-        return all().connections();
+        return allClients().connections();
     }
 
-    private Clients all() {
+    private Clients allClients() {
         if (clients == null) {
             clients = monitoring.clients();
         }
         return clients;
     }
 
-    /** Connections of software that is old. */
+    /** Returns the number of connections from outdated client libraries. */
     public int getOld() {
-        return all().clients().stream().filter(Client::old).mapToInt(Client::connections).sum();
+        return allClients().clients().stream().filter(Client::old).mapToInt(Client::connections).sum();
     }
 
-    /** Those with the searched text in the library's name or version, or in what is known of one of their connections. */
+    /** Returns the client libraries whose name, version, request versions or connection sources contain the search text. */
     public List<Client> getClients() {
-        if (found == null) {
-            String search = asked.getSearch().toLowerCase(Locale.ROOT);
-            found = all().clients().stream().filter(client -> has(search, client.requests(), title(client))
+        if (matchingClients == null) {
+            String search = parameters.getSearch().toLowerCase(Locale.ROOT);
+            matchingClients = allClients().clients().stream().filter(client -> anyContains(search, client.requests(), title(client))
                     || client.sources().stream().anyMatch(source -> matches(source, search))).toList();
         }
-        return found;
+        return matchingClients;
     }
 
-    /** The first of them, or all when the address asks for it: those that match when something is searched for that is theirs alone. */
+    /**
+     * Returns the connection sources to list for a client library: the sources that match the search, or all sources if none matches. Only the first
+     * {@value #DEFAULT_SOURCE_COUNT} are returned unless {@link #isWhole} is true.
+     */
     public List<Source> sources(Client client) {
-        String search = asked.getSearch().toLowerCase(Locale.ROOT);
+        String search = parameters.getSearch().toLowerCase(Locale.ROOT);
         List<Source> matching = client.sources().stream().filter(source -> matches(source, search)).toList();
         List<Source> shown = matching.isEmpty() ? client.sources() : matching;
-        return isWhole() ? shown : shown.subList(0, Math.min(FEW, shown.size()));
+        return isWhole() ? shown : shown.subList(0, Math.min(DEFAULT_SOURCE_COUNT, shown.size()));
     }
 
-    /** Which one a client came through tells something. */
+    /** Whether clients are connected through more than one listener. Only then is it useful to show the listener of each source. */
     public boolean isSeveralListeners() {
-        return all().clients().stream().flatMap(client -> client.sources().stream()).map(Source::listener).distinct().count() > 1;
+        return allClients().clients().stream().flatMap(client -> client.sources().stream()).map(Source::listener).distinct().count() > 1;
     }
 
-    /** Every source is listed. */
+    /** Whether the URL requests the complete list of connection sources (parameter {@code all}). */
     public boolean isWhole() {
         return Faces.getRequestParameter("all") != null;
     }
 
     private static boolean matches(Source source, String search) {
-        return has(search, source.clientId(), source.address(), source.user(), source.mechanism(), source.listener());
+        return anyContains(search, source.clientId(), source.address(), source.user(), source.mechanism(), source.listener());
     }
 
-    private static boolean has(String search, String... texts) {
+    private static boolean anyContains(String search, String... texts) {
         return Stream.of(texts).anyMatch(text -> text.toLowerCase(Locale.ROOT).contains(search));
     }
 
-    /** The library and its version, as far as anything is known. */
+    /** Returns the name and version of a client library, or a placeholder text if the library is unknown. */
     public String title(Client client) {
         return !client.name().isEmpty() ? client.name() + " " + client.version()
                 : Texts.of("Brokers", client.requests().isEmpty() ? "silent" : "unknown");

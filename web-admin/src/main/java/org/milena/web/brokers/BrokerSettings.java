@@ -24,7 +24,10 @@ import org.milena.web.settings.ConfigWarnings;
 import org.milena.web.settings.SettingsPage;
 import org.omnifaces.util.Faces;
 
-/** The configs of the broker that the parameter {@code broker} names, by default this one. A change applies to that broker or to all. */
+/**
+ * The page that shows and alters the configs of the broker in the request parameter {@code broker}, by default this broker. A change applies either
+ * to that broker or to all brokers.
+ */
 @Named
 @RequestScoped
 public class BrokerSettings extends SettingsPage {
@@ -59,27 +62,27 @@ public class BrokerSettings extends SettingsPage {
     }
 
     @Override
-    protected boolean isListed(Setting each) {
-        return getOnly().equals("changed") ? isChanged(each) : !getOnly().equals("live") || !each.readOnly();
+    protected boolean isListed(Setting config) {
+        return getOnly().equals("changed") ? isChanged(config) : !getOnly().equals("live") || !config.readOnly();
     }
 
-    /** The filter: {@code changed} for configs that are set, {@code live} for dynamic ones, empty for all. */
+    /** Returns the list filter: {@code changed} for configs that are set, {@code live} for dynamic configs, empty for all configs. */
     public String getOnly() {
         return Objects.requireNonNullElse(Faces.getRequestParameter("only"), "");
     }
 
     @Override
-    public boolean isChangeable(Setting each) {
-        return me.isAdministrator() && !each.readOnly();
+    public boolean isChangeable(Setting config) {
+        return me.isAdministrator() && !config.readOnly();
     }
 
     @Override
-    public boolean isResettable(Setting each) {
-        return each.source().startsWith("DYNAMIC");
+    public boolean isResettable(Setting config) {
+        return config.source().startsWith("DYNAMIC");
     }
 
-    private static boolean isPerBroker(Setting each) {
-        return each.source().equals("DYNAMIC_BROKER_CONFIG");
+    private static boolean isPerBroker(Setting config) {
+        return config.source().equals("DYNAMIC_BROKER_CONFIG");
     }
 
     @Override
@@ -124,7 +127,7 @@ public class BrokerSettings extends SettingsPage {
         Answers.of(brokers.alterSettings(me.caller(), target(before, after), Collections.singletonMap(before.name(), after)));
     }
 
-    /** Null for all brokers. A reset removes the override at the level that has it. */
+    /** Returns the id of the broker to alter, or null for the cluster-wide default. A reset removes the override at the level where it is set. */
     private Integer target(Setting before, String after) {
         return (after == null ? isPerBroker(before) : isAlone()) ? Integer.valueOf(broker) : null;
     }
@@ -144,6 +147,7 @@ public class BrokerSettings extends SettingsPage {
         return brokerIds;
     }
 
+    /** Whether more than one broker is running. */
     public boolean isSeveral() {
         return getBrokerIds().size() > 1;
     }
@@ -153,7 +157,7 @@ public class BrokerSettings extends SettingsPage {
         return broker;
     }
 
-    /** Whether the change is for this broker only. Unless the user has chosen, it has the scope of the current value. */
+    /** Whether the change applies to this broker only. Unless the user has chosen a scope, the change has the scope of the current value. */
     public boolean isAlone() {
         return alone != null ? alone : getCurrent() != null && isPerBroker(getCurrent());
     }

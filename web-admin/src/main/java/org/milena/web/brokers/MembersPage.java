@@ -16,7 +16,7 @@ import org.milena.web.page.Notices;
 import org.milena.web.page.Texts;
 import org.omnifaces.util.Faces;
 
-/** Lists the registered brokers with their replicas and segment caches, and removes one that is stopped and empty. */
+/** Lists the registered brokers with their replicas and segment caches, and unregisters a broker that is stopped and has no replicas. */
 @Named
 @RequestScoped
 public class MembersPage {
@@ -55,7 +55,7 @@ public class MembersPage {
                 : member.state() == MemberState.STARTING ? "warn" : member.replicas() > 0 ? "bad" : "neutral";
     }
 
-    /** The share of the requested bytes that the cache served; a dash before the first request. */
+    /** Returns the percentage of the requested bytes that the cache served, or a dash before the first request. */
     public String hitRate(CacheUse cache) {
         long requested = cache.hitBytes() + cache.missedBytes();
         return requested == 0 ? "–" : Math.round(100.0 * cache.hitBytes() / requested) + "%";

@@ -20,7 +20,7 @@ import org.milena.web.page.Notices;
 import org.milena.web.page.Texts;
 import org.omnifaces.util.Faces;
 
-/** Removes a member, deletes a group's offsets of a topic, or deletes the group. */
+/** The page that removes a member from a group, deletes a group's committed offsets for a topic, or deletes the group. */
 @Named
 @RequestScoped
 public class GroupCleanup {
@@ -42,7 +42,7 @@ public class GroupCleanup {
 
     /** Faces evaluates the page's lists before it sets view parameters, so the name is read from the request. */
     @PostConstruct
-    void readAddress() {
+    void readRequest() {
         name = Faces.getRequestParameter("name");
     }
 
@@ -53,20 +53,24 @@ public class GroupCleanup {
         topics = Answers.of(groups.progress(me.caller(), name)).stream().map(Progress::topic).distinct().toList();
     }
 
-    /** The lists are plain HTML: Faces would silently reject a choice that has disappeared, whereas the broker names the cause. */
+    /**
+     * Removes the selected member. The selection lists are plain HTML, because Faces would silently reject a choice that no longer exists, whereas
+     * the broker returns an error that names the cause.
+     */
     public void removeMember() {
-        String member = choice("member:id");
+        String member = selectedValue("member:id");
         Answers.of(groups.removeMember(me.caller(), name, member));
         notices.done(Texts.of("Groups", "member.removed", member), CurrentUrl.of("group", "name", name));
     }
 
+    /** Deletes the group's committed offsets for the selected topic. */
     public void forget() {
-        String topic = choice("topic:name");
+        String topic = selectedValue("topic:name");
         Answers.of(groups.forgetOffsets(me.caller(), name, topic));
         notices.done(getKind().text("forgotten", name, topic), CurrentUrl.of("group-cleanup", "name", name));
     }
 
-    private static String choice(String field) {
+    private static String selectedValue(String field) {
         return Objects.requireNonNullElse(Faces.getRequestParameter(field), "");
     }
 
@@ -79,7 +83,10 @@ public class GroupCleanup {
         notices.done(notice, CurrentUrl.of("groups"));
     }
 
-    /** Every form takes a submit, even if the group has changed so that it is no longer shown: it is then refused with the cause. */
+    /**
+     * Whether the request has not yet reached the render phase. Until then every form counts as rendered, so that a form that no longer applies to
+     * the group is still processed, and is rejected with an error that names the cause.
+     */
     public boolean isSubmitting() {
         return Faces.getCurrentPhaseId() != PhaseId.RENDER_RESPONSE;
     }

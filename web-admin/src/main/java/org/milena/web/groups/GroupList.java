@@ -40,21 +40,21 @@ public class GroupList {
     private CurrentUser me;
 
     @Inject
-    private ListParameters asked;
+    private ListParameters parameters;
 
     private Page<GroupRow> page;
     private Map<String, Deliveries> deliveries = Map.of();
 
     public void load() {
-        Order order = ORDERS.getOrDefault(asked.getColumn(), Order.NAME);
-        GroupQuery query = new GroupQuery(new ListQuery(asked.getSearch(), asked.getFrom(), asked.getSize()), getState(), order,
-                asked.isDescending(), KINDS.getOrDefault(getType(), Kind.ALL));
+        Order order = ORDERS.getOrDefault(parameters.getColumn(), Order.NAME);
+        GroupQuery query = new GroupQuery(new ListQuery(parameters.getSearch(), parameters.getFrom(), parameters.getSize()), getState(), order,
+                parameters.isDescending(), KINDS.getOrDefault(getType(), Kind.ALL));
         Page<GroupOverview> found = Answers.of(groups.overview(me.caller(), query, me.limits()));
         page = Answers.of(GroupRow.of(groups, me.caller(), found));
         deliveries = Answers.of(ShareTotals.of(shares, me.caller(), found));
     }
 
-    /** By group id, for the share groups on this page. */
+    /** Returns the delivery figures of the share groups on this page, by group id. */
     public Map<String, Deliveries> getDeliveries() {
         return deliveries;
     }
@@ -80,6 +80,6 @@ public class GroupList {
     }
 
     public boolean isFiltered() {
-        return !getState().isEmpty() || !getType().isEmpty() || !asked.getSearch().isEmpty();
+        return !getState().isEmpty() || !getType().isEmpty() || !parameters.getSearch().isEmpty();
     }
 }

@@ -38,7 +38,9 @@ import org.milena.web.page.ListParameters;
 import org.milena.web.page.Texts;
 import org.milena.web.transactions.TransactionList;
 
-/** One group: its lag with history and trend, what holds it back, its partitions, members and listeners. */
+/**
+ * The page of one group: its lag with history and trend, the transactions and stalled offsets that block it, its partitions, members and listeners.
+ */
 @Named
 @RequestScoped
 public class GroupPage {
@@ -50,11 +52,13 @@ public class GroupPage {
     private static final ListQuery OLDEST_TRANSACTIONS = new ListQuery("", 0, 200);
     private static final int MAX_HINTS = 3;
 
-    /** A committed offset that has stalled, with the links to its record and to skipping it. A share group cannot skip a record. */
+    /**
+     * A notice about a committed offset that does not advance, with links to view and to skip the next record. A share group cannot skip a record.
+     */
     public record StallHint(String text, String recordUrl, String skipUrl) {
     }
 
-    /** A transaction that holds the group back, with the link to it. */
+    /** A notice about an unfinished transaction that blocks the group, with a link to the transaction. */
     public record HoldHint(String text, String url) {
     }
 
@@ -74,7 +78,7 @@ public class GroupPage {
     private CurrentUser me;
 
     @Inject
-    private ListParameters asked;
+    private ListParameters parameters;
 
     @Inject
     private TransactionList transactionList;
@@ -82,8 +86,8 @@ public class GroupPage {
     private String name;
     private GroupDescription description;
     private ShareDetails share;
-    private List<PartitionRow> all;
-    private Page<PartitionRow> shown;
+    private List<PartitionRow> allPartitions;
+    private Page<PartitionRow> partitionPage;
     private LagSummary lag;
     private LineChart chart;
     private List<Hold> holds;
@@ -94,15 +98,15 @@ public class GroupPage {
         if (name == null || name.isEmpty()) {
             throw new InputException(Texts.of(TEXTS, "name.missing"));
         }
-        CompletionStage<List<Progress>> requestedProgress = groups.progress(me.caller(), name);
-        CompletionStage<List<LagHistory>> requestedHistory = groups.lagHistories(me.caller(), List.of(name));
-        CompletionStage<List<GroupListener>> requestedListeners = groups.listeners(me.caller(), name);
+        CompletionStage<List<Progress>> progressFuture = groups.progress(me.caller(), name);
+        CompletionStage<List<LagHistory>> historyFuture = groups.lagHistories(me.caller(), List.of(name));
+        CompletionStage<List<GroupListener>> listenersFuture = groups.listeners(me.caller(), name);
         description = Answers.of(groups.describe(me.caller(), name));
-        List<Progress> progress = Answers.of(requestedProgress);
-        LagHistory history = Answers.of(requestedHistory).get(0);
-        listeners = Answers.of(requestedListeners).stream().map(ListenerRow::new).toList();
-        all = PartitionRow.of(description, progress);
-        shown = page();
+        List<Progress> progress = Answers.of(progressFuture);
+        LagHistory history = Answers.of(historyFuture).get(0);
+        listeners = Answers.of(listenersFuture).stream().map(ListenerRow::new).toList();
+        allPartitions = PartitionRow.of(description, progress);
+        partitionPage = page();
         lag = LagSummary.of(progress, history, Instant.now());
         chart = LineChart.of(lag.timeline().stream().mapToLong(sample -> sample.at().toEpochMilli()).toArray(),
                 value -> Format.count(Math.round(value))).line("", lag.timeline().stream().mapToDouble(Sample::lag).toArray());
@@ -110,12 +114,13 @@ public class GroupPage {
             share = new ShareDetails(description, Answers.of(shares.status(me.caller(), List.of(name))).get(0), deadLetterTopic());
         }
         List<PendingOffset> pending = share == null ? history.pending() : share.pending();
-        holds = pending.isEmpty() && all.stream().noneMatch(PartitionRow::held) ? List.of() : Hold.find(all, pending, unfinishedTransactions());
+        holds = pending.isEmpty() && allPartitions.stream().noneMatch(PartitionRow::held) ? List.of()
+                : Hold.find(allPartitions, pending, unfinishedTransactions());
         stalls = history.stalls().stream().filter(stall -> progress.stream().anyMatch(stall::matches)).limit(MAX_HINTS)
                 .sorted(Comparator.comparing(Stall::topic).thenComparingInt(Stall::partition)).map(this::hint).toList();
     }
 
-    /** Null if the user may not read the group's configs. */
+    /** Returns the share group's dead-letter topic: "" if it has none, null if the user may not read the group's configs. */
     private String deadLetterTopic() {
         try {
             return Answers.of(shares.settings(me.caller(), name)).stream()
@@ -127,13 +132,13 @@ public class GroupPage {
     }
 
     private Page<PartitionRow> page() {
-        Comparator<PartitionRow> order = ORDERS.getOrDefault(asked.getColumn(), BY_NAME);
-        List<PartitionRow> found = all.stream().filter(row -> row.matches(asked.getSearch()))
-                .sorted(asked.isDescending() ? order.reversed() : order).toList();
-        return new Page<>(found.stream().skip(asked.getFrom()).limit(asked.getSize()).toList(), found.size());
+        Comparator<PartitionRow> order = ORDERS.getOrDefault(parameters.getColumn(), BY_NAME);
+        List<PartitionRow> found = allPartitions.stream().filter(row -> row.matches(parameters.getSearch()))
+                .sorted(parameters.isDescending() ? order.reversed() : order).toList();
+        return new Page<>(found.stream().skip(parameters.getFrom()).limit(parameters.getSize()).toList(), found.size());
     }
 
-    /** Without them the page still marks the partitions that are held back. */
+    /** Returns an empty list if the transactions cannot be listed. The page then still marks the partitions that are blocked. */
     private List<UnfinishedTransaction> unfinishedTransactions() {
         try {
             return Answers.of(transactions.unfinished(me.caller(), OLDEST_TRANSACTIONS)).entries();
@@ -153,7 +158,7 @@ public class GroupPage {
                 getKind().isShare() ? null : CurrentUrl.of("group-offsets", "name", name, "choose", partition, "to", Target.SKIP));
     }
 
-    /** Empty also if an ACL denies the user the topic's records. */
+    /** Returns the offset of the record at which the group has stalled. The result is empty if there is none or if an ACL denies reading it. */
     private OptionalLong nextRecord(Stall stall) {
         try {
             return OffsetPlanner.nextRecord(records, me.caller(), stall.topic(), stall.partition(), stall.offset());
@@ -170,6 +175,7 @@ public class GroupPage {
         return stalls;
     }
 
+    /** Returns the notices about transactions that block the group. */
     public List<HoldHint> getHolds() {
         return holds.stream().filter(hold -> hold.isNotable(Instant.now())).limit(MAX_HINTS).map(hold -> {
             UnfinishedTransaction transaction = hold.transaction();
@@ -180,24 +186,24 @@ public class GroupPage {
         }).toList();
     }
 
-    /** The page of the transaction that holds a partition back; the list of transactions if it is not known. */
+    /** Returns the URL of the transaction that blocks a partition, or of the transaction list if that transaction is not known. */
     public String transactionUrl(PartitionRow row) {
         return holds.stream().filter(hold -> !hold.byOffsets() && hold.partitions().contains(row.name())).findFirst()
                 .map(hold -> transactionList.address(hold.transaction())).orElse(CurrentUrl.of("transactions"));
     }
 
-    /** The unread messages of a partition. */
+    /** Returns the URL of the partition's messages that the group has not consumed yet. */
     public String messagesUrl(PartitionRow row) {
         return CurrentUrl.of("messages", "topic", row.topic(), "partition", String.valueOf(row.partition()), "from", "offset", "offset",
                 String.valueOf(Math.max(row.offset(), row.start())));
     }
 
-    /** The parts of a list of the member's partitions, between which a line may break. */
+    /** Returns the member's assigned partitions as text, split into the parts between which a line may break. */
     public List<String> assignment(Member member) {
         return List.of((member.assigned().isEmpty() ? Texts.of(TEXTS, "assignment.none") : PartitionNames.abbreviate(member.assigned())).split(" "));
     }
 
-    /** The rate of the trend, and the time to catch up. */
+    /** Describes the lag trend: the growth rate of a growing lag, or the time to catch up for a shrinking lag. */
     public String getTrendDetail() {
         LagTrend trend = lag.trend();
         return switch (trend.direction()) {
@@ -212,7 +218,7 @@ public class GroupPage {
         return GroupKind.of(description == null ? null : description.type());
     }
 
-    /** Null for a consumer group. */
+    /** Returns the details of a share group, or null for a consumer group. */
     public ShareDetails getShare() {
         return share;
     }
@@ -223,16 +229,16 @@ public class GroupPage {
 
     /** The current page of the partition list. */
     public Page<PartitionRow> getPartitions() {
-        return shown;
+        return partitionPage;
     }
 
     public int getPartitionCount() {
-        return all.size();
+        return allPartitions.size();
     }
 
     /** The number of partitions with a committed offset whose leader is unavailable. The total lag does not include them. */
     public long getUnavailable() {
-        return all.stream().filter(row -> row.offset() >= 0 && row.lag() < 0).count();
+        return allPartitions.stream().filter(row -> row.offset() >= 0 && row.lag() < 0).count();
     }
 
     public LagSummary getLag() {

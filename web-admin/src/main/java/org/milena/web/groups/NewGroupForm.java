@@ -73,7 +73,7 @@ public class NewGroupForm {
         return Answers.of(topics.describe(me.caller(), topic)).partitions().stream().map(partition -> new PartitionName(topic, partition.index()));
     }
 
-    /** Those that need no committed offset. */
+    /** Returns the reset strategies that need no committed offset. */
     public List<String> getStrategies() {
         return List.of("earliest", "latest", "time", "offset", "group");
     }
@@ -94,7 +94,7 @@ public class NewGroupForm {
         this.name = name;
     }
 
-    /** The names of the topics, as typed. */
+    /** Returns the names of the topics that the group will read, as the user entered them. */
     public String getRead() {
         return read;
     }

@@ -27,15 +27,16 @@ import org.milena.web.page.Texts;
 import org.omnifaces.util.Faces;
 
 /**
- * Resets a group's offsets. The reset commits the offsets that a preview of the current target shows; without one it computes them from the target.
- * It is refused if it would change nothing, omit a selected partition, or commit an adjusted offset that the user has not seen.
+ * The form that resets a group's offsets. If the form shows a preview of the current target, the reset commits the previewed offsets; otherwise it
+ * computes them from the target. A reset is rejected if it would change nothing, omit a selected partition, or commit an offset that was adjusted to
+ * the log's range without the user having seen it.
  */
 @Named
 @RequestScoped
 public class OffsetForm {
 
     private static final String TEXTS = "Groups";
-    /** A group with more partitions is reset topic by topic. */
+    /** The maximum number of partitions in the form. A group with more partitions must be reset topic by topic. */
     private static final int MAX_ROWS = 2_000;
 
     @EJB
@@ -62,7 +63,7 @@ public class OffsetForm {
     private Map<String, OffsetRow> rows;
     private int total;
 
-    /** Faces evaluates the page's lists before it sets view parameters, so they are read from the request. */
+    /** Faces evaluates the page's lists before it sets view parameters, so the parameters are read directly from the request. */
     @PostConstruct
     void readRequest() {
         name = parameter("name");
@@ -76,7 +77,7 @@ public class OffsetForm {
         return Objects.requireNonNullElse(Faces.getRequestParameter(name), "");
     }
 
-    /** A link may select partitions and a target, which are then previewed. */
+    /** Loads the partitions. If the URL already selects partitions (parameter {@code choose}) and a target, the reset is previewed. */
     public void load() {
         rows();
         Map<String, String> linked = OffsetRow.chosen(parameter("choose").replace(",", "=\n") + "=");
@@ -92,38 +93,39 @@ public class OffsetForm {
             total = partitions.size();
             List<OffsetRow> found = planner.rows(partitions.subList(0, Math.min(total, MAX_ROWS)));
             rows = new LinkedHashMap<>();
-            found.forEach(this::show);
+            found.forEach(this::putRow);
         }
         return rows;
     }
 
     private List<PartitionName> partitions() {
         if (!isAll()) {
-            return Answers.of(topics.describe(me.caller(), topic)).partitions().stream().map(each -> new PartitionName(topic, each.index())).toList();
+            return Answers.of(topics.describe(me.caller(), topic)).partitions().stream()
+                    .map(partition -> new PartitionName(topic, partition.index())).toList();
         }
         Predicate<String> visible = me.limits().topics();
         return PartitionRow.of(group, Answers.of(groups.progress(me.caller(), name))).stream().filter(row -> visible.test(row.topic()))
                 .map(row -> new PartitionName(row.topic(), row.partition())).toList();
     }
 
-    private void show(OffsetRow row) {
+    private void putRow(OffsetRow row) {
         rows.put(row.name(), row);
     }
 
-    /** Shows the selection and its fields first, so that a refused form keeps them. */
-    private List<OffsetRow> plan(Map<String, String> chosen, boolean keepFields) {
-        List<OffsetRow> selected = chosen.entrySet().stream().filter(each -> rows().containsKey(each.getKey()))
-                .map(each -> rows.get(each.getKey()).selected(each.getValue())).toList();
-        selected.forEach(this::show);
-        if (chosen.isEmpty()) {
+    /** Plans the new offsets. The selection and its field values are stored in the rows first, so that a rejected form keeps the user's input. */
+    private List<OffsetRow> plan(Map<String, String> selection, boolean keepFields) {
+        List<OffsetRow> selected = selection.entrySet().stream().filter(entry -> rows().containsKey(entry.getKey()))
+                .map(entry -> rows.get(entry.getKey()).selected(entry.getValue())).toList();
+        selected.forEach(this::putRow);
+        if (selection.isEmpty()) {
             throw new InputException(Texts.of(TEXTS, "choose.none"));
         }
-        if (selected.size() < chosen.size()) {
+        if (selected.size() < selection.size()) {
             throw new InputException(Texts.of(TEXTS, "choose.gone",
-                    PartitionNames.abbreviate(chosen.keySet().stream().filter(partition -> !rows.containsKey(partition)).toList())));
+                    PartitionNames.abbreviate(selection.keySet().stream().filter(partition -> !rows.containsKey(partition)).toList())));
         }
         List<OffsetRow> planned = planner.plan(selected, target, keepFields);
-        planned.forEach(this::show);
+        planned.forEach(this::putRow);
         previewed = target.signature();
         return planned;
     }
@@ -132,7 +134,7 @@ public class OffsetForm {
         plan(OffsetRow.chosen(parameter("chosen")), false);
     }
 
-    /** Members are removed only if the page has announced it. */
+    /** Commits the new offsets. Active members are removed from the group only if the page warned about that (parameter {@code rejoin}). */
     public void reset() {
         List<OffsetRow> planned = plan(OffsetRow.chosen(parameter("chosen")), previewed.equals(target.signature()));
         List<NewOffset> offsets = OffsetPlanner.offsets(planned);
@@ -165,6 +167,7 @@ public class OffsetForm {
         return total;
     }
 
+    /** Returns the number of members in the group. */
     public int getMembers() {
         rows();
         return group.members().size();

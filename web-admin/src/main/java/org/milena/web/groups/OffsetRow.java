@@ -12,12 +12,13 @@ import org.milena.broker.api.operation.GroupOperations.Remark;
  * @param before the committed offset
  * @param start  the log start offset
  * @param end    the log end offset
+ * @param chosen whether the user has selected the partition
  * @param field  the text in the field for the new offset
  * @param after  the new offset, once it is planned
  */
 public record OffsetRow(String topic, int partition, long before, long start, long end, boolean chosen, String field, long after, Remark remark) {
 
-    /** A line of the request parameter that holds the selected partitions with their fields. */
+    /** Matches {@code topic-partition=field}, one line of the request parameter that holds the selected partitions and their field values. */
     private static final Pattern LINE = Pattern.compile("([^=]+)-(\\d{1,9})=(.*)");
 
     public String name() {
@@ -29,20 +30,20 @@ public record OffsetRow(String topic, int partition, long before, long start, lo
         return after < 0 ? -1 : Math.max(0, end - after);
     }
 
-    /** The distance between the committed and the new offset, without a sign. */
+    /** The absolute difference between the committed and the new offset. */
     public long distance() {
         return after < 0 || before < 0 ? -1 : Math.abs(after - before);
     }
 
-    OffsetRow selected(String typed) {
-        return new OffsetRow(topic, partition, before, start, end, true, typed, -1, Remark.NONE);
+    OffsetRow selected(String input) {
+        return new OffsetRow(topic, partition, before, start, end, true, input, -1, Remark.NONE);
     }
 
-    OffsetRow planned(long offset, Remark why) {
-        return new OffsetRow(topic, partition, before, start, end, true, offset < 0 ? "" : String.valueOf(offset), offset, why);
+    OffsetRow planned(long offset, Remark newRemark) {
+        return new OffsetRow(topic, partition, before, start, end, true, offset < 0 ? "" : String.valueOf(offset), offset, newRemark);
     }
 
-    /** Plans the offset, or the nearest one that the log has. */
+    /** Returns this row with the given new offset, clamped to the range from the log start offset to the log end offset. */
     OffsetRow clamped(long offset) {
         if (end < 0) {
             return planned(-1, Remark.NOT_AVAILABLE);
@@ -51,15 +52,15 @@ public record OffsetRow(String topic, int partition, long before, long start, lo
                 : planned(offset, Remark.NONE);
     }
 
-    /** The field of each selected partition, by the partition's name. Other lines are ignored. */
+    /** Parses the selected partitions into a map from partition name to field value. Lines that do not match {@link #LINE} are ignored. */
     static Map<String, String> chosen(String lines) {
-        Map<String, String> chosen = new LinkedHashMap<>();
+        Map<String, String> fields = new LinkedHashMap<>();
         (lines == null ? "" : lines).lines().forEach(line -> {
-            Matcher found = LINE.matcher(line);
-            if (found.matches()) {
-                chosen.put(found.group(1) + "-" + Integer.parseInt(found.group(2)), found.group(3).strip());
+            Matcher matcher = LINE.matcher(line);
+            if (matcher.matches()) {
+                fields.put(matcher.group(1) + "-" + Integer.parseInt(matcher.group(2)), matcher.group(3).strip());
             }
         });
-        return chosen;
+        return fields;
     }
 }

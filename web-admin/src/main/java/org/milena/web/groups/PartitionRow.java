@@ -24,12 +24,12 @@ public record PartitionRow(String topic, int partition, long offset, long start,
 
     private static final long UNKNOWN = -1;
 
-    /** As Kafka's tools write it. */
+    /** Returns {@code topic-partition}, as Kafka's tools write it. */
     public String name() {
         return topic + "-" + partition;
     }
 
-    /** Why the lag is not the log end offset minus the committed offset, as a key of the bundle; null if it is. */
+    /** Returns the key of a text that explains why the lag differs from the log end offset minus the committed offset; null if it does not differ. */
     public String explanation() {
         if (lag < 0 || lag == end - offset) {
             return null;
@@ -37,7 +37,7 @@ public record PartitionRow(String topic, int partition, long offset, long start,
         return offset > end ? "lag.beyond" : offset < start ? "lag.deleted" : "lag.markers";
     }
 
-    /** Sorted by topic and partition. */
+    /** Returns a row for each partition with a committed offset or an assignment, sorted by topic and partition. */
     static List<PartitionRow> of(GroupDescription group, List<Progress> progress) {
         Map<String, String> assignees = new HashMap<>();
         for (Member member : group.members()) {
@@ -60,7 +60,7 @@ public record PartitionRow(String topic, int partition, long offset, long start,
 
     /** @param search a part of the partition's name or of the member's client id */
     boolean matches(String search) {
-        String wanted = search.toLowerCase(Locale.ROOT);
-        return name().toLowerCase(Locale.ROOT).contains(wanted) || member.toLowerCase(Locale.ROOT).contains(wanted);
+        String lowerCase = search.toLowerCase(Locale.ROOT);
+        return name().toLowerCase(Locale.ROOT).contains(lowerCase) || member.toLowerCase(Locale.ROOT).contains(lowerCase);
     }
 }

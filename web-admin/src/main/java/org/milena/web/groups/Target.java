@@ -11,20 +11,21 @@ import org.milena.web.page.Texts;
 import org.milena.web.page.Times;
 
 /**
- * The target of an offset reset as it was typed into a form.
+ * The target of an offset reset, as the user entered it in a form.
  *
- * @param strategy one of {@link #STRATEGIES}; some of them use one of the other fields
+ * @param strategy one of {@link #STRATEGIES}; {@code time} uses the time, {@code offset} and {@code shift} use the number, and {@code group} copies
+ *                 the offsets of the given group
  */
 public record Target(String strategy, String time, String number, String group) {
 
-    /** Past the next record, which need not be at the committed offset. */
+    /** The strategy that skips the next record. That record need not be at the committed offset. */
     static final String SKIP = "skip";
-    /** Each partition has a field of its own. */
+    /** The strategy in which the user enters an offset for each partition. */
     static final String MANUAL = "manual";
-    /** In the order of the menu. */
+    /** All strategies, in the order in which the form lists them. */
     static final List<String> STRATEGIES = List.of("earliest", "latest", "time", "offset", "shift", SKIP, "group", MANUAL);
 
-    /** Plain digits, or groups of three with one kind of separator. A point is no separator: {@code 1.000} is ambiguous. */
+    /** Matches plain digits, or groups of three digits with one kind of separator. A point is not a separator, because {@code 1.000} is ambiguous. */
     private static final Pattern INTEGER = Pattern.compile("[+-]?(\\d{1,18}|[1-9]\\d{0,2}([,_'\\h])\\d{3}(\\2\\d{3}){0,4})");
 
     /** @param parameters returns a request parameter, or null */
@@ -33,12 +34,12 @@ public record Target(String strategy, String time, String number, String group) 
         return new Target(field.apply("to"), field.apply("time"), field.apply("number"), field.apply("group"));
     }
 
-    /** Differs between two targets exactly if a field differs. */
+    /** Returns a text that identifies this target, to detect whether the user has changed a field since the preview. */
     public String signature() {
         return String.join("|", strategy, time, number, group);
     }
 
-    /** How the time was read; empty for another strategy, and for a time that cannot be read. */
+    /** Returns the parsed time, formatted so that the user can check it. The result is empty for other strategies and for an invalid time. */
     public String understood() {
         try {
             return strategy.equals("time") ? Format.time(Times.parse(time)) : "";
@@ -66,18 +67,18 @@ public record Target(String strategy, String time, String number, String group) 
     }
 
     /** @param field names the field in the error message */
-    static long offset(String typed, String field) {
-        long offset = integer(typed, "offset.wrong", field);
+    static long offset(String input, String field) {
+        long offset = integer(input, "offset.wrong", field);
         if (offset < 0) {
-            throw new InputException(Texts.of("Groups", "offset.wrong", field, typed));
+            throw new InputException(Texts.of("Groups", "offset.wrong", field, input));
         }
         return offset;
     }
 
-    private static long integer(String typed, String errorKey, String field) {
-        String text = typed.replace('−', '-');
+    private static long integer(String input, String errorKey, String field) {
+        String text = input.replace('−', '-');
         if (!INTEGER.matcher(text).matches()) {
-            throw new InputException(Texts.of("Groups", typed.isEmpty() ? "number.missing" : errorKey, field, typed));
+            throw new InputException(Texts.of("Groups", input.isEmpty() ? "number.missing" : errorKey, field, input));
         }
         return Long.parseLong(text.replaceAll("[^-\\d]", ""));
     }

@@ -24,14 +24,14 @@ import org.milena.web.page.Csv;
 /** The formats in which messages are exported, one message per line. Truncation marks and union branches appear only in files that need them. */
 public enum Export {
 
-    /** For spreadsheets: it begins with a byte order mark, and no cell can be taken for a formula. */
+    /** CSV for spreadsheets. The file begins with a byte order mark, and no cell can be interpreted as a formula. */
     CSV("csv", "text/csv") {
         @Override
         public void write(List<Message> messages, List<String> incomplete, ContentReader reader, Writer out) throws IOException {
-            boolean marks = messages.stream().anyMatch(message -> Content.hasCutPart(message.stored()));
+            boolean anyTruncated = messages.stream().anyMatch(message -> Content.hasCutPart(message.stored()));
             boolean branches = messages.stream().anyMatch(message -> hasBranches(message.stored(), reader));
-            out.write(Csv.BEGIN + "partition,offset,timestamp,key format,key,value format,value,headers" + (marks ? ",truncated" : "")
-                    + (branches ? ",key branches,value branches" : "") + "\r\n");
+            out.write(Csv.BEGIN + "partition,offset,timestamp,key format,key,value format,value,headers"
+                    + (anyTruncated ? ",truncated" : "") + (branches ? ",key branches,value branches" : "") + "\r\n");
             for (Message message : messages) {
                 StoredRecord stored = message.stored();
                 Exported key = reader.export(Content.ofKey(stored));
@@ -39,13 +39,15 @@ public enum Export {
                 out.write(message.partition() + "," + stored.offset() + "," + stored.timestamp() + "," + key.format() + "," + Csv.cell(key.text())
                         + "," + value.format() + "," + Csv.cell(value.text()) + ","
                         + Csv.cell(stored.headers().isEmpty() ? null : headers(stored, reader).build().toString())
-                        + (marks ? "," + String.join(" ", truncatedParts(stored)) : "")
+                        + (anyTruncated ? "," + String.join(" ", truncatedParts(stored)) : "")
                         + (branches ? "," + branchesCell(key) + "," + branchesCell(value) : "") + "\r\n");
             }
         }
     },
 
-    /** For programs. Every line is a message, so the mark for an incomplete list is a member of the last one. */
+    /**
+     * JSON Lines for programs. Every line must be a message, so an incomplete list is marked by the member {@code listTruncated} of the last line.
+     */
     JSON_LINES("jsonl", "application/x-ndjson") {
         @Override
         public void write(List<Message> messages, List<String> incomplete, ContentReader reader, Writer out) throws IOException {
@@ -62,11 +64,11 @@ public enum Export {
     private static final JsonBuilderFactory JSON = Json.createBuilderFactory(Map.of());
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").withZone(ZoneOffset.UTC);
 
-    private final String ending;
+    private final String extension;
     private final String contentType;
 
-    Export(String ending, String contentType) {
-        this.ending = ending;
+    Export(String extension, String contentType) {
+        this.extension = extension;
         this.contentType = contentType;
     }
 
@@ -77,7 +79,7 @@ public enum Export {
      */
     public abstract void write(List<Message> messages, List<String> incomplete, ContentReader reader, Writer out) throws IOException;
 
-    /** Why the results of a search may lack matching messages, as words for programs; empty if they are complete. */
+    /** Returns machine-readable reasons why the results of a search may lack matching messages. The list is empty if the results are complete. */
     public static List<String> whyIncomplete(Search.Progress progress, boolean hasOtherPages) {
         List<String> reasons = new ArrayList<>();
         addIf(reasons, progress.state() != Search.State.DONE, "unfinished");
@@ -120,9 +122,10 @@ public enum Export {
         return contentType + ";charset=UTF-8";
     }
 
-    /** Made of letters that are safe in a header and on each file system. */
+    /** Returns a file name that contains only characters that are safe in an HTTP header and on every file system. */
     public String fileName(String topic, Instant time, boolean partial) {
-        return topic.replaceAll("[^A-Za-z0-9._-]", "_").replaceAll("^\\.+", "") + "-" + TIME.format(time) + (partial ? "-partial." : ".") + ending;
+        return topic.replaceAll("[^A-Za-z0-9._-]", "_").replaceAll("^\\.+", "") + "-" + TIME.format(time) + (partial ? "-partial." : ".")
+                + extension;
     }
 
     private static JsonObjectBuilder line(Message message, ContentReader reader) {
@@ -151,7 +154,7 @@ public enum Export {
         return headers;
     }
 
-    /** The format is omitted for plain text. */
+    /** Adds a key or value with its format and Avro union branches. The format is omitted for plain text. */
     private static void add(JsonObjectBuilder object, String name, Exported content) {
         if (content.text() == null) {
             object.addNull(name);

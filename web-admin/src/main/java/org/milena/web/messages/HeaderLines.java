@@ -21,9 +21,9 @@ import org.milena.web.page.InputException;
 import org.milena.web.page.Texts;
 
 /**
- * Headers as editable text: lines of {@code name=value} or {@code name: value}, or a JSON object. Binary values are {@code name=base64:AAE=} in
- * lines and <code>{"base64": "AAE="}</code> in JSON; only JSON can express a null value or an unusual name. Reading what was written gives the
- * same headers in the same order.
+ * Converts record headers to and from editable text: lines of {@code name=value} or {@code name: value}, or a JSON object. Binary values are
+ * {@code name=base64:AAE=} in lines and <code>{"base64": "AAE="}</code> in JSON; only JSON can express a null value or an unusual name. Parsing the
+ * output of {@link #write} gives the same headers in the same order.
  */
 public final class HeaderLines {
 
@@ -36,7 +36,7 @@ public final class HeaderLines {
     private HeaderLines() {
     }
 
-    /** Writes lines if they can express the headers, else JSON. */
+    /** Formats the headers as lines if lines can express them, otherwise as JSON. */
     public static String write(List<Header> headers) {
         if (headers.stream().allMatch(header -> header.value() != null && PLAIN_NAME.matcher(header.name()).matches())) {
             return headers.stream().map(header -> header.name() + "=" + lineValue(header.value()) + "\n").collect(Collectors.joining());
@@ -59,13 +59,13 @@ public final class HeaderLines {
         return text != null ? quote(text) : "{" + quote(BASE64) + ": " + quote(Base64.getEncoder().encodeToString(bytes)) + "}";
     }
 
-    /** Null for binary content. */
+    /** Decodes a header value as text. Returns null for binary content. */
     private static String editableText(byte[] bytes) {
         Format format = ContentWriter.formatFor(bytes);
         return format == Format.TEXT || format == Format.JSON ? PlainText.decode(Content.of(bytes)) : null;
     }
 
-    /** A JSON string. Invisible characters are escaped, because a text area would drop them. */
+    /** Returns the text as a JSON string. Invisible characters are escaped, because a text area would drop them. */
     private static String quote(String text) {
         return text.chars().mapToObj(c -> {
             String plain = String.valueOf((char) c);
@@ -83,25 +83,25 @@ public final class HeaderLines {
 
     private static Header readLine(String line) {
         if ("\"'[{".indexOf(line.charAt(0)) >= 0) {
-            throw refusal("quoted", line);
+            throw invalidHeader("quoted", line);
         }
         Matcher parts = LINE.matcher(line);
         if (!parts.matches()) {
-            throw refusal("separator", line);
+            throw invalidHeader("separator", line);
         }
         String name = parts.group(1).strip();
         String value = parts.group(3);
         if (name.isEmpty()) {
-            throw refusal("name", line);
+            throw invalidHeader("name", line);
         }
         if (parts.group(2).equals(":") && value.contains("=") && !Character.isWhitespace(value.charAt(0))) {
-            throw refusal("ambiguous", line);
+            throw invalidHeader("ambiguous", line);
         }
         value = value.strip();
         return new Header(name, value.startsWith(BINARY_PREFIX) ? base64(name, value.substring(BINARY_PREFIX.length())) : utf8(name, value));
     }
 
-    /** Streams the object, so that duplicate names and the digits of numbers are kept. */
+    /** Uses a streaming parser, so that duplicate names and the exact digits of numbers are preserved. */
     private static List<Header> readJson(String text) {
         String problem = JsonText.problem(text);
         if (problem != null) {
@@ -111,7 +111,7 @@ public final class HeaderLines {
         try (JsonParser parser = Json.createParser(new StringReader(text))) {
             parser.next();
             while (parser.next() == Event.KEY_NAME) {
-                String name = wellFormed(parser.getString(), parser.getString());
+                String name = requireWellFormed(parser.getString(), parser.getString());
                 headers.add(new Header(name, switch (parser.next()) {
                     case VALUE_NULL -> null;
                     case VALUE_STRING, VALUE_NUMBER -> utf8(name, parser.getString());
@@ -131,7 +131,7 @@ public final class HeaderLines {
                 return base64(name, encoded);
             }
         }
-        throw refusal("nested", name);
+        throw invalidHeader("nested", name);
     }
 
     private static byte[] base64(String name, String encoded) {
@@ -143,18 +143,18 @@ public final class HeaderLines {
     }
 
     private static byte[] utf8(String name, String text) {
-        return wellFormed(name, text).getBytes(StandardCharsets.UTF_8);
+        return requireWellFormed(name, text).getBytes(StandardCharsets.UTF_8);
     }
 
-    /** A JSON escape can denote half of a surrogate pair, which UTF-8 would replace by a question mark. */
-    private static String wellFormed(String name, String text) {
+    /** Rejects an unpaired surrogate. A JSON escape can denote one, and UTF-8 encoding would replace it by a question mark. */
+    private static String requireWellFormed(String name, String text) {
         if (!StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
-            throw refusal("surrogate", name);
+            throw invalidHeader("surrogate", name);
         }
         return text;
     }
 
-    private static InputException refusal(String cause, String text) {
+    private static InputException invalidHeader(String cause, String text) {
         return new InputException(Texts.of("Messages", "headers.invalid." + cause, PlainText.abbreviate(text, QUOTED_LENGTH, false)));
     }
 }

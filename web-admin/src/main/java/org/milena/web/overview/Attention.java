@@ -41,18 +41,18 @@ public class Attention {
     /** A full disk has its own entry, which links to the largest topics. */
     private static final String DISK_CHECK = CheckNames.DISK_SPACE;
     private static final String DATABASE_CHECK = CheckNames.METADATA;
-    /** An open transaction is reported from this age on. */
-    private static final Duration LONG = Duration.ofMinutes(1);
-    /** The unfinished transactions that are examined. */
-    private static final ListQuery OLDEST = new ListQuery("", 0, 20);
-    /** The most entries of one kind. */
-    private static final int MOST = 3;
+    /** An open transaction that blocks consumers is reported once it is older than this. */
+    private static final Duration LONG_TRANSACTION_AGE = Duration.ofMinutes(1);
+    /** Only the oldest unfinished transactions are examined. */
+    private static final ListQuery OLDEST_TRANSACTIONS = new ListQuery("", 0, 20);
+    /** The maximum number of entries of one kind. */
+    private static final int MAX_ENTRIES = 3;
 
     /**
      * One problem.
      *
      * @param page   the URL of the page that helps to fix it
-     * @param severe clients are already affected
+     * @param severe whether clients are already affected
      */
     public record Point(String text, String page, boolean severe) {
 
@@ -75,7 +75,7 @@ public class Attention {
     private CurrentUser me;
 
     @Inject
-    private TransactionList list;
+    private TransactionList transactionList;
 
     @Inject
     private DiskReserve reserve;
@@ -89,6 +89,7 @@ public class Attention {
     private List<Point> points;
     private Map<String, Check> checks;
 
+    /** Returns the problems, the severe ones first. */
     public List<Point> getPoints() {
         if (points == null) {
             points = find();
@@ -110,88 +111,91 @@ public class Attention {
     }
 
     private List<Point> find() {
-        List<Point> found = new ArrayList<>();
+        List<Point> problems = new ArrayList<>();
         Totals totals = monitoring.totals();
         checks().forEach((name, check) -> {
             if (!check.up() && !name.equals(DISK_CHECK)) {
-                found.add(new Point(String.join(", ", check.data().values()), CurrentUrl.under("status"), true));
+                problems.add(new Point(String.join(", ", check.data().values()), CurrentUrl.under("status"), true));
             }
         });
         if (getDatabaseFailure() != null) {
-            found.add(new Point(Texts.of("Health", "database.unavailable", getDatabaseFailure()), CurrentUrl.under("status"), true));
+            problems.add(new Point(Texts.of("Health", "database.unavailable", getDatabaseFailure()), CurrentUrl.under("status"), true));
         }
         ReplicationPoints replication = new ReplicationPoints(CurrentUrl.under("brokers"), topic -> CurrentUrl.of("topic", "name", topic));
-        attempt(found, () -> found.addAll(replication.of(cluster.replication())));
-        totals.disks().forEach(disk -> addDisk(found, disk));
-        found.addAll(CertificatePoints.of(monitoring.certificates(), Instant.now(), CurrentUrl.under("status")));
-        attempt(found, () -> addTransactions(found));
-        attempt(found, () -> addGroups(found));
+        runCheck(problems, () -> problems.addAll(replication.of(cluster.replication())));
+        totals.disks().forEach(disk -> addDisk(problems, disk));
+        problems.addAll(CertificatePoints.of(monitoring.certificates(), Instant.now(), CurrentUrl.under("status")));
+        runCheck(problems, () -> addTransactions(problems));
+        runCheck(problems, () -> addGroups(problems));
         for (Service service : Service.values()) {
-            attempt(found, () -> services.of(service).ifPresent(report -> found.addAll(ServicePoints.of(service).of(report, me.isLimited()))));
+            runCheck(problems, () -> services.of(service)
+                    .ifPresent(report -> problems.addAll(ServicePoints.of(service).of(report, me.isLimited()))));
         }
-        addSingleCopies(found);
-        monitoring.underusedBrokers().stream().limit(MOST).forEach(broker ->
-                found.add(new Point(Texts.of("Overview", "underused", String.valueOf(broker)), CurrentUrl.under("balance"), false)));
-        found.sort(Comparator.comparing(point -> !point.severe()));
-        return found;
+        addUnreplicatedTopics(problems);
+        monitoring.underusedBrokers().stream().limit(MAX_ENTRIES).forEach(broker ->
+                problems.add(new Point(Texts.of("Overview", "underused", String.valueOf(broker)), CurrentUrl.under("balance"), false)));
+        problems.sort(Comparator.comparing(point -> !point.severe()));
+        return problems;
     }
 
     /** A check that fails, for example just after startup, must not hide the results of the others. */
-    private static void attempt(List<Point> found, Runnable check) {
+    private static void runCheck(List<Point> problems, Runnable check) {
         try {
             check.run();
         } catch (OperationException e) {
             Point failure = new Point(Texts.of("Overview", "unknown", e.getMessage()), CurrentUrl.under("status"), false);
-            if (!found.contains(failure)) {
-                found.add(failure);
+            if (!problems.contains(failure)) {
+                problems.add(failure);
             }
         }
     }
 
-    private void addSingleCopies(List<Point> found) {
-        List<String> single = monitoring.singleCopies().stream().filter(me.limits().topics()).toList();
-        if (!single.isEmpty()) {
-            String names = String.join(", ", single.subList(0, Math.min(MOST, single.size()))) + (single.size() > MOST ? ", …" : "");
-            found.add(new Point(Texts.of("Overview", "single", single.size(), names),
-                    me.isOperator() ? CurrentUrl.under("more-copies") : CurrentUrl.of("topic", "name", single.get(0)), false));
+    private void addUnreplicatedTopics(List<Point> problems) {
+        List<String> unreplicated = monitoring.singleCopies().stream().filter(me.limits().topics()).toList();
+        if (!unreplicated.isEmpty()) {
+            String names = String.join(", ", unreplicated.subList(0, Math.min(MAX_ENTRIES, unreplicated.size())))
+                    + (unreplicated.size() > MAX_ENTRIES ? ", …" : "");
+            problems.add(new Point(Texts.of("Overview", "single", unreplicated.size(), names),
+                    me.isOperator() ? CurrentUrl.under("more-copies") : CurrentUrl.of("topic", "name", unreplicated.get(0)), false));
         }
     }
 
-    private void addTransactions(List<Point> found) {
-        long waiting = Answers.of(transactions.waitingBranches(me.caller())).stream()
+    private void addTransactions(List<Point> problems) {
+        long inDoubt = Answers.of(transactions.waitingBranches(me.caller())).stream()
                 .filter(branch -> branch.state() == WaitingBranch.State.IN_DOUBT).count();
-        List<UnfinishedTransaction> oldest = Answers.of(transactions.unfinished(me.caller(), OLDEST)).entries();
-        if (waiting > 0) {
-            found.add(new Point(Texts.of("Overview", "in.doubt", waiting),
-                    page(waiting == 1 ? oldest.stream().filter(each -> each.state() == State.IN_DOUBT).toList() : List.of()), true));
+        List<UnfinishedTransaction> oldest = Answers.of(transactions.unfinished(me.caller(), OLDEST_TRANSACTIONS)).entries();
+        if (inDoubt > 0) {
+            problems.add(new Point(Texts.of("Overview", "in.doubt", inDoubt),
+                    transactionUrl(inDoubt == 1 ? oldest.stream().filter(txn -> txn.state() == State.IN_DOUBT).toList() : List.of()), true));
         }
-        List<UnfinishedTransaction> hanging = oldest.stream().filter(each -> each.state() == State.OPEN && !each.held().isEmpty()
-                && each.since().isBefore(Instant.now().minus(LONG))).toList();
+        List<UnfinishedTransaction> hanging = oldest.stream().filter(txn -> txn.state() == State.OPEN && !txn.held().isEmpty()
+                && txn.since().isBefore(Instant.now().minus(LONG_TRANSACTION_AGE))).toList();
         if (!hanging.isEmpty()) {
-            found.add(new Point(Texts.of("Overview", hanging.size() == 1 ? "open" : "open.several", hanging.get(0).transactionalId(),
-                    Format.age(hanging.get(0).since()), hanging.size()), page(hanging), false));
+            problems.add(new Point(Texts.of("Overview", hanging.size() == 1 ? "open" : "open.several", hanging.get(0).transactionalId(),
+                    Format.age(hanging.get(0).since()), hanging.size()), transactionUrl(hanging), false));
         }
     }
 
-    /** The transaction's page if there is exactly one, otherwise the list. */
-    private String page(List<UnfinishedTransaction> chosen) {
-        return chosen.size() == 1 ? list.address(chosen.get(0)) : CurrentUrl.under("transactions");
+    /** Returns the URL of the transaction if there is exactly one, otherwise the URL of the transaction list. */
+    private String transactionUrl(List<UnfinishedTransaction> candidates) {
+        return candidates.size() == 1 ? transactionList.address(candidates.get(0)) : CurrentUrl.under("transactions");
     }
 
-    private void addGroups(List<Point> found) {
+    private void addGroups(List<Point> problems) {
         Troubles troubles = Answers.of(groups.troubles(me.caller(), me.limits()));
-        troubles.stuck().stream().limit(MOST).forEach(group -> found.add(new Point(Texts.of("Overview", "stuck", group.group(),
+        troubles.stuck().stream().limit(MAX_ENTRIES).forEach(group -> problems.add(new Point(Texts.of("Overview", "stuck", group.group(),
                 Format.duration(group.waited().toMillis())), CurrentUrl.of("group", "name", group.group()), false)));
-        troubles.missed().stream().limit(MOST).forEach(missed -> found.add(new Point(Texts.of("Overview", "missed", missed.topic(),
-                Format.count(missed.records()), missed.group()), CurrentUrl.of("topic-settings", "name", missed.topic(), "q", "retention"), false)));
+        troubles.missed().stream().limit(MAX_ENTRIES).forEach(missed -> problems.add(new Point(
+                Texts.of("Overview", "missed", missed.topic(), Format.count(missed.records()), missed.group()),
+                CurrentUrl.of("topic-settings", "name", missed.topic(), "q", "retention"), false)));
     }
 
-    private void addDisk(List<Point> found, Disk disk) {
-        long free = reserve.of(me.caller());
+    private void addDisk(List<Point> problems, Disk disk) {
+        long reserveBytes = reserve.of(me.caller());
         if (disk.full()) {
-            found.add(new Point(DiskAdvice.full(disk, free), CurrentUrl.under("topics?sort=-size"), true));
-        } else if (DiskAdvice.isNeeded(disk, free)) {
-            found.add(new Point(DiskAdvice.nearlyFull(disk, free), CurrentUrl.under("topics?sort=-size"), false));
+            problems.add(new Point(DiskAdvice.full(disk, reserveBytes), CurrentUrl.under("topics?sort=-size"), true));
+        } else if (DiskAdvice.isNeeded(disk, reserveBytes)) {
+            problems.add(new Point(DiskAdvice.nearlyFull(disk, reserveBytes), CurrentUrl.under("topics?sort=-size"), false));
         }
     }
 }

@@ -19,7 +19,7 @@ import org.milena.web.page.Answers;
 @RequestScoped
 public class Backlog {
 
-    private static final ListQuery FEW = new ListQuery("", 0, 5);
+    private static final ListQuery TOP_FIVE = new ListQuery("", 0, 5);
 
     @EJB
     private GroupOperations groups;
@@ -44,7 +44,7 @@ public class Backlog {
 
     private Page<GroupOverview> page() {
         if (page == null) {
-            page = Answers.of(groups.overview(me.caller(), new GroupQuery(FEW, "", GroupQuery.Order.LAG, true), me.limits()));
+            page = Answers.of(groups.overview(me.caller(), new GroupQuery(TOP_FIVE, "", GroupQuery.Order.LAG, true), me.limits()));
         }
         return page;
     }

@@ -7,44 +7,44 @@ import org.milena.web.page.Texts;
 /** The warnings about a log directory that is full or nearly full. */
 public final class DiskAdvice {
 
-    /** A disk with less than this part free is nearly full. */
-    private static final double LITTLE = 0.1;
-    /** So is one with less than so many times the reserve: on a small disk a tenth may be less than the reserve. */
-    private static final int TIMES = 3;
+    /** A disk is nearly full if less than this fraction of it is free. */
+    private static final double MIN_FREE_FRACTION = 0.1;
+    /** A disk is also nearly full if less than this multiple of the reserve is free, because a tenth of a small disk may be less than the reserve. */
+    private static final int RESERVE_MULTIPLE = 3;
 
     private DiskAdvice() {
     }
 
     /**
-     * Whether it is nearly full: producers can write yet.
+     * Whether the disk is nearly full but still accepts writes from producers.
      *
-     * @param reserve as for {@link #full}
+     * @param reserve see {@link #full}
      */
     static boolean isNeeded(Disk disk, long reserve) {
         return disk.problem() == null && disk.totalBytes() > 0 && disk.usableBytes() >= 0
-                && (disk.usableBytes() < disk.totalBytes() * LITTLE || disk.usableBytes() / TIMES < reserve);
+                && (disk.usableBytes() < disk.totalBytes() * MIN_FREE_FRACTION || disk.usableBytes() / RESERVE_MULTIPLE < reserve);
     }
 
     /**
-     * In sentences.
+     * Returns the warning for a disk that is nearly full.
      *
-     * @param reserve as for {@link #full}
+     * @param reserve see {@link #full}
      */
     static String nearlyFull(Disk disk, long reserve) {
-        return Texts.of("Overview", "disk", disk.path(), Format.bytes(disk.usableBytes())) + limit(reserve);
+        return Texts.of("Overview", "disk", disk.path(), Format.bytes(disk.usableBytes())) + thresholdText(reserve);
     }
 
     /**
-     * In sentences.
+     * Returns the warning for a disk that is full.
      *
-     * @param reserve producers can't write to a disk with less, in bytes; 0 when that isn't known
+     * @param reserve the free space in bytes below which the broker rejects writes from producers; 0 if it is unknown
      */
     public static String full(Disk disk, long reserve) {
-        return Texts.of("Overview", "disk.full", disk.path(), Format.bytes(disk.usableBytes())) + limit(reserve);
+        return Texts.of("Overview", "disk.full", disk.path(), Format.bytes(disk.usableBytes())) + thresholdText(reserve);
     }
 
-    /** The broker lets producers write again only when an eighth more is free, so that it doesn't change its mind all the time. */
-    private static String limit(long reserve) {
+    /** States the thresholds. The broker accepts writes again only when the reserve plus an eighth is free, so that its state does not flap. */
+    private static String thresholdText(long reserve) {
         return reserve == 0 ? "" : " " + Texts.of("Overview", "disk.limit", Format.bytes(reserve), Format.bytes(reserve + reserve / 8));
     }
 }

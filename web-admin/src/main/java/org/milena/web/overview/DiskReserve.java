@@ -8,15 +8,15 @@ import org.milena.broker.api.operation.BrokerOperations;
 import org.milena.broker.api.operation.Caller;
 import org.milena.web.page.Answers;
 
-/** How much of its disks this broker leaves free: producers can't write to one with less. */
+/** Provides this broker's {@code milena.log.dir.min.free}, the free disk space below which the broker rejects writes from producers. */
 @ApplicationScoped
 public class DiskReserve {
 
-    private static final String SETTING = "milena.log.dir.min.free";
-    /** The overview asks every few seconds for everybody who looks, and the broker's answer has all of its settings. */
-    private static final long KEPT_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final String MIN_FREE_CONFIG = "milena.log.dir.min.free";
+    /** The value is cached, because every open overview page needs it every few seconds and the broker's response contains all of its configs. */
+    private static final long CACHE_TTL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    private record Known(long bytes, long atNanos) {
+    private record CachedValue(long bytes, long atNanos) {
     }
 
     @EJB
@@ -25,17 +25,17 @@ public class DiskReserve {
     @EJB
     private Configuration configuration;
 
-    private volatile Known known;
+    private volatile CachedValue cached;
 
-    /** In bytes; 0 for none, or while the broker can't tell it. */
+    /** Returns the reserve in bytes, or 0 if there is none or the broker's configs cannot be read. */
     public long of(Caller caller) {
-        Known last = known;
-        if (last == null || System.nanoTime() - last.atNanos() > KEPT_NANOS) {
-            last = new Known(Answers.of(brokers.settings(caller, configuration.nodeId()).thenApply(settings -> settings.stream()
-                    .filter(each -> each.name().equals(SETTING)).mapToLong(each -> Long.parseLong(each.value())).findFirst().orElse(0))
-                    .exceptionally(unavailable -> 0L)), System.nanoTime());
-            known = last;
+        CachedValue current = cached;
+        if (current == null || System.nanoTime() - current.atNanos() > CACHE_TTL_NANOS) {
+            current = new CachedValue(Answers.of(brokers.settings(caller, configuration.nodeId()).thenApply(settings -> settings.stream()
+                    .filter(config -> config.name().equals(MIN_FREE_CONFIG)).mapToLong(config -> Long.parseLong(config.value()))
+                    .findFirst().orElse(0)).exceptionally(unavailable -> 0L)), System.nanoTime());
+            cached = current;
         }
-        return last.bytes();
+        return current.bytes();
     }
 }

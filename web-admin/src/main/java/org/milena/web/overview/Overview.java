@@ -22,10 +22,10 @@ import org.milena.web.page.Answers;
 @RequestScoped
 public class Overview {
 
-    private static final ListQuery FEW = new ListQuery("", 0, 5);
-    private static final int CHANGES = 5;
+    private static final ListQuery TOP_FIVE = new ListQuery("", 0, 5);
+    private static final int MAX_CHANGES = 5;
     private static final int AUDIT_ENTRIES = 50;
-    private static final int REQUESTS = 5;
+    private static final int MAX_REQUESTS = 5;
 
     @EJB
     private Monitoring monitoring;
@@ -60,15 +60,16 @@ public class Overview {
 
     public List<TopicOverview> getLargest() {
         if (largest == null) {
-            largest = Answers.of(topics.overview(me.caller(), new TopicQuery(FEW, TopicQuery.Order.BYTES, true, false), me.limits())).entries();
+            largest = Answers.of(topics.overview(me.caller(), new TopicQuery(TOP_FIVE, TopicQuery.Order.BYTES, true, false), me.limits()))
+                    .entries();
         }
         return largest;
     }
 
-    /** Leaves out the requests that wait for a rebalance. */
+    /** Returns the slowest request types, excluding the requests that wait for a rebalance. */
     public List<RequestTimes> getSlowest() {
         if (slowest == null) {
-            slowest = monitoring.requests().stream().filter(times -> !times.waits()).limit(REQUESTS).toList();
+            slowest = monitoring.requests().stream().filter(times -> !times.waits()).limit(MAX_REQUESTS).toList();
         }
         return slowest;
     }
@@ -76,7 +77,7 @@ public class Overview {
     /** The latest audit entries of operations that succeeded. */
     public List<AuditTrail.Entry> getChanges() {
         if (changes == null) {
-            changes = audit.latest(me.caller(), AUDIT_ENTRIES).stream().filter(entry -> entry.result().equals("done")).limit(CHANGES).toList();
+            changes = audit.latest(me.caller(), AUDIT_ENTRIES).stream().filter(entry -> entry.result().equals("done")).limit(MAX_CHANGES).toList();
         }
         return changes;
     }

@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 
 /**
  * Parses durations, sizes and numbers as people type them: {@code 7 days}, {@code 1d12h}, {@code 1,5 GB}, {@code 1,000}. Input with two plausible
- * readings, such as {@code 6M} or {@code 10G}, is refused. Every parser returns zero or more, or throws an {@link InputException} that names the
- * cause.
+ * readings, such as {@code 6M} or {@code 10G}, is rejected. Every parser returns a non-negative value or throws an {@link InputException} that names
+ * the cause.
  */
 public final class Amounts {
 
@@ -30,14 +30,14 @@ public final class Amounts {
     private static final Pattern GROUPED = Pattern.compile("[1-9]\\d{0,2}([,._' ])\\d{3}(\\1\\d{3})*");
     private static final Pattern CALENDAR_UNIT = Pattern.compile("mos?|mon|months?|y|yrs?|years?|개월|달|월|년");
 
-    private static final Map<String, Long> TIMES = units(Map.of(
+    private static final Map<String, Long> TIME_UNITS = units(Map.of(
             "ms msec msecs milli millis millisecond milliseconds 밀리초", 1L,
             "s sec secs second seconds 초", 1000L,
             "m min mins minute minutes 분", 60_000L,
             "h hr hrs hour hours 시간", 3_600_000L,
             "d day days 일", 86_400_000L,
             "w wk wks week weeks 주 주일", 604_800_000L));
-    private static final Map<String, Long> SIZES = units(Map.ofEntries(
+    private static final Map<String, Long> SIZE_UNITS = units(Map.ofEntries(
             Map.entry("b byte bytes 바이트", 1L),
             Map.entry("kb kilobyte kilobytes 킬로바이트", 1000L),
             Map.entry("mb megabyte megabytes 메가바이트", 1_000_000L),
@@ -56,70 +56,70 @@ public final class Amounts {
     private Amounts() {
     }
 
-    /** A duration in milliseconds: units in descending order, ISO 8601 ({@code P7D}), or a number of milliseconds. */
-    public static long time(String typed) {
-        String text = bounded(typed, "wrong.time");
+    /** Parses a duration into milliseconds. Accepts units in descending order, ISO 8601 ({@code P7D}), or a number of milliseconds. */
+    public static long time(String input) {
+        String text = normalizeBounded(input, "wrong.time");
         if (text.matches("(?i)PT?\\d[\\d.,DTHMS]*")) {
-            return isoDuration(text, typed);
+            return isoDuration(text, input);
         }
         if (text.matches(NUMBER)) {
-            return withoutUnit(typed, "wrong.time.unit");
+            return withoutUnit(input, "wrong.time.unit");
         }
         BigDecimal millis = BigDecimal.ZERO;
         long previous = Long.MAX_VALUE;
         Matcher part = DURATION_PART.matcher(text);
         do {
             if (!part.lookingAt()) {
-                throw refusal("wrong.time", typed);
+                throw invalidInput("wrong.time", input);
             }
             if (part.group(2).equals("M") && previous == Long.MAX_VALUE) {
-                throw refusal("wrong.time.m", typed);
+                throw invalidInput("wrong.time.m", input);
             }
             String name = part.group(2).toLowerCase(Locale.ROOT);
-            Long unit = TIMES.get(name);
+            Long unit = TIME_UNITS.get(name);
             if (unit == null || unit >= previous) {
-                throw refusal(CALENDAR_UNIT.matcher(name).matches() ? "wrong.time.calendar" : "wrong.time", typed);
+                throw invalidInput(CALENDAR_UNIT.matcher(name).matches() ? "wrong.time.calendar" : "wrong.time", input);
             }
-            millis = millis.add(number(part.group(1), unit == 1, typed).multiply(BigDecimal.valueOf(unit)));
+            millis = millis.add(number(part.group(1), unit == 1, input).multiply(BigDecimal.valueOf(unit)));
             previous = unit;
         } while (part.region(part.end(), text.length()).regionStart() < text.length());
-        return toLong(millis, typed);
+        return toLong(millis, input);
     }
 
-    /** A size in bytes. KB, MB and GB are powers of 1000; KiB, MiB and GiB are powers of 1024. */
-    public static long size(String typed) {
-        Matcher quantity = QUANTITY.matcher(bounded(typed, "wrong.size"));
+    /** Parses a size into bytes. KB, MB and GB are powers of 1000; KiB, MiB and GiB are powers of 1024. */
+    public static long size(String input) {
+        Matcher quantity = QUANTITY.matcher(normalizeBounded(input, "wrong.size"));
         if (!quantity.matches()) {
-            throw refusal("wrong.size", typed);
+            throw invalidInput("wrong.size", input);
         }
         String name = quantity.group(2);
         if (name.isEmpty()) {
-            return withoutUnit(typed, "wrong.size.unit");
+            return withoutUnit(input, "wrong.size.unit");
         }
         if (name.matches("(?i)[KMGTP]")) {
-            throw new InputException(Texts.of("Settings", "wrong.size.base", typed.strip(), name.toUpperCase(Locale.ROOT)));
+            throw new InputException(Texts.of("Settings", "wrong.size.base", input.strip(), name.toUpperCase(Locale.ROOT)));
         }
         if (name.matches("[KMGTP]i?b")) {
-            throw refusal("wrong.size.bits", typed);
+            throw invalidInput("wrong.size.bits", input);
         }
-        long unit = sizeUnit(name.toLowerCase(Locale.ROOT)).orElseThrow(() -> refusal("wrong.size", typed));
-        return toLong(number(quantity.group(1), unit == 1, typed).multiply(BigDecimal.valueOf(unit)), typed);
+        long unit = sizeUnit(name.toLowerCase(Locale.ROOT)).orElseThrow(() -> invalidInput("wrong.size", input));
+        return toLong(number(quantity.group(1), unit == 1, input).multiply(BigDecimal.valueOf(unit)), input);
     }
 
-    /** A whole number, with or without thousands separators. */
-    public static long count(String typed) {
-        String text = bounded(typed, "wrong.count");
+    /** Parses a whole number, with or without thousands separators. */
+    public static long count(String input) {
+        String text = normalizeBounded(input, "wrong.count");
         if (!text.matches(NUMBER)) {
-            throw refusal("wrong.count", typed);
+            throw invalidInput("wrong.count", input);
         }
-        return toLong(number(text, true, typed), typed);
+        return toLong(number(text, true, input), input);
     }
 
-    /** A whole number from {@code min} to {@code max}; a refusal starts with the label of its field. */
-    public static int count(String label, String typed, int min, int max) {
+    /** Parses a whole number from {@code min} to {@code max}. An error message starts with the label of the field. */
+    public static int count(String label, String input, int min, int max) {
         long count;
         try {
-            count = count(typed);
+            count = count(input);
         } catch (InputException e) {
             throw new InputException(label + ": " + e.getMessage());
         }
@@ -129,37 +129,40 @@ public final class Amounts {
         return (int) count;
     }
 
-    /** A number with a decimal point or comma, or a percentage. */
-    public static BigDecimal decimal(String typed) {
-        String text = bounded(typed, "wrong.number");
+    /** Parses a number with a decimal point or comma, or a percentage. */
+    public static BigDecimal decimal(String input) {
+        String text = normalizeBounded(input, "wrong.number");
         String digits = text.replaceFirst(" ?%$", "");
         if (!digits.matches(NUMBER)) {
-            throw refusal("wrong.number", typed);
+            throw invalidInput("wrong.number", input);
         }
-        return number(digits, false, typed).movePointLeft(text.endsWith("%") ? 2 : 0);
+        return number(digits, false, input).movePointLeft(text.endsWith("%") ? 2 : 0);
     }
 
     /** Whether the text is a word for no limit, such as {@code forever}. The value that stands for it depends on the config. */
-    public static boolean isUnlimited(String typed) {
-        return UNLIMITED.contains(normalized(typed).toLowerCase(Locale.ROOT));
+    public static boolean isUnlimited(String input) {
+        return UNLIMITED.contains(normalized(input).toLowerCase(Locale.ROOT));
     }
 
-    /** Replaces full-width characters, minus signs and all kinds of spaces by their ASCII forms. Superscripts stay: 10² is not 102. */
-    public static String normalized(String typed) {
-        String marked = typed.replaceAll("\\p{No}", "?").replaceAll("\\p{Cf}", "");
+    /**
+     * Replaces full-width characters, minus signs and all kinds of spaces by their ASCII forms. Superscripts become question marks, so that 10² is
+     * not read as 102.
+     */
+    public static String normalized(String input) {
+        String marked = input.replaceAll("\\p{No}", "?").replaceAll("\\p{Cf}", "");
         return Normalizer.normalize(marked, Normalizer.Form.NFKC).replace('−', '-').replace('–', '-').replaceAll("\\s+", " ").strip();
     }
 
-    /** A text that {@link #time} reads back without rounding. */
+    /** Formats a duration so that {@link #time} parses it back without rounding. */
     public static String exactTime(long millis) {
         String readable = Format.duration(millis);
         return time(readable) == millis ? readable : millis + " ms";
     }
 
-    /** A text that {@link #size} reads back without rounding. */
+    /** Formats a size so that {@link #size} parses it back without rounding. */
     public static String exactSize(long bytes) {
         for (String name : EXACT_SIZES) {
-            long unit = SIZES.get(name.toLowerCase(Locale.ROOT));
+            long unit = SIZE_UNITS.get(name.toLowerCase(Locale.ROOT));
             if (bytes > 0 && bytes % unit == 0) {
                 return bytes / unit + " " + name;
             }
@@ -167,36 +170,36 @@ public final class Amounts {
         return bytes + " B";
     }
 
-    /** The bytes of a unit in lower case, such as {@code mib}. */
+    /** Returns the number of bytes in a unit. The name of the unit must be in lower case, such as {@code mib}. */
     static Optional<Long> sizeUnit(String unit) {
-        return Optional.ofNullable(SIZES.get(unit));
+        return Optional.ofNullable(SIZE_UNITS.get(unit));
     }
 
-    private static String bounded(String typed, String refusal) {
-        if (typed.length() > MAX_LENGTH) {
-            throw refusal(refusal, typed.substring(0, MAX_LENGTH) + "…");
+    private static String normalizeBounded(String input, String errorKey) {
+        if (input.length() > MAX_LENGTH) {
+            throw invalidInput(errorKey, input.substring(0, MAX_LENGTH) + "…");
         }
-        return normalized(typed);
+        return normalized(input);
     }
 
-    private static long isoDuration(String text, String typed) {
+    private static long isoDuration(String text, String input) {
         try {
             return Duration.parse(text).toMillis();
         } catch (DateTimeParseException | ArithmeticException e) {
-            throw refusal(text.matches("(?i)P\\d+M") ? "wrong.time.calendar" : "wrong.time", typed);
+            throw invalidInput(text.matches("(?i)P\\d+M") ? "wrong.time.calendar" : "wrong.time", input);
         }
     }
 
-    private static long withoutUnit(String typed, String refusal) {
-        long number = count(typed);
+    private static long withoutUnit(String input, String errorKey) {
+        long number = count(input);
         if (number > 0 && number < MIN_WITHOUT_UNIT) {
-            throw refusal(refusal, typed);
+            throw invalidInput(errorKey, input);
         }
         return number;
     }
 
-    /** @param whole the number cannot have a fraction, so the comma of {@code 1,500} separates thousands */
-    private static BigDecimal number(String digits, boolean whole, String typed) {
+    /** @param whole whether the number must be an integer, in which case the comma in {@code 1,500} is a thousands separator */
+    private static BigDecimal number(String digits, boolean whole, String input) {
         if (digits.matches("\\d+")) {
             return new BigDecimal(digits);
         }
@@ -206,26 +209,26 @@ public final class Amounts {
             return new BigDecimal(digits.replaceAll("\\D", ""));
         }
         if (whole || !fraction) {
-            throw refusal(whole ? "wrong.count" : "wrong.number", typed);
+            throw invalidInput(whole ? "wrong.count" : "wrong.number", input);
         }
         if (grouped && digits.contains(",")) {
-            throw new InputException(Texts.of("Settings", "wrong.comma", typed.strip(), digits.replace(",", ""), digits.replace(',', '.')));
+            throw new InputException(Texts.of("Settings", "wrong.comma", input.strip(), digits.replace(",", ""), digits.replace(',', '.')));
         }
         return new BigDecimal(digits.replace(',', '.'));
     }
 
-    private static long toLong(BigDecimal amount, String typed) {
+    private static long toLong(BigDecimal amount, String input) {
         if (amount.compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) > 0) {
-            throw refusal("wrong.large", typed);
+            throw invalidInput("wrong.large", input);
         }
         if (amount.signum() > 0 && amount.longValue() == 0) {
-            throw refusal("wrong.small", typed);
+            throw invalidInput("wrong.small", input);
         }
         return amount.longValue();
     }
 
-    private static InputException refusal(String key, String typed) {
-        return new InputException(Texts.of("Settings", key, typed.strip()));
+    private static InputException invalidInput(String key, String input) {
+        return new InputException(Texts.of("Settings", key, input.strip()));
     }
 
     private static Map<String, Long> units(Map<String, Long> bySpellings) {

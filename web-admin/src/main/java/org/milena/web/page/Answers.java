@@ -3,13 +3,17 @@ package org.milena.web.page;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
-/** Waits for what the broker answers. */
+/** Blocks the calling thread until an asynchronous broker operation has completed. */
 public final class Answers {
 
     private Answers() {
     }
 
-    /** @throws org.milena.broker.api.operation.OperationException as the operation failed; {@link ProblemHandler} shows it */
+    /**
+     * Waits without a timeout and returns the result. An unchecked cause of a failure is rethrown unwrapped.
+     *
+     * @throws org.milena.broker.api.operation.OperationException if the operation failed; {@link ProblemHandler} shows the error on the page
+     */
     public static <T> T of(CompletionStage<T> stage) {
         try {
             return stage.toCompletableFuture().join();

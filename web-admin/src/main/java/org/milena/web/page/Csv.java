@@ -4,10 +4,10 @@ import java.util.Arrays;
 import java.util.stream.Collectors;
 import org.milena.csv.SpreadsheetCells;
 
-/** Files for spreadsheets, in which no cell is taken for a formula, whatever a user has written. */
+/** Formats CSV for spreadsheets. Cells are escaped so that no user-supplied text can be interpreted as a formula. */
 public final class Csv {
 
-    /** The byte order mark, by which spreadsheets know UTF-8. */
+    /** The byte order mark, from which spreadsheets recognize a file as UTF-8. */
     public static final String BEGIN = "\ufeff";
 
     private Csv() {

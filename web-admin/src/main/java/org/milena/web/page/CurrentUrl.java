@@ -9,14 +9,20 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.omnifaces.util.Faces;
 
-/** Addresses of pages, {@code #{url}}: a page's filters, order and place in a list stand in its address, so that a bookmark keeps them. */
+/**
+ * Builds the URLs of console pages; templates use it as {@code #{url}}. The filters, sort order and page number of a list are query parameters, so
+ * that a bookmark preserves them.
+ */
 @Named("url")
 @RequestScoped
 public class CurrentUrl {
 
     private static final String PAGE = "page";
 
-    /** This page with another value of a parameter; without it when the value is empty. A new filter or order begins at the first page. */
+    /**
+     * Returns the URL of the current page with one parameter replaced, or removed if the value is null or empty. Changing any parameter other than
+     * the page number returns to the first page.
+     */
     public String with(String name, Object value) {
         Map<String, String> parameters = new LinkedHashMap<>();
         Faces.getRequestParameterValuesMap().forEach((key, values) -> {
@@ -38,17 +44,17 @@ public class CurrentUrl {
         return Faces.getRequestContextPath() + Faces.getViewId().replaceFirst(".*/([^/]+)\\.xhtml$", "/$1");
     }
 
-    /** The address of another page with a parameter. */
+    /** Returns the URL of another page with one parameter. */
     public String to(String page, String name, String value) {
         return of(page, name, value);
     }
 
-    /** An address of this application from one under its context root. */
+    /** Returns the URL for a path that is relative to the application's context root. */
     public static String under(String path) {
         return Faces.getRequestContextPath() + "/" + path;
     }
 
-    /** The address of a page with parameters: name, value, name, value. */
+    /** Returns the URL of a page. The parameters are given as alternating names and values. */
     public static String of(String page, String... parameters) {
         Map<String, String> map = new LinkedHashMap<>();
         for (int i = 0; i < parameters.length; i += 2) {

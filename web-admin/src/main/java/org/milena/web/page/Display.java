@@ -42,7 +42,7 @@ public class Display {
         return Times.zone().getId();
     }
 
-    /** Empty if the request has no such cookie. */
+    /** Returns the value of a cookie, or "" if the request has no such cookie. */
     static String cookie(HttpServletRequest request, String name) {
         Cookie[] cookies = request.getCookies();
         return cookies == null ? "" : Arrays.stream(cookies).filter(cookie -> cookie.getName().equals(name)).map(Cookie::getValue).findFirst()

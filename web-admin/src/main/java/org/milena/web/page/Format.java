@@ -7,44 +7,44 @@ import java.util.Locale;
 import org.omnifaces.util.Faces;
 
 /**
- * Numbers, sizes and times as a reader wants them; functions of pages, {@code m:bytes} and so on. What is unknown, a negative number or null, is a
- * dash.
+ * Formats numbers, sizes and times for display. Templates call these methods as the EL functions {@code m:bytes}, {@code m:count} and so on. An
+ * unknown value (a negative size, count or duration, or a null time) is shown as a dash.
  */
 public final class Format {
 
     static final String UNKNOWN = "–";
 
-    private static final String[] UNITS = {"B", "KB", "MB", "GB", "TB", "PB", "EB"};
-    private static final String[] TIMES = {" d", " h", " min", " s"};
-    private static final String[] KOREAN_TIMES = {"일", "시간", "분", "초"};
+    private static final String[] SIZE_UNITS = {"B", "KB", "MB", "GB", "TB", "PB", "EB"};
+    private static final String[] TIME_UNITS = {" d", " h", " min", " s"};
+    private static final String[] KOREAN_TIME_UNITS = {"일", "시간", "분", "초"};
 
     private Format() {
     }
 
-    /** In the largest unit of which there is one, with a digit after the point below ten. */
+    /** Formats a size in the largest decimal unit that fits. A value below ten has one decimal place, unless the unit is bytes. */
     public static String bytes(long bytes) {
         if (bytes < 0) {
             return UNKNOWN;
         }
         double value = bytes;
         int unit = 0;
-        while (value >= 999.5 && unit < UNITS.length - 1) { // else it would be rounded to 1000
+        while (value >= 999.5 && unit < SIZE_UNITS.length - 1) { // 999.5 and above would be rounded to 1000
             value /= 1000;
             unit++;
         }
-        return (unit == 0 || value >= 10 ? String.valueOf(Math.round(value)) : String.format(Locale.ROOT, "%.1f", value)) + " " + UNITS[unit];
+        return (unit == 0 || value >= 10 ? String.valueOf(Math.round(value)) : String.format(Locale.ROOT, "%.1f", value)) + " " + SIZE_UNITS[unit];
     }
 
     public static String count(long number) {
         return number < 0 ? UNKNOWN : NumberFormat.getIntegerInstance(Faces.getLocale()).format(number);
     }
 
-    /** How many come in a second: with a digit after the point below ten. */
+    /** Formats a rate per second. A nonzero rate below ten has one decimal place. */
     public static String rate(double perSecond) {
         return perSecond >= 10 ? count(Math.round(perSecond)) : String.format(Locale.ROOT, perSecond == 0 ? "0" : "%.1f", perSecond);
     }
 
-    /** A short time, with two digits or more. */
+    /** Formats a short duration, such as a latency, with at least two digits. */
     public static String millis(double millis) {
         if (millis < 0) {
             return UNKNOWN;
@@ -53,16 +53,16 @@ public final class Format {
                 : String.format(Locale.ROOT, millis >= 9.95 ? "%.0f ms" : millis >= 0.995 ? "%.1f ms" : "%.2f ms", millis);
     }
 
-    /** In its two largest units. */
+    /** Formats a duration in its two largest units, such as {@code 3 h 20 min}. */
     public static String duration(long millis) {
         return duration(millis, Texts.locale());
     }
 
-    static String duration(long millis, Locale reader) {
+    static String duration(long millis, Locale locale) {
         if (millis < 0) {
             return UNKNOWN;
         }
-        String[] units = reader.getLanguage().equals(Locale.KOREAN.getLanguage()) ? KOREAN_TIMES : TIMES;
+        String[] units = locale.getLanguage().equals(Locale.KOREAN.getLanguage()) ? KOREAN_TIME_UNITS : TIME_UNITS;
         Duration duration = Duration.ofMillis(millis);
         long days = duration.toDays();
         if (days > 0) {
@@ -81,12 +81,12 @@ public final class Format {
         return since == null ? UNKNOWN : duration(Math.max(0, Duration.between(since, Instant.now()).toMillis()));
     }
 
-    /** In the user's time zone. */
+    /** Formats a time in the user's time zone. */
     public static String time(Instant time) {
         return time == null ? UNKNOWN : Times.format(time, Times.zone());
     }
 
-    /** A text of a bundle with a value in place of {@code {0}}. */
+    /** Replaces {@code {0}} in a text from a resource bundle by the value. */
     public static String text(String pattern, Object value) {
         return Texts.fill(pattern, value);
     }

@@ -1,6 +1,6 @@
 package org.milena.web.page;
 
-/** What a user entered can't be used. The message says what to enter instead. */
+/** Thrown if user input is invalid. The message is shown to the user and explains what to enter instead. */
 public class InputException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -63,9 +63,9 @@ public final class LineChart {
     }
 
     /**
-     * A chart in the reader's time zone. Its time axis ends at the last time and spans at least five minutes.
+     * Creates a chart in the user's time zone. Its time axis ends at the last time and spans at least five minutes.
      *
-     * @param epochMillis ascending
+     * @param epochMillis the times of the samples, in ascending order
      * @param format      formats a value with its unit
      */
     public static LineChart of(long[] epochMillis, DoubleFunction<String> format) {
@@ -153,7 +153,7 @@ public final class LineChart {
         return Math.max(1, Math.ceil(highest / step)) * step;
     }
 
-    /** The smallest of 1, 2, 5, 10, 20 and so on that reaches the value in a few steps. */
+    /** Returns the smallest step of 1, 2, 5, 10, 20 and so on that reaches the value in at most {@value #MAX_VALUE_STEPS} steps. */
     private static double valueStep(double value) {
         double least = value / MAX_VALUE_STEPS;
         double unit = 1;

@@ -5,27 +5,28 @@ import jakarta.inject.Named;
 import org.omnifaces.util.Faces;
 
 /**
- * What the address says of a list: {@code q} that is searched for, {@code sort}, {@code page} from 1. What makes no sense is taken for the default.
+ * The query parameters of a list page: the search text {@code q}, the sort order {@code sort} and the page number {@code page}, which starts at 1. An
+ * invalid value is treated as the default. Templates use this bean as {@code #{asked}}.
  */
 @Named("asked")
 @RequestScoped
 public class ListParameters {
 
-    private static final int SIZE = 50;
-    private static final int LAST = 1_000_000;
+    private static final int PAGE_SIZE = 50;
+    private static final int MAX_PAGE = 1_000_000;
 
     public String getSearch() {
         String search = Faces.getRequestParameter("q");
         return search == null ? "" : search.strip();
     }
 
-    /** The column to sort by, with a minus before it for the largest first; "" when the address says none. */
+    /** Returns the column to sort by, prefixed with a minus sign for descending order; "" if the URL specifies none. */
     public String getSort() {
         String sort = Faces.getRequestParameter("sort");
         return sort == null ? "" : sort;
     }
 
-    /** The column alone. */
+    /** Returns the column to sort by, without the minus sign. */
     public String getColumn() {
         return isDescending() ? getSort().substring(1) : getSort();
     }
@@ -36,16 +37,16 @@ public class ListParameters {
 
     public int getPage() {
         String page = Faces.getRequestParameter("page");
-        return page != null && page.matches("[1-9]\\d{0,6}") ? Math.min(LAST, Integer.parseInt(page)) : 1;
+        return page != null && page.matches("[1-9]\\d{0,6}") ? Math.min(MAX_PAGE, Integer.parseInt(page)) : 1;
     }
 
-    /** How many entries a page has. */
+    /** Returns the number of entries per page. */
     public int getSize() {
-        return SIZE;
+        return PAGE_SIZE;
     }
 
-    /** So many entries are on the pages before. */
+    /** Returns the zero-based index of the first entry on the current page. */
     public int getFrom() {
-        return (getPage() - 1) * SIZE;
+        return (getPage() - 1) * PAGE_SIZE;
     }
 }

@@ -17,9 +17,9 @@ public class Menu {
     /**
      * A link in the sidebar.
      *
-     * @param page    its path under the context root, which also names its icon and its text {@code menu.<page>}
-     * @param tabs    pages beside it, reached by tabs
-     * @param details pages below it, whose breadcrumb leads back to it
+     * @param page    the path under the context root, which also names the link's icon and its text {@code menu.<page>}
+     * @param tabs    the sibling pages that are reached through tabs
+     * @param details the subordinate pages, whose breadcrumb leads back to this page
      */
     public record Entry(String page, Role role, Set<String> tabs, Set<String> details) {
 
@@ -31,7 +31,7 @@ public class Menu {
     /**
      * A group of links.
      *
-     * @param name names its text {@code menu.section.<name>}; empty for no heading
+     * @param name selects the heading {@code menu.section.<name>}; empty for no heading
      */
     public record Section(String name, List<Entry> entries) {
 
@@ -68,7 +68,7 @@ public class Menu {
     @Inject
     private CurrentUser me;
 
-    private String shown;
+    private String currentPage;
 
     public List<Section> getSections() {
         return SECTIONS.stream().map(section -> new Section(section.name(), section.entries().stream().filter(this::isPermitted).toList()))
@@ -77,26 +77,26 @@ public class Menu {
 
     /** Whether the requested page is the entry's page, or one of its tabs or details. */
     public boolean isCurrent(Entry entry) {
-        return entry.page().equals(shown()) || entry.tabs().contains(shown()) || entry.details().contains(shown());
+        return entry.page().equals(currentPage()) || entry.tabs().contains(currentPage()) || entry.details().contains(currentPage());
     }
 
     /** The page that the breadcrumb leads back to; empty unless the requested page is a detail page. */
     public String getParent() {
         return SECTIONS.stream().flatMap(section -> section.entries().stream())
-                .filter(entry -> entry.details().contains(shown()) && isPermitted(entry)).map(Entry::page).findFirst().orElse("");
+                .filter(entry -> entry.details().contains(currentPage()) && isPermitted(entry)).map(Entry::page).findFirst().orElse("");
     }
 
     private boolean isPermitted(Entry entry) {
         return me.getUser().role().includes(entry.role());
     }
 
-    private String shown() {
-        if (shown == null) {
-            shown = Faces.getViewId().replaceFirst(".*/([^/]+)\\.xhtml$", "$1");
-            if (shown.equals("messages") && !Faces.getRequestParameterMap().getOrDefault("topic", "").isEmpty()) {
-                shown = "topic"; // the messages of one topic are a tab of its page
+    private String currentPage() {
+        if (currentPage == null) {
+            currentPage = Faces.getViewId().replaceFirst(".*/([^/]+)\\.xhtml$", "$1");
+            if (currentPage.equals("messages") && !Faces.getRequestParameterMap().getOrDefault("topic", "").isEmpty()) {
+                currentPage = "topic"; // the messages of one topic are a tab of the topic page
             }
         }
-        return shown;
+        return currentPage;
     }
 }

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.omnifaces.util.Faces;
 
-/** What was done, told on the next page that the user sees. */
+/** The success messages of a user's session. Each message is shown once, on the next page that the user sees. */
 @Named
 @SessionScoped
 public class Notices implements Serializable {
@@ -20,13 +20,13 @@ public class Notices implements Serializable {
         waiting.add(text);
     }
 
-    /** Tells what was done, and goes to a page: so that reloading it repeats nothing. */
+    /** Adds a success message and redirects to a page, so that reloading that page does not repeat the action. */
     public void done(String text, String url) {
         add(text);
         Faces.redirect(url);
     }
 
-    /** Those that were not told yet; from now on they are. */
+    /** Returns and removes the messages that have not been shown yet. */
     public synchronized List<String> take() {
         List<String> taken = List.copyOf(waiting);
         waiting.clear();

@@ -17,15 +17,18 @@ import org.omnifaces.util.Exceptions;
 import org.omnifaces.util.Faces;
 import org.omnifaces.util.Messages;
 
-/** Shows why an operation failed on the page where it was asked for. Whatever else fails is the page's own fault, and left to the server. */
+/**
+ * Shows the error of a failed operation or of invalid input on the page that sent the request. An expired view results in HTTP status 409. Any other
+ * exception is a bug in the page and is left to the application server.
+ */
 public class ProblemHandler extends ExceptionHandlerWrapper {
 
-    /** Of the request: the page has nothing to show, because what it is about could not be loaded. Its template then shows the reason alone. */
+    /** The request attribute that is set if the subject of the page could not be loaded. The template then shows only the error message. */
     static final String NOTHING = "nothing";
 
-    private static final Pattern MISSING = Pattern.compile("UNKNOWN_.*|.*_NOT_FOUND");
+    private static final Pattern NOT_FOUND_ERROR = Pattern.compile("UNKNOWN_.*|.*_NOT_FOUND");
 
-    /** Makes one for each request. */
+    /** Creates a handler for each request. */
     public static class Factory extends ExceptionHandlerFactory {
 
         public Factory(ExceptionHandlerFactory wrapped) {
@@ -46,11 +49,11 @@ public class ProblemHandler extends ExceptionHandlerWrapper {
     public void handle() throws FacesException {
         FacesContext context = FacesContext.getCurrentInstance();
         for (Iterator<ExceptionQueuedEvent> events = getUnhandledExceptionQueuedEvents().iterator(); events.hasNext();) {
-            Throwable cause = root(events.next().getContext().getException());
+            Throwable cause = relevantCause(events.next().getContext().getException());
             if (cause instanceof ViewExpiredException) {
                 events.remove();
                 Faces.responseSendError(HttpServletResponse.SC_CONFLICT, null);
-            } else if (context.getCurrentPhaseId() != PhaseId.RENDER_RESPONSE && isRefusal(cause)) {
+            } else if (context.getCurrentPhaseId() != PhaseId.RENDER_RESPONSE && isExpected(cause)) {
                 events.remove();
                 if (!context.isPostback()) {
                     Faces.setRequestAttribute(NOTHING, true);
@@ -63,23 +66,23 @@ public class ProblemHandler extends ExceptionHandlerWrapper {
         getWrapped().handle();
     }
 
-    private static boolean isRefusal(Throwable cause) {
+    private static boolean isExpected(Throwable cause) {
         return cause instanceof OperationException || cause instanceof InputException || cause instanceof RegistryException;
     }
 
     private static int status(Throwable cause) {
-        if (cause instanceof RegistryException refused) {
-            int status = refused.error().status();
+        if (cause instanceof RegistryException registryError) {
+            int status = registryError.error().status();
             return status == HttpServletResponse.SC_NOT_FOUND || status == HttpServletResponse.SC_FORBIDDEN ? status : HttpServletResponse.SC_OK;
         }
         String error = cause instanceof OperationException failed ? failed.error() : "";
-        return MISSING.matcher(error).matches() ? HttpServletResponse.SC_NOT_FOUND
+        return NOT_FOUND_ERROR.matcher(error).matches() ? HttpServletResponse.SC_NOT_FOUND
                 : error.endsWith("_AUTHORIZATION_FAILED") ? HttpServletResponse.SC_FORBIDDEN : HttpServletResponse.SC_OK;
     }
 
-    private static Throwable root(Throwable thrown) {
+    private static Throwable relevantCause(Throwable thrown) {
         for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
-            if (isRefusal(cause) || cause instanceof ViewExpiredException) {
+            if (isExpected(cause) || cause instanceof ViewExpiredException) {
                 return cause;
             }
         }

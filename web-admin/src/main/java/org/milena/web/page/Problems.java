@@ -6,12 +6,12 @@ import jakarta.faces.context.FacesContext;
 import jakarta.inject.Named;
 import java.util.List;
 
-/** Why what the user wanted did not work; {@link ProblemHandler} collects it. */
+/** Provides the error messages of the current request to the page. {@link ProblemHandler} collects them. */
 @Named
 @RequestScoped
 public class Problems {
 
-    /** In sentences. They count as shown from now on. */
+    /** Returns the error messages and marks them as rendered. */
     public List<String> getSentences() {
         List<FacesMessage> messages = FacesContext.getCurrentInstance().getMessageList(null);
         messages.forEach(FacesMessage::rendered);

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 
 /**
  * Reads a record's components and getters as properties, the same way on every server: {@code #{topic.name}} calls {@code name()}, {@code isName()}
- * or {@code getName()}, in that order. By themselves, expressions know only the getters in Jakarta EE 10, and none of them in Jakarta EE 11.
+ * or {@code getName()}, in that order. Without this resolver, EL finds only the getters in Jakarta EE 10, and no getters of records in Jakarta EE 11.
  */
 public class RecordResolver extends ELResolver {
 

@@ -4,31 +4,36 @@ import java.util.Locale;
 import java.util.ResourceBundle;
 import org.omnifaces.util.Faces;
 
-/** The console's texts for code, in the reader's language. Pages have them by name: {@code #{topicsText['title']}}. */
+/** Looks up the console's localized texts from Java code. Templates access the bundles directly, as in {@code #{topicsText['title']}}. */
 public final class Texts {
 
     private Texts() {
     }
 
     /**
-     * @param subject names the bundle, e.g. {@code Topics}
-     * @param values  for {@code {0}} and so on
+     * Returns a text in the user's language.
+     *
+     * @param bundle the name of the resource bundle, such as {@code Topics}
+     * @param values the values for the placeholders {@code {0}}, {@code {1}} and so on
      */
-    public static String of(String subject, String key, Object... values) {
-        return in(locale(), subject, key, values);
+    public static String of(String bundle, String key, Object... values) {
+        return in(locale(), bundle, key, values);
     }
 
     /** Like {@link #of}, for code that runs outside Faces. */
-    public static String in(Locale locale, String subject, String key, Object... values) {
-        return fill(ResourceBundle.getBundle("org.milena.web.text." + subject, locale, Texts.class.getClassLoader()).getString(key), values);
+    public static String in(Locale locale, String bundle, String key, Object... values) {
+        return fill(ResourceBundle.getBundle("org.milena.web.text." + bundle, locale, Texts.class.getClassLoader()).getString(key), values);
     }
 
-    /** The reader's; English where nobody reads. */
+    /** Returns the user's locale, or English outside a Faces request. */
     static Locale locale() {
         return Faces.hasContext() ? Faces.getLocale() : Locale.ENGLISH;
     }
 
-    /** Puts values into a text. Nothing else in it has a meaning: an apostrophe is an apostrophe, and a value may hold braces. */
+    /**
+     * Replaces the placeholders {@code {0}} to {@code {9}} by the values. No other character is special: unlike in {@code MessageFormat}, apostrophes
+     * need no escaping. A value may contain braces.
+     */
     static String fill(String text, Object... values) {
         StringBuilder filled = new StringBuilder();
         int from = 0;

@@ -1,5 +1,5 @@
 /**
- * What all pages of the console share: texts in the reader's form, addresses that carry a page's filters, notices and problems. A page is a template
- * in {@code WEB-INF/faces-views} and a bean beside the other classes of its subject.
+ * Utilities that all console pages share: localized texts, formatting and parsing, URLs that carry a page's filters, and success and error messages.
+ * A page consists of a template in {@code WEB-INF/faces-views} and a bean in the package of its subject, such as {@code org.milena.web.topics}.
  */
 package org.milena.web.page;

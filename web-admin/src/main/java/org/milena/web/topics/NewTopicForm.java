@@ -70,15 +70,18 @@ public class NewTopicForm {
         }
     }
 
-    /** Fills the fields so that {@link #configs} returns the same overrides. What no field can express goes into the other configs. */
+    /**
+     * Fills the fields so that {@link #configs} returns the same overrides. An override that no dedicated field can express goes into {@link
+     * #others}.
+     */
     void fill(Map<String, String> overrides) {
-        Map<String, String> rest = new TreeMap<>(overrides);
-        if (POLICIES.contains(rest.getOrDefault(POLICY, ""))) {
-            policy = rest.remove(POLICY);
+        Map<String, String> remaining = new TreeMap<>(overrides);
+        if (POLICIES.contains(remaining.getOrDefault(POLICY, ""))) {
+            policy = remaining.remove(POLICY);
         }
-        time = takeRetention(rest, TIME);
-        size = takeRetention(rest, SIZE);
-        others = rest.entrySet().stream().map(config -> config.getKey() + "=" + config.getValue()).collect(Collectors.joining("\n"));
+        time = takeRetention(remaining, TIME);
+        size = takeRetention(remaining, SIZE);
+        others = remaining.entrySet().stream().map(config -> config.getKey() + "=" + config.getValue()).collect(Collectors.joining("\n"));
     }
 
     private static String takeRetention(Map<String, String> configs, String name) {
@@ -97,10 +100,10 @@ public class NewTopicForm {
         Map<String, String> configs = configs();
         int partitionCount = countOrDefault("partitions", partitions, Integer.MAX_VALUE);
         int replicas = countOrDefault("replication", replicationFactor, Short.MAX_VALUE);
-        List<String> sentences = warnings(configs, replicas, getDefaults());
+        List<String> messages = warnings(configs, replicas, getDefaults());
         Answers.of(topics.create(me.caller(), new NewTopic(topic, partitionCount, replicas, configs)));
-        sentences.add(0, Texts.of("Topics", configs.isEmpty() ? "created" : "created.with", topic, describe(configs)));
-        notices.done(String.join(" ", sentences), CurrentUrl.of("topic", "name", topic));
+        messages.add(0, Texts.of("Topics", configs.isEmpty() ? "created" : "created.with", topic, describe(configs)));
+        notices.done(String.join(" ", messages), CurrentUrl.of("topic", "name", topic));
     }
 
     /** @param replicas the replication factor, or -1 for the default */
@@ -132,13 +135,13 @@ public class NewTopicForm {
         return configs;
     }
 
-    /** Stricter than the config page, because this form has no preview: {@code 7} is refused instead of being read as 7 ms. */
-    static String retention(String name, String typed) {
-        if (Amounts.normalized(typed).equals("-1") || Amounts.isUnlimited(typed)) {
+    /** Parses a retention. This form has no preview, so it is stricter than the config page: {@code 7} is rejected instead of being read as 7 ms. */
+    static String retention(String name, String input) {
+        if (Amounts.normalized(input).equals("-1") || Amounts.isUnlimited(input)) {
             return "-1";
         }
         try {
-            return String.valueOf(name.equals(TIME) ? Amounts.time(typed) : Amounts.size(typed));
+            return String.valueOf(name.equals(TIME) ? Amounts.time(input) : Amounts.size(input));
         } catch (InputException e) {
             throw new InputException(name + ": " + e.getMessage());
         }
@@ -149,9 +152,9 @@ public class NewTopicForm {
                 .collect(Collectors.joining("; "));
     }
 
-    private static int countOrDefault(String label, String typed, int max) {
-        String text = Amounts.normalized(typed);
-        return text.isEmpty() || text.equals("-1") ? -1 : Amounts.count(Texts.of("Topics", label), typed, 1, max);
+    private static int countOrDefault(String label, String input, int max) {
+        String text = Amounts.normalized(input);
+        return text.isEmpty() || text.equals("-1") ? -1 : Amounts.count(Texts.of("Topics", label), input, 1, max);
     }
 
     public TopicDefaults getDefaults() {
@@ -168,6 +171,7 @@ public class NewTopicForm {
         return words.isEmpty() ? ConfigValues.describe(config, value) : words;
     }
 
+    /** Returns the name of the topic to clone, or "". */
     public String getLike() {
         return Objects.requireNonNullElse(Faces.getRequestParameter("like"), "");
     }
@@ -204,6 +208,7 @@ public class NewTopicForm {
         this.policy = Objects.requireNonNullElse(policy, "");
     }
 
+    /** Returns {@code retention.ms} as the user entered it. */
     public String getTime() {
         return time;
     }
@@ -212,6 +217,7 @@ public class NewTopicForm {
         this.time = time;
     }
 
+    /** Returns {@code retention.bytes} as the user entered it. */
     public String getSize() {
         return size;
     }
@@ -220,6 +226,7 @@ public class NewTopicForm {
         this.size = size;
     }
 
+    /** Returns the configs that have no dedicated field, as {@code name=value} lines. */
     public String getOthers() {
         return others;
     }

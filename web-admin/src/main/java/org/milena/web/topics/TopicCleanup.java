@@ -28,13 +28,14 @@ import org.milena.web.topics.Deletions.Cut;
 import org.omnifaces.util.Faces;
 
 /**
- * Deletes a topic or its messages. The parameter {@code what} selects the messages ({@code time}, {@code offset} or {@code all}), the page previews
- * them per partition, and the form deletes exactly the previewed offsets.
+ * The page that deletes a topic or its messages. The request parameter {@code what} selects the messages ({@code time}, {@code offset} or
+ * {@code all}), the page previews them per partition, and the form deletes exactly the previewed offsets.
  */
 @Named
 @RequestScoped
 public class TopicCleanup {
 
+    /** Matches one partition of {@link #getEncodedPlan}: the partition, its log start offset, and the offset before which records are deleted. */
     private static final Pattern CUT = Pattern.compile("(\\d{1,9})-(\\d{1,18})-(\\d{1,18})");
 
     @EJB
@@ -58,7 +59,7 @@ public class TopicCleanup {
     private String problem;
     private String confirmation = "";
 
-    /** The actions call it too, so that a refused form shows the page again. */
+    /** Loads the topic and the preview. The actions also call this method, so that the page can be rendered again if a form is rejected. */
     public void load() {
         overview = Answers.of(topics.summary(me.caller(), getTopic()));
         topicObstacle = deletions().topicObstacle(overview).orElse(null);
@@ -125,7 +126,7 @@ public class TopicCleanup {
         notices.done(Texts.of("Topics", "deleted", getTopic()), CurrentUrl.of("topics"));
     }
 
-    /** Faces acts only on a button that is rendered while the request is decoded, which is before {@link #load}. */
+    /** Whether a submitted form is being processed. Faces acts only on a button that is rendered during decoding, which precedes {@link #load}. */
     public boolean isSubmitting() {
         return Faces.isPostback() && Faces.getCurrentPhaseId() != PhaseId.RENDER_RESPONSE;
     }
@@ -162,7 +163,7 @@ public class TopicCleanup {
         return problem;
     }
 
-    /** How the typed time was understood. */
+    /** Returns the parsed time before which messages are deleted, so that the user can check it. */
     public Instant getCutoff() {
         return cutoff;
     }
@@ -171,11 +172,12 @@ public class TopicCleanup {
         return plan;
     }
 
+    /** Returns the number of messages that the plan deletes. */
     public long getMessages() {
         return Deletions.messages(plan);
     }
 
-    /** The plan as one form field, because servers limit the number of fields. */
+    /** Encodes the plan as one form field, because application servers limit the number of fields in a request. */
     public String getEncodedPlan() {
         return plan.stream().map(cut -> cut.partition() + "-" + cut.first() + "-" + cut.before()).collect(Collectors.joining(" "));
     }

@@ -43,9 +43,9 @@ public class TopicList {
     private Map<String, Reader> largestLags = Map.of();
 
     public void load() {
-        ListQuery part = new ListQuery(parameters.getSearch(), parameters.getFrom(), parameters.getSize());
+        ListQuery listQuery = new ListQuery(parameters.getSearch(), parameters.getFrom(), parameters.getSize());
         Order order = ORDERS.getOrDefault(parameters.getColumn(), Order.NAME);
-        page = Answers.of(topics.overview(me.caller(), new TopicQuery(part, order, parameters.isDescending(), isInternal(), isUnhealthy()),
+        page = Answers.of(topics.overview(me.caller(), new TopicQuery(listQuery, order, parameters.isDescending(), isInternal(), isUnhealthy()),
                 me.limits()));
         largestLags = new GroupLags(group -> groups.progress(me.caller(), group), GroupLags.TIMEOUT).largest(page.entries());
     }

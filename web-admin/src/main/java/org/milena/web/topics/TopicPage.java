@@ -42,7 +42,7 @@ public class TopicPage {
     /**
      * A replica outside the ISR.
      *
-     * @param lag in messages; 0 or less if the leader reports none
+     * @param lag the replica's lag in messages; 0 or less if the leader reports none
      */
     public record OutOfSync(int broker, long lag) {
 
@@ -79,28 +79,29 @@ public class TopicPage {
         overview = Answers.of(topics.summary(me.caller(), getName()));
         lags = new GroupLags(group -> groups.progress(me.caller(), group), GroupLags.TIMEOUT).all(overview);
         alterable = !overview.internal() && Answers.of(topics.authorizedOperations(me.caller(), getName())).contains("ALTER");
-        List<Partition> shown = Answers.of(topics.describe(me.caller(), getName())).partitions().stream()
+        List<Partition> partitions = Answers.of(topics.describe(me.caller(), getName())).partitions().stream()
                 .skip(parameters.getFrom()).limit(parameters.getSize()).toList();
-        List<CompletionStage<Offsets>> offsets = shown.stream().map(partition -> records.offsets(me.caller(), getName(), partition.index())
+        List<CompletionStage<Offsets>> offsets = partitions.stream().map(partition -> records.offsets(me.caller(), getName(), partition.index())
                 .exceptionally(unavailable -> new Offsets(-1, -1, -1))).toList();
         Map<Integer, Long> sizes = Answers.of(topics.partitionSizes(me.caller(), getName()));
-        List<Follower> behind = shown.stream().allMatch(partition -> partition.inSync().containsAll(partition.replicas())) ? List.of()
-                : Answers.of(topics.followersBehind(me.caller(), getName()));
-        rows = IntStream.range(0, shown.size()).mapToObj(i -> {
-            Partition partition = shown.get(i);
+        List<Follower> laggingFollowers = partitions.stream().allMatch(partition -> partition.inSync().containsAll(partition.replicas()))
+                ? List.of() : Answers.of(topics.followersBehind(me.caller(), getName()));
+        rows = IntStream.range(0, partitions.size()).mapToObj(i -> {
+            Partition partition = partitions.get(i);
             Offsets range = Answers.of(offsets.get(i));
-            return new Row(partition, range.first(), range.end(), sizes.getOrDefault(partition.index(), -1L), outOfSync(partition, behind));
+            return new Row(partition, range.first(), range.end(), sizes.getOrDefault(partition.index(), -1L),
+                    outOfSync(partition, laggingFollowers));
         }).toList();
     }
 
-    static List<OutOfSync> outOfSync(Partition partition, List<Follower> behind) {
+    static List<OutOfSync> outOfSync(Partition partition, List<Follower> laggingFollowers) {
         return partition.replicas().stream().filter(broker -> !partition.inSync().contains(broker)).map(broker -> new OutOfSync(broker,
-                behind.stream().filter(follower -> follower.partition() == partition.index() && follower.broker() == broker)
+                laggingFollowers.stream().filter(follower -> follower.partition() == partition.index() && follower.broker() == broker)
                         .mapToLong(Follower::behind).findFirst().orElse(0))).toList();
     }
 
     public void addPartitions() {
-        load(); // a refused form shows the page again
+        load(); // needed to render the page again if the form is rejected
         int total = Amounts.count(Texts.of("Topics", "partitions.total"), wantedPartitions, 1, Integer.MAX_VALUE);
         if (total <= overview.partitions()) {
             throw new InputException(Texts.of("Topics", "partitions.fewer", Format.count(overview.partitions())));
@@ -109,7 +110,7 @@ public class TopicPage {
         notices.done(Texts.of("Topics", "partitions.added", getName(), Format.count(total)), CurrentUrl.of("topic", "name", getName()));
     }
 
-    /** Broker ids as Kafka's tools list them. */
+    /** Formats broker ids as a comma-separated list, as Kafka's tools do. */
     public String ids(List<Integer> brokers) {
         return brokers.isEmpty() ? "–" : String.join(", ", brokers.stream().map(String::valueOf).toList());
     }
@@ -137,6 +138,7 @@ public class TopicPage {
         return overview == null || alterable;
     }
 
+    /** Returns the new total number of partitions, as the user entered it. */
     public String getWantedPartitions() {
         return wantedPartitions;
     }

@@ -18,7 +18,7 @@ import org.milena.web.page.Texts;
 import org.milena.web.settings.ConfigValues;
 import org.milena.web.settings.SettingsPage;
 
-/** The configs of a topic. */
+/** The page that shows and alters the configs of a topic. */
 @Named
 @RequestScoped
 public class TopicSettings extends SettingsPage {
@@ -77,13 +77,13 @@ public class TopicSettings extends SettingsPage {
     }
 
     @Override
-    public boolean isChangeable(Setting each) {
+    public boolean isChangeable(Setting config) {
         return mayAlter;
     }
 
     @Override
-    public boolean isResettable(Setting each) {
-        return ConfigEffects.isOverride(each);
+    public boolean isResettable(Setting config) {
+        return ConfigEffects.isOverride(config);
     }
 
     public String getTopic() {

@@ -10,9 +10,9 @@ import org.milena.broker.api.operation.RecordOperations.StoredRecord;
 import org.milena.records.content.Content;
 
 /**
- * A record of a dead-letter topic. What its headers do not state is null or -1.
+ * A record of a dead-letter topic. Information that is missing from the record's headers is null or -1.
  *
- * @param partition of the dead-letter topic
+ * @param partition the partition of the dead-letter topic
  * @param topic     the original topic; {@code origin} and {@code originOffset} are the original partition and offset
  * @param consumer  the consumer group that failed; for Kafka Connect, the connector
  * @param attempts  the number of deliveries; 0 if the record could not be deserialized
@@ -22,7 +22,7 @@ import org.milena.records.content.Content;
 public record DeadLetter(int partition, StoredRecord record, DeadLetterFormat format, String topic, int origin, long originOffset, String consumer,
                          long attempts, String cause, String message, boolean replayed) {
 
-    // The connector's names (its class DeadLetter), which is another application's library.
+    // These header names duplicate those in the connector's class DeadLetter, because the connector is a library of other applications.
     static final String PREFIX = "milena.dead-letter.";
     static final String TOPIC = PREFIX + "topic";
     static final String PARTITION = PREFIX + "partition";
@@ -38,9 +38,9 @@ public record DeadLetter(int partition, StoredRecord record, DeadLetterFormat fo
     public enum Obstacle {
         /** No header names the original topic. */
         NO_ORIGIN,
-        /** It stands for a batch that cannot be read. */
+        /** The dead letter represents a record batch that cannot be read. */
         UNREADABLE,
-        /** The console can read only a part of it. */
+        /** The record is too large for the console to read completely. */
         TOO_LARGE
     }
 
@@ -51,7 +51,7 @@ public record DeadLetter(int partition, StoredRecord record, DeadLetterFormat fo
                 format.consumer(headers), format.attempts(headers), format.exception(headers), format.message(headers), replayed);
     }
 
-    /** The original topic and partition; those of the dead letter itself if the origin is unknown. */
+    /** Returns the original {@code topic-partition} for display, or the dead letter's own topic and partition if the original topic is unknown. */
     public String place(String deadLetterTopic) {
         return topic == null || topic.isEmpty() ? deadLetterTopic + "-" + partition : origin < 0 ? topic : topic + "-" + origin;
     }
@@ -61,12 +61,12 @@ public record DeadLetter(int partition, StoredRecord record, DeadLetterFormat fo
         return cause == null ? "" : cause.substring(cause.lastIndexOf('.') + 1);
     }
 
-    /** The group that failed; for a sink connector, the one that it uses by default. */
+    /** Returns the consumer group that failed. For a sink connector, this is the group id that the connector uses by default. */
     String group() {
         return format == DeadLetterFormat.CONNECT && consumer != null ? "connect-" + consumer : consumer;
     }
 
-    /** Null if it can be replayed. A truncated stack trace is no obstacle, because a replay removes it. */
+    /** Returns why the dead letter cannot be replayed, or null if it can. A truncated stack trace is no obstacle, because a replay removes it. */
     public Obstacle obstacle() {
         if (topic == null || topic.isEmpty()) {
             return Obstacle.NO_ORIGIN;
@@ -74,7 +74,7 @@ public record DeadLetter(int partition, StoredRecord record, DeadLetterFormat fo
         if (connectorHeader(LAST_OFFSET) != null) {
             return Obstacle.UNREADABLE;
         }
-        // Values that a replay removes are emptied, not dropped: too many headers are a truncation as well.
+        // The headers that a replay removes are emptied here instead of dropped, because too many headers also count as a truncation.
         List<Header> headers = record.headers().stream().map(header -> format.owns(header) ? new Header(header.name(), new byte[0]) : header)
                 .toList();
         boolean tooLarge = Math.max(record.keyBytes(), record.valueBytes()) > RecordQuery.MAX_LARGE_FIELD_BYTES
@@ -92,10 +92,10 @@ public record DeadLetter(int partition, StoredRecord record, DeadLetterFormat fo
     }
 
     /**
-     * The original record, with the time of the replay: with its old timestamp, retention could delete it unread. The connector's dead letters keep
-     * the old one in the header {@value #TIMESTAMP}.
+     * Returns the original record for a replay. The record gets the time of the replay as its timestamp, because with the old timestamp retention
+     * could delete it unread. For a dead letter from the connector, the old timestamp is preserved in the header {@value #TIMESTAMP}.
      *
-     * @param partitions of the original topic; if it no longer has the original partition, the key decides
+     * @param partitions the partition count of the original topic; if the original partition no longer exists, the partitioner chooses by key
      */
     NewRecord again(int partitions) {
         List<Header> headers = new ArrayList<>(record.headers());

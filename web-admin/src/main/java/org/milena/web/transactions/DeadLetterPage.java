@@ -25,14 +25,14 @@ import org.milena.web.page.ListParameters;
 import org.milena.web.page.Texts;
 import org.omnifaces.util.Faces;
 
-/** The dead letters of one topic: why each was put aside, and sending them again. */
+/** The page that lists the dead letters of one topic with the cause of each failure, and replays them. */
 @Named
 @RequestScoped
 public class DeadLetterPage {
 
     private static final String TEXTS = "Transactions";
-    /** A few letters are sent by then, and the next page shows them as done. */
-    private static final long MOMENT_MS = 1_500;
+    /** How long a request waits for the replay. A small replay finishes in this time, so the next page already shows its records as replayed. */
+    private static final long REPLAY_WAIT_MS = 1_500;
 
     @EJB
     private TopicOperations topics;
@@ -47,7 +47,7 @@ public class DeadLetterPage {
     private CurrentUser me;
 
     @Inject
-    private ListParameters asked;
+    private ListParameters parameters;
 
     @Inject
     private Replays replays;
@@ -59,16 +59,16 @@ public class DeadLetterPage {
     private DeadLetterReader.Letters page;
 
     /**
-     * Who else gets letters that are sent again.
+     * A notice about the other consumer groups that will also receive the replayed records.
      *
-     * @param alone nobody does
+     * @param alone whether there are no such groups
      */
     public record Readers(boolean alone, String sentence) {
     }
 
-    /** From the address, which forms keep: Faces looks at the page's forms before it hands over a view parameter. */
+    /** Faces evaluates the page's forms before it sets view parameters, so the parameters are read from the URL, which the forms preserve. */
     @PostConstruct
-    void readAddress() {
+    void readRequest() {
         reader = new DeadLetterReader(topics, records, groups);
         name = parameter("name").strip();
         all = parameter("all").equals("true");
@@ -84,7 +84,7 @@ public class DeadLetterPage {
         if (name.isEmpty()) {
             throw new InputException(Texts.of(TEXTS, "letters.topic.missing"));
         }
-        page = reader.read(me.caller(), name, all, from, asked.getSize());
+        page = reader.read(me.caller(), name, all, from, parameters.getSize());
     }
 
     private DeadLetterReader.Letters page() {
@@ -98,7 +98,7 @@ public class DeadLetterPage {
         return page().letters();
     }
 
-    /** Null on the last page. */
+    /** Returns the cursor of the next page, or null on the last page. */
     public String getNext() {
         return page().next();
     }
@@ -107,51 +107,51 @@ public class DeadLetterPage {
         return replays.of(name);
     }
 
-    /** Of each topic that letters of this page came from. */
+    /** Returns a notice about other consumer groups for each original topic of the dead letters on this page. */
     public List<Readers> getReaders() {
         return getLetters().stream().map(DeadLetter::topic).filter(Objects::nonNull).distinct().map(this::readers).filter(Objects::nonNull)
                 .toList();
     }
 
-    /** Null for a topic that there isn't any more, or that the user may not see. */
+    /** Returns null if the topic no longer exists or the user may not see it. */
     private Readers readers(String topic) {
         TopicQuery query = new TopicQuery(new ListQuery(topic, 0, ListQuery.MAX_SIZE), TopicQuery.Order.NAME, false, true);
         TopicOverview found = Answers.of(topics.overview(me.caller(), query, me.limits())).entries().stream()
-                .filter(each -> each.name().equals(topic)).findFirst().orElse(null);
+                .filter(candidate -> candidate.name().equals(topic)).findFirst().orElse(null);
         if (found == null) {
             return null;
         }
-        Set<String> failed = getLetters().stream().filter(letter -> topic.equals(letter.topic())).map(DeadLetter::group)
+        Set<String> failedGroups = getLetters().stream().filter(letter -> topic.equals(letter.topic())).map(DeadLetter::group)
                 .collect(Collectors.toSet());
-        List<String> others = found.readers().stream().map(Reader::group).filter(group -> !failed.contains(group)).sorted().toList();
-        int more = found.readerCount() - found.readers().size();
-        String alone = me.isLimited() ? "replay.alone.limited" : "replay.alone";
-        return others.isEmpty() && more == 0 ? new Readers(true, Texts.of(TEXTS, alone, topic))
+        List<String> others = found.readers().stream().map(Reader::group).filter(group -> !failedGroups.contains(group)).sorted().toList();
+        int unlistedGroups = found.readerCount() - found.readers().size();
+        String noOthersKey = me.isLimited() ? "replay.alone.limited" : "replay.alone";
+        return others.isEmpty() && unlistedGroups == 0 ? new Readers(true, Texts.of(TEXTS, noOthersKey, topic))
                 : new Readers(false, Texts.of(TEXTS, "replay.others", topic, String.join(", ", others))
-                        + (more == 0 ? "" : " " + Texts.of(TEXTS, "replay.more", more)));
+                        + (unlistedGroups == 0 ? "" : " " + Texts.of(TEXTS, "replay.more", unlistedGroups)));
     }
 
-    /** Those that are ticked. */
+    /** Replays the dead letters that the user has selected. */
     public void replayChosen() {
-        String[] ticked = Faces.getRequestParameterValues("letter");
-        List<Replay.Place> places = new ArrayList<>();
-        for (String place : ticked == null ? new String[0] : ticked) {
-            if (place.matches("\\d{1,7}:\\d{1,18}")) {
-                places.add(new Replay.Place(Integer.parseInt(place.split(":")[0]), Long.parseLong(place.split(":")[1])));
+        String[] selected = Faces.getRequestParameterValues("letter");
+        List<Replay.Place> locations = new ArrayList<>();
+        for (String location : selected == null ? new String[0] : selected) {
+            if (location.matches("\\d{1,7}:\\d{1,18}")) {
+                locations.add(new Replay.Place(Integer.parseInt(location.split(":")[0]), Long.parseLong(location.split(":")[1])));
             }
         }
-        if (places.isEmpty()) {
+        if (locations.isEmpty()) {
             throw new InputException(Texts.of(TEXTS, "replay.none"));
         }
-        replay(places);
+        replay(locations);
     }
 
     public void replayAll() {
         replay(null);
     }
 
-    private void replay(List<Replay.Place> places) {
-        replays.start(me.caller(), name, places).await(MOMENT_MS);
+    private void replay(List<Replay.Place> locations) {
+        replays.start(me.caller(), name, locations).await(REPLAY_WAIT_MS);
         Faces.redirect(CurrentUrl.of("dead-letter-topic", "name", name));
     }
 
@@ -159,7 +159,7 @@ public class DeadLetterPage {
         Replay replay = replays.of(name);
         if (replay != null) {
             replay.stop();
-            replay.await(MOMENT_MS);
+            replay.await(REPLAY_WAIT_MS);
         }
         Faces.redirect(CurrentUrl.of("dead-letter-topic", "name", name));
     }
@@ -168,7 +168,7 @@ public class DeadLetterPage {
         return name;
     }
 
-    /** Also those that were replayed. */
+    /** Whether the list includes dead letters that have already been replayed. */
     public boolean isAll() {
         return all;
     }

@@ -22,12 +22,14 @@ import org.milena.broker.api.operation.RecordOperations.StoredRecord;
 import org.milena.broker.api.operation.TopicOperations;
 import org.milena.web.page.Answers;
 
-/** Reads a dead-letter topic page by page, the oldest record first over all its partitions. */
+/** Reads a dead-letter topic page by page. The partitions are merged by timestamp, oldest record first. Partitions without a leader are skipped. */
 final class DeadLetterReader {
 
-    /** Of a partition for one page, a megabyte each: a page may be short, and the next one goes on. */
-    private static final int READS = 8;
-    private static final Pattern PLACE = Pattern.compile("(\\d{1,7}):(\\d{1,18})");
+    /**
+     * The maximum number of reads, of up to 1 MiB each, per partition and page. A page may therefore be short; the next page continues from there.
+     */
+    private static final int MAX_READS = 8;
+    private static final Pattern CURSOR_ENTRY = Pattern.compile("(\\d{1,7}):(\\d{1,18})");
 
     private final TopicOperations topics;
     private final RecordOperations records;
@@ -39,60 +41,67 @@ final class DeadLetterReader {
         this.groups = groups;
     }
 
-    /** @param next where to go on, for {@link #read}; null when there is no more */
+    /** @param next the cursor of the next page, to pass to {@link #read}; null on the last page */
     record Letters(List<DeadLetter> letters, String next) {
     }
 
-    /** What was read of a partition, and the place behind it. */
+    /** The dead letters that were read from one partition, the offset of the next read, and whether the last stable offset was reached. */
     private record Part(int partition, List<DeadLetter> letters, long next, boolean ends) {
     }
 
     /**
-     * @param all  those too that were replayed
-     * @param from as {@link Letters#next} says; "" for the beginning
+     * @param includeReplayed whether to include dead letters that have already been replayed
+     * @param cursor          {@link Letters#next} of the previous page, or "" for the first page
      */
-    Letters read(Caller caller, String topic, boolean all, String from, int size) {
+    Letters read(Caller caller, String topic, boolean includeReplayed, String cursor, int pageSize) {
         ReplayMarks marks = ReplayMarks.read(groups, caller, topic);
-        Map<Integer, Long> places = places(from);
-        List<Part> parts = Answers.of(topics.describe(caller, topic)).partitions().stream().filter(partition -> partition.leader() >= 0)
-                .map(partition -> part(caller, topic, partition.index(), all, places.getOrDefault(partition.index(), 0L), size, marks)).toList();
-        List<DeadLetter> shown = merge(parts, size);
-        return new Letters(shown, next(parts, shown));
+        Map<Integer, Long> startOffsets = parseCursor(cursor);
+        List<Part> slices = Answers.of(topics.describe(caller, topic)).partitions().stream().filter(partition -> partition.leader() >= 0)
+                .map(partition -> readPartition(caller, topic, partition.index(), includeReplayed, startOffsets.getOrDefault(partition.index(), 0L),
+                        pageSize, marks)).toList();
+        List<DeadLetter> letters = merge(slices, pageSize);
+        return new Letters(letters, nextCursor(slices, letters));
     }
 
-    /** Keeps the order within each partition, which paging relies on: Kafka Connect copies the original timestamps, so they need not ascend. */
-    private static List<DeadLetter> merge(List<Part> parts, int size) {
-        Queue<Deque<DeadLetter>> heads = new PriorityQueue<>(Comparator.comparing((Deque<DeadLetter> rest) -> rest.getFirst().record().timestamp())
-                .thenComparing(rest -> rest.getFirst().partition()));
-        parts.stream().filter(part -> !part.letters().isEmpty()).forEach(part -> heads.add(new ArrayDeque<>(part.letters())));
+    /**
+     * Merges the partitions by timestamp but preserves the offset order within each partition, which paging relies on. Timestamps need not ascend
+     * within a partition, because Kafka Connect copies the original timestamps.
+     */
+    private static List<DeadLetter> merge(List<Part> slices, int pageSize) {
+        Queue<Deque<DeadLetter>> heads = new PriorityQueue<>(
+                Comparator.comparing((Deque<DeadLetter> remaining) -> remaining.getFirst().record().timestamp())
+                        .thenComparing(remaining -> remaining.getFirst().partition()));
+        slices.stream().filter(slice -> !slice.letters().isEmpty()).forEach(slice -> heads.add(new ArrayDeque<>(slice.letters())));
         List<DeadLetter> merged = new ArrayList<>();
-        while (!heads.isEmpty() && merged.size() < size) {
-            Deque<DeadLetter> rest = heads.remove();
-            merged.add(rest.removeFirst());
-            if (!rest.isEmpty()) {
-                heads.add(rest);
+        while (!heads.isEmpty() && merged.size() < pageSize) {
+            Deque<DeadLetter> remaining = heads.remove();
+            merged.add(remaining.removeFirst());
+            if (!remaining.isEmpty()) {
+                heads.add(remaining);
             }
         }
         return merged;
     }
 
-    private static Map<Integer, Long> places(String text) {
-        Map<Integer, Long> places = new TreeMap<>();
-        for (Matcher place = PLACE.matcher(text); place.find();) {
-            places.put(Integer.parseInt(place.group(1)), Long.parseLong(place.group(2)));
+    /** A cursor is a comma-separated list of {@code partition:offset}. */
+    private static Map<Integer, Long> parseCursor(String text) {
+        Map<Integer, Long> offsets = new TreeMap<>();
+        for (Matcher entry = CURSOR_ENTRY.matcher(text); entry.find();) {
+            offsets.put(Integer.parseInt(entry.group(1)), Long.parseLong(entry.group(2)));
         }
-        return places;
+        return offsets;
     }
 
-    private Part part(Caller caller, String topic, int partition, boolean all, long from, int size, ReplayMarks marks) {
+    private Part readPartition(Caller caller, String topic, int partition, boolean includeReplayed, long fromOffset, int pageSize,
+            ReplayMarks marks) {
         Offsets offsets = Answers.of(records.offsets(caller, topic, partition));
-        long next = Math.max(Math.max(from, offsets.first()), all ? 0 : marks.first(partition));
+        long next = Math.max(Math.max(fromOffset, offsets.first()), includeReplayed ? 0 : marks.first(partition));
         List<DeadLetter> letters = new ArrayList<>();
-        for (int read = 0; read < READS && next < offsets.stableEnd() && letters.size() < size; read++) {
-            RecordPage page = Answers.of(records.read(caller, new RecordQuery(topic, partition, next, size, true)));
+        for (int read = 0; read < MAX_READS && next < offsets.stableEnd() && letters.size() < pageSize; read++) {
+            RecordPage page = Answers.of(records.read(caller, new RecordQuery(topic, partition, next, pageSize, true)));
             for (StoredRecord record : page.records()) {
                 DeadLetter letter = DeadLetter.of(partition, record, marks.contains(partition, record.offset()));
-                if (all || !letter.replayed()) {
+                if (includeReplayed || !letter.replayed()) {
                     letters.add(letter);
                 }
             }
@@ -101,14 +110,15 @@ final class DeadLetterReader {
         return new Part(partition, letters, next, next >= offsets.stableEnd());
     }
 
-    private static String next(List<Part> parts, List<DeadLetter> shown) {
-        boolean more = false;
-        Map<Integer, Long> places = new TreeMap<>();
-        for (Part part : parts) {
-            DeadLetter first = part.letters().stream().filter(letter -> !shown.contains(letter)).findFirst().orElse(null);
-            more |= first != null || !part.ends();
-            places.put(part.partition(), first == null ? part.next() : first.record().offset());
+    private static String nextCursor(List<Part> slices, List<DeadLetter> shown) {
+        boolean hasMore = false;
+        Map<Integer, Long> offsets = new TreeMap<>();
+        for (Part slice : slices) {
+            DeadLetter firstUnshown = slice.letters().stream().filter(letter -> !shown.contains(letter)).findFirst().orElse(null);
+            hasMore |= firstUnshown != null || !slice.ends();
+            offsets.put(slice.partition(), firstUnshown == null ? slice.next() : firstUnshown.record().offset());
         }
-        return more ? places.entrySet().stream().map(place -> place.getKey() + ":" + place.getValue()).collect(Collectors.joining(",")) : null;
+        return hasMore ? offsets.entrySet().stream().map(entry -> entry.getKey() + ":" + entry.getValue()).collect(Collectors.joining(","))
+                : null;
     }
 }

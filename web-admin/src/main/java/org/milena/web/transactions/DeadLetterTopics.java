@@ -17,13 +17,16 @@ import org.milena.broker.api.operation.TopicQuery;
 import org.milena.web.login.CurrentUser;
 import org.milena.web.page.Answers;
 
-/** The dead-letter topics of share groups, and the topics that are named like one, largest first. Any other topic can be opened by its name. */
+/**
+ * Lists the dead-letter topics of share groups and the topics whose name suggests a dead-letter topic, largest first. Any other topic can be opened
+ * by its name.
+ */
 @Named
 @RequestScoped
 public class DeadLetterTopics {
 
-    /** The defaults of the connector and Spring Kafka, and the usual names for Kafka Connect, which has no default. */
-    private static final Pattern NAME = Pattern.compile("(?i)(^|[._-])(dlt|dlq|dead[._-]?letter(s|queue)?)([._-]|$)");
+    /** Matches the default topic names of the connector and Spring Kafka, and the usual names for Kafka Connect, which has no default. */
+    private static final Pattern DEAD_LETTER_NAME = Pattern.compile("(?i)(^|[._-])(dlt|dlq|dead[._-]?letter(s|queue)?)([._-]|$)");
 
     @EJB
     private TopicOperations topics;
@@ -44,7 +47,7 @@ public class DeadLetterTopics {
     }
 
     static boolean isDeadLetterTopic(String name) {
-        return NAME.matcher(name).find();
+        return DEAD_LETTER_NAME.matcher(name).find();
     }
 
     public List<TopicOverview> getFound() {

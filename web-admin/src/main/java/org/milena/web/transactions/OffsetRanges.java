@@ -6,67 +6,69 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A set of offsets of one partition that fits into a committed offset: all before a first offset, and ranges behind it. As text a range is its
- * distance from the one before and its length, {@code 12+3}, with commas between.
+ * A set of offsets of one partition that can be stored in a committed offset and its metadata. The set consists of all offsets below a watermark and
+ * of ranges above it. In the text form, the ranges are separated by commas, and each is written as its distance from the end of the previous range
+ * (or from the watermark) and its length, such as {@code 12+3}.
  */
 final class OffsetRanges {
 
     private static final Pattern RANGE = Pattern.compile("(\\d{1,18})\\+(\\d{1,18})");
 
-    /** The end of each range by its beginning; they neither touch nor overlap, and all lie behind {@link #before}. */
+    /** Maps the start of each range to its exclusive end. The ranges neither touch nor overlap, and all of them start above the watermark. */
     private final TreeMap<Long, Long> ranges = new TreeMap<>();
-    private long before;
+    private long watermark;
 
-    /** @param before all offsets before this one are in the set */
-    OffsetRanges(long before) {
-        this.before = before;
+    /** @param watermark all offsets below this one are in the set */
+    OffsetRanges(long watermark) {
+        this.watermark = watermark;
     }
 
-    /** @param text of {@link #toText}; what somebody else wrote there says nothing */
-    static OffsetRanges of(long before, String text) {
-        OffsetRanges all = new OffsetRanges(before);
-        long from = before;
+    /** @param text the output of {@link #toText}, or null; text in another format, such as another client's offset metadata, is ignored */
+    static OffsetRanges of(long watermark, String text) {
+        OffsetRanges result = new OffsetRanges(watermark);
+        long from = watermark;
         for (Matcher range = RANGE.matcher(text == null ? "" : text); range.find();) {
             from += Long.parseLong(range.group(1));
             long end = from + Long.parseLong(range.group(2));
-            all.add(from, end);
+            result.add(from, end);
             from = end;
         }
-        return all;
+        return result;
     }
 
-    /** All before it are in the set; it is not. */
+    /** Returns the lowest offset that is not in the set. */
     long before() {
-        return before;
+        return watermark;
     }
 
     boolean contains(long offset) {
         Map.Entry<Long, Long> range = ranges.floorEntry(offset);
-        return offset < before || range != null && offset < range.getValue();
+        return offset < watermark || range != null && offset < range.getValue();
     }
 
-    /** @param end the first offset behind what is added */
+    /** Adds the offsets from {@code from} (inclusive) to {@code end} (exclusive). */
     void add(long from, long end) {
-        if (end <= before || end <= from) {
+        if (end <= watermark || end <= from) {
             return;
         }
-        long start = from;
-        long stop = end;
-        for (Map.Entry<Long, Long> near = ranges.floorEntry(stop); near != null && near.getValue() >= start; near = ranges.floorEntry(stop)) {
-            start = Math.min(start, near.getKey());
-            stop = Math.max(stop, near.getValue());
-            ranges.remove(near.getKey());
+        long mergedStart = from;
+        long mergedEnd = end;
+        for (Map.Entry<Long, Long> neighbor = ranges.floorEntry(mergedEnd); neighbor != null && neighbor.getValue() >= mergedStart;
+                neighbor = ranges.floorEntry(mergedEnd)) {
+            mergedStart = Math.min(mergedStart, neighbor.getKey());
+            mergedEnd = Math.max(mergedEnd, neighbor.getValue());
+            ranges.remove(neighbor.getKey());
         }
-        if (start <= before) {
-            before = stop;
+        if (mergedStart <= watermark) {
+            watermark = mergedEnd;
         } else {
-            ranges.put(start, stop);
+            ranges.put(mergedStart, mergedEnd);
         }
     }
 
     String toText() {
         StringBuilder text = new StringBuilder();
-        long from = before;
+        long from = watermark;
         for (Map.Entry<Long, Long> range : ranges.entrySet()) {
             text.append(text.isEmpty() ? "" : ",").append(range.getKey() - from).append('+').append(range.getValue() - range.getKey());
             from = range.getValue();

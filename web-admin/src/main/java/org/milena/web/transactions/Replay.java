@@ -20,22 +20,25 @@ import org.milena.broker.api.operation.TopicOperations.Partition;
 import org.milena.web.page.Answers;
 
 /**
- * Sends dead letters to the topic that they came from, one after the other, and marks them. It marks up to {@value #AT_ONCE} at a time, after they
- * were sent: if the server dies in between, so many may be sent again by the next replay, but none is lost.
+ * Produces dead letters to their original topics, one at a time, and records them in {@link ReplayMarks}. The marks are committed after the records
+ * were sent: after each batch of up to {@value #BATCH_SIZE} records, or once at the end for a selection. If the application server crashes in
+ * between, the next replay sends those records again, but no record is lost.
+ *
+ * <p>A replay runs on its own thread. Request threads may read its progress, wait for it and stop it.
  */
 public final class Replay implements Runnable {
 
-    static final int AT_ONCE = 100;
+    static final int BATCH_SIZE = 100;
     private static final System.Logger LOG = System.getLogger(Replay.class.getName());
 
-    /** Whether it is done. */
+    /** The state of a replay. */
     public enum State {
         RUNNING, DONE, STOPPED, FAILED,
-        /** It has stopped where no more marks can be kept: so many that were not replayed lie between those that were. */
+        /** The replay stopped because no more marks fit into the offset metadata: too many pending dead letters lie between replayed ones. */
         SCATTERED
     }
 
-    /** Where a dead letter is in its topic. */
+    /** The location of a dead letter in the dead-letter topic. */
     record Place(int partition, long offset) {
     }
 
@@ -44,44 +47,47 @@ public final class Replay implements Runnable {
     private final GroupOperations groups;
     private final Caller caller;
     private final String topic;
-    private final List<Place> chosen;
-    private final Map<String, Integer> partitions = new HashMap<>();
-    private final CountDownLatch end = new CountDownLatch(1);
+    private final List<Place> selected;
+    private final Map<String, Integer> partitionCounts = new HashMap<>();
+    private final CountDownLatch finished = new CountDownLatch(1);
     private volatile State state = State.RUNNING;
     private volatile boolean stopped;
-    private boolean scattered;
+    private boolean marksFull;
     private volatile long sent;
     private volatile long left;
     private volatile String problem;
 
-    /** @param chosen null for all that wait when it begins: what fails again meanwhile is not sent a second time */
-    Replay(TopicOperations topics, RecordOperations records, GroupOperations groups, Caller caller, String topic, List<Place> chosen) {
+    /**
+     * @param selected the dead letters to replay, or null for all pending ones. In that case each partition is replayed up to the last stable offset
+     *     that it has when the replay reaches it, so a record that fails again and returns to the same partition is not sent a second time
+     */
+    Replay(TopicOperations topics, RecordOperations records, GroupOperations groups, Caller caller, String topic, List<Place> selected) {
         this.topics = topics;
         this.records = records;
         this.groups = groups;
         this.caller = caller;
         this.topic = topic;
-        this.chosen = chosen;
+        this.selected = selected;
     }
 
     @Override
     public void run() {
         try {
             ReplayMarks marks = ReplayMarks.read(groups, caller, topic);
-            List<Partition> all = Answers.of(topics.describe(caller, topic)).partitions();
-            // Nothing is sent unless the caller may record it, and the group's lag then covers every partition.
-            all.forEach(partition -> marks.add(partition.index(), 0, 0));
+            List<Partition> partitions = Answers.of(topics.describe(caller, topic)).partitions();
+            // Commit first, so that nothing is sent unless the caller may commit the marks. The group's lag then also covers every partition.
+            partitions.forEach(partition -> marks.add(partition.index(), 0, 0));
             marks.write();
             try {
-                if (chosen == null) {
-                    all.forEach(partition -> sendAll(partition.index(), marks));
+                if (selected == null) {
+                    partitions.forEach(partition -> sendAll(partition.index(), marks));
                 } else {
-                    sendChosen(marks);
+                    sendSelected(marks);
                 }
             } finally {
                 marks.write();
             }
-            state = scattered ? State.SCATTERED : stopped ? State.STOPPED : State.DONE;
+            state = marksFull ? State.SCATTERED : stopped ? State.STOPPED : State.DONE;
         } catch (OperationException e) {
             problem = e.getMessage();
             state = State.FAILED;
@@ -90,20 +96,20 @@ public final class Replay implements Runnable {
             problem = e.toString();
             state = State.FAILED;
         } finally {
-            end.countDown();
+            finished.countDown();
         }
     }
 
-    private void sendChosen(ReplayMarks marks) {
-        for (Place place : chosen) {
+    private void sendSelected(ReplayMarks marks) {
+        for (Place location : selected) {
             if (stopped) {
                 return;
             }
-            marks.add(place.partition(), 0, Answers.of(records.offsets(caller, topic, place.partition())).first());
-            if (!marks.contains(place.partition(), place.offset())) {
-                RecordPage page = Answers.of(records.read(caller, new RecordQuery(topic, place.partition(), place.offset(), 1, true)));
-                if (!page.records().isEmpty() && page.records().get(0).offset() == place.offset()) {
-                    send(place.partition(), page.records().get(0), page.next(), marks);
+            marks.add(location.partition(), 0, Answers.of(records.offsets(caller, topic, location.partition())).first());
+            if (!marks.contains(location.partition(), location.offset())) {
+                RecordPage page = Answers.of(records.read(caller, new RecordQuery(topic, location.partition(), location.offset(), 1, true)));
+                if (!page.records().isEmpty() && page.records().get(0).offset() == location.offset()) {
+                    send(location.partition(), page.records().get(0), page.next(), marks);
                 }
             }
         }
@@ -114,7 +120,7 @@ public final class Replay implements Runnable {
         marks.add(partition, 0, offsets.first());
         long position = marks.first(partition);
         while (position < offsets.stableEnd() && !stopped) {
-            RecordPage page = Answers.of(records.read(caller, new RecordQuery(topic, partition, position, AT_ONCE, true)));
+            RecordPage page = Answers.of(records.read(caller, new RecordQuery(topic, partition, position, BATCH_SIZE, true)));
             List<StoredRecord> found = page.records().stream().filter(record -> record.offset() < offsets.stableEnd()).toList();
             marks.add(partition, position, found.isEmpty() ? Math.min(page.next(), offsets.stableEnd()) : found.get(0).offset());
             for (int i = 0; i < found.size() && !stopped; i++) {
@@ -132,44 +138,44 @@ public final class Replay implements Runnable {
         DeadLetter letter = DeadLetter.of(partition, record, false);
         if (letter.obstacle() == null && letter.truncated()) {
             letter = DeadLetter.of(partition, Answers.of(records.readLarge(caller, topic, partition, record.offset())).records().stream()
-                    .filter(whole -> whole.offset() == record.offset()).findFirst().orElse(record), false);
+                    .filter(complete -> complete.offset() == record.offset()).findFirst().orElse(record), false);
         }
         if (letter.obstacle() != null || letter.truncated()) {
             left = left + 1;
             return;
         }
         if (!marks.hasRoom(partition)) {
-            scattered = true;
+            marksFull = true;
             stopped = true;
             return;
         }
-        produce(letter.topic(), letter.again(partitions.computeIfAbsent(letter.topic(),
+        produce(letter.topic(), letter.again(partitionCounts.computeIfAbsent(letter.topic(),
                 name -> Answers.of(topics.describe(caller, name)).partitions().size())));
         marks.add(partition, record.offset(), next);
         sent = sent + 1;
     }
 
-    /** The original record may have fitted into its topic only because it was compressed. */
-    private void produce(String original, NewRecord record) {
+    /** Retries with compression if the record is too large, because the original record may have fitted into its topic only when compressed. */
+    private void produce(String originalTopic, NewRecord record) {
         try {
-            Answers.of(records.send(caller, original, record));
+            Answers.of(records.send(caller, originalTopic, record));
         } catch (OperationException e) {
             if (!"MESSAGE_TOO_LARGE".equals(e.error())) {
                 throw e;
             }
-            Answers.of(records.sendCompressed(caller, original, record));
+            Answers.of(records.sendCompressed(caller, originalTopic, record));
         }
     }
 
-    /** After the record that is being sent. */
+    /** Asks the replay to stop after the record that is currently being sent. */
     void stop() {
         stopped = true;
     }
 
-    /** Waits a moment for its end. */
+    /** Waits until the replay has finished, for at most the given time. */
     void await(long millis) {
         try {
-            end.await(millis, TimeUnit.MILLISECONDS);
+            finished.await(millis, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -179,17 +185,17 @@ public final class Replay implements Runnable {
         return state;
     }
 
-    /** How many were sent so far. */
+    /** Returns the number of dead letters that have been replayed so far. */
     public long getSent() {
         return sent;
     }
 
-    /** How many can't be sent from here, and still wait. */
+    /** Returns the number of dead letters that were skipped because the console cannot replay them. They remain pending. */
     public long getLeft() {
         return left;
     }
 
-    /** Why it failed; null when it did not. */
+    /** Returns the error message if the replay failed, otherwise null. */
     public String getProblem() {
         return problem;
     }

@@ -12,17 +12,21 @@ import org.milena.broker.api.operation.OperationException;
 import org.milena.web.page.Answers;
 
 /**
- * Which dead letters of a topic were replayed. That is kept as offsets of the group {@code TOPIC.replayed}, which has no members: all before the
- * offset are done, and those behind it that are stand in the offset's metadata. So it is as durable as any group's offsets, goes with the topic,
- * changes nothing in the topic itself, and the group's lag, which monitoring has anyway, says whether dead letters wait.
+ * Records which dead letters of a topic have been replayed. The marks are stored as the committed offsets of the group {@code TOPIC.replayed}, which
+ * has no members: all records below the committed offset have been replayed, and the replayed ranges above it are listed in the offset's metadata
+ * (see {@link OffsetRanges}).
+ *
+ * <p>The marks are therefore as durable as any committed offsets, are deleted with the topic, and require no change to the topic itself. The group's
+ * lag, which monitoring already reports, shows whether dead letters are pending. This class is not thread-safe.
  */
 final class ReplayMarks {
 
-    private static final String ENDING = ".replayed";
-    private static final String MISSING = "GROUP_ID_NOT_FOUND";
+    private static final String GROUP_SUFFIX = ".replayed";
+    private static final String GROUP_NOT_FOUND = "GROUP_ID_NOT_FOUND";
     /** The default of {@code offset.metadata.max.bytes}. */
-    private static final int MAX_METADATA = 4096;
-    private static final int LONGEST_MARK = 2 * 20;
+    private static final int MAX_METADATA_BYTES = 4096;
+    /** An upper bound for the text of one range: two numbers and their separators. */
+    private static final int MAX_RANGE_BYTES = 2 * 20;
 
     private final GroupOperations groups;
     private final Caller caller;
@@ -37,7 +41,7 @@ final class ReplayMarks {
     }
 
     static String group(String topic) {
-        return topic + ENDING;
+        return topic + GROUP_SUFFIX;
     }
 
     static ReplayMarks read(GroupOperations groups, Caller caller, String topic) {
@@ -46,7 +50,7 @@ final class ReplayMarks {
             Answers.of(groups.committedOffsets(caller, group(topic))).stream().filter(offset -> offset.topic().equals(topic))
                     .forEach(offset -> marks.partitions.put(offset.partition(), OffsetRanges.of(offset.offset(), offset.metadata())));
         } catch (OperationException e) {
-            if (!e.error().equals(MISSING)) {
+            if (!e.error().equals(GROUP_NOT_FOUND)) {
                 throw e;
             }
         }
@@ -57,28 +61,32 @@ final class ReplayMarks {
         return partitions.containsKey(partition) && partitions.get(partition).contains(offset);
     }
 
-    /** The first offset that can be a dead letter to replay. */
+    /** Returns the lowest offset of the partition that is not marked as replayed. */
     long first(int partition) {
         return partitions.containsKey(partition) ? partitions.get(partition).before() : 0;
     }
 
-    /** @param end of the next dead letter, or of the partition: nothing between is one */
+    /**
+     * Marks a range of offsets as replayed, in memory until {@link #write()} is called.
+     *
+     * @param end the exclusive end: the offset of the next dead letter, or the end of the partition, so that offsets without a record leave no gap
+     */
     void add(int partition, long from, long end) {
-        partitions.computeIfAbsent(partition, number -> new OffsetRanges(0)).add(from, end);
+        partitions.computeIfAbsent(partition, unused -> new OffsetRanges(0)).add(from, end);
         changed.add(partition);
     }
 
-    /** False when one mark more may not fit into an offset's metadata any more. */
+    /** Whether one more range is certain to fit into the metadata of the partition's committed offset. */
     boolean hasRoom(int partition) {
-        return !partitions.containsKey(partition) || partitions.get(partition).toText().length() <= MAX_METADATA - LONGEST_MARK;
+        return !partitions.containsKey(partition) || partitions.get(partition).toText().length() <= MAX_METADATA_BYTES - MAX_RANGE_BYTES;
     }
 
-    /** Keeps what was added since the last time. */
+    /** Commits the marks of the partitions that have changed since the last call. */
     void write() {
         if (!changed.isEmpty()) {
             List<CommittedOffset> offsets = changed.stream().map(partition -> {
-                OffsetRanges done = partitions.get(partition);
-                return new CommittedOffset(topic, partition, done.before(), done.toText());
+                OffsetRanges replayed = partitions.get(partition);
+                return new CommittedOffset(topic, partition, replayed.before(), replayed.toText());
             }).toList();
             Answers.of(groups.commitOffsets(caller, group(topic), offsets));
             changed.clear();

@@ -15,12 +15,15 @@ import org.milena.broker.api.operation.TopicOperations;
 import org.milena.web.page.InputException;
 import org.milena.web.page.Texts;
 
-/** The last replay of each dead-letter topic. It goes on without its user, on a thread of its own, and ends with the application. */
+/**
+ * Starts replays and keeps the latest replay of each dead-letter topic. Each replay runs on its own thread, so it continues after the user has left
+ * the page. Running replays are stopped with the application. Thread-safe.
+ */
 @ApplicationScoped
 public class Replays {
 
-    private static final int KEPT = 100;
-    private static final long PATIENCE_MS = 10_000;
+    private static final int MAX_RETAINED = 100;
+    private static final long STOP_TIMEOUT_MS = 10_000;
 
     @EJB
     private TopicOperations topics;
@@ -34,35 +37,35 @@ public class Replays {
     @Resource
     private ManagedThreadFactory threads;
 
-    private final Map<String, Replay> last = new LinkedHashMap<>();
+    private final Map<String, Replay> latestByTopic = new LinkedHashMap<>();
 
     /**
-     * Begins one.
+     * Starts a replay.
      *
-     * @param chosen null for all that wait
-     * @throws InputException another one of the topic is not done: both would send the same
+     * @param selected the dead letters to replay, or null for all pending ones
+     * @throws InputException if a replay of the topic is already running, because both would send the same records
      */
-    synchronized Replay start(Caller caller, String topic, List<Replay.Place> chosen) {
-        Replay before = last.get(topic);
-        if (before != null && before.getState() == Replay.State.RUNNING) {
+    synchronized Replay start(Caller caller, String topic, List<Replay.Place> selected) {
+        Replay previous = latestByTopic.get(topic);
+        if (previous != null && previous.getState() == Replay.State.RUNNING) {
             throw new InputException(Texts.of("Transactions", "replay.busy", topic));
         }
-        Replay replay = new Replay(topics, records, groups, caller, topic, chosen);
+        Replay replay = new Replay(topics, records, groups, caller, topic, selected);
         threads.newThread(replay).start();
-        last.remove(topic);
-        last.put(topic, replay);
-        last.entrySet().removeIf(entry -> last.size() > KEPT && entry.getValue().getState() != Replay.State.RUNNING);
+        latestByTopic.remove(topic);
+        latestByTopic.put(topic, replay);
+        latestByTopic.entrySet().removeIf(entry -> latestByTopic.size() > MAX_RETAINED && entry.getValue().getState() != Replay.State.RUNNING);
         return replay;
     }
 
-    /** Null when there was none since the server's start. */
+    /** Returns the latest replay of a topic, or null if there has been none since the application started or it is no longer retained. */
     synchronized Replay of(String topic) {
-        return last.get(topic);
+        return latestByTopic.get(topic);
     }
 
     @PreDestroy
     synchronized void stop() {
-        last.values().forEach(Replay::stop);
-        last.values().forEach(replay -> replay.await(PATIENCE_MS));
+        latestByTopic.values().forEach(Replay::stop);
+        latestByTopic.values().forEach(replay -> replay.await(STOP_TIMEOUT_MS));
     }
 }

@@ -13,7 +13,7 @@ import org.milena.web.page.Answers;
 import org.milena.web.page.CurrentUrl;
 import org.milena.web.page.ListParameters;
 
-/** Transactions that are not over, the oldest first. */
+/** The list of unfinished transactions, oldest first. */
 @Named
 @RequestScoped
 public class TransactionList {
@@ -25,19 +25,20 @@ public class TransactionList {
     private CurrentUser me;
 
     @Inject
-    private ListParameters asked;
+    private ListParameters parameters;
 
     private Page<UnfinishedTransaction> page;
 
     public void load() {
-        page = Answers.of(transactions.unfinished(me.caller(), new ListQuery(asked.getSearch(), asked.getFrom(), asked.getSize())));
+        page = Answers.of(transactions.unfinished(me.caller(),
+                new ListQuery(parameters.getSearch(), parameters.getFrom(), parameters.getSize())));
     }
 
     public Page<UnfinishedTransaction> getPage() {
         return page;
     }
 
-    /** Of the page about one of them. */
+    /** Returns the URL of a transaction's page. */
     public String address(UnfinishedTransaction transaction) {
         return transaction.branch() == null ? CurrentUrl.of("transaction", "id", transaction.transactionalId())
                 : CurrentUrl.of("transaction", "id", transaction.transactionalId(), "xid", transaction.branch().xid());

@@ -24,7 +24,7 @@ import org.milena.web.page.Notices;
 import org.milena.web.page.Texts;
 import org.omnifaces.util.Faces;
 
-/** One transaction, and how an operator can end it. */
+/** The page of one unfinished transaction. An operator can abort an open transaction, and commit, roll back or forget an XA branch. */
 @Named
 @RequestScoped
 public class TransactionPage {
@@ -49,25 +49,26 @@ public class TransactionPage {
     private boolean loaded;
     private List<PendingAcknowledgement> acknowledgements;
 
-    /** From the address, which forms keep: Faces looks at the page's forms before it hands over a view parameter. */
+    /** Faces evaluates the page's forms before it sets view parameters, so the parameters are read from the URL, which the forms preserve. */
     @PostConstruct
-    void readAddress() {
+    void readRequest() {
         id = Faces.getRequestParameter("id");
         xid = Faces.getRequestParameter("xid");
     }
 
     /**
-     * A transactional id goes on to its next transaction while a decision about an earlier branch is remembered; so a branch is found by its Xid,
-     * too.
+     * Finds the transaction by its transactional id and Xid. The Xid is needed because a transactional id can begin its next transaction while the
+     * broker still keeps the heuristic decision on an earlier branch.
      */
     public void load() {
-        transaction = Answers.of(transactions.unfinished(me.caller(), new ListQuery(id == null ? "" : id, 0, ListQuery.MAX_SIZE))).entries().stream()
-                .filter(each -> each.transactionalId().equals(id) && Objects.equals(each.branch() == null ? null : each.branch().xid(), xid))
+        transaction = Answers.of(transactions.unfinished(me.caller(), new ListQuery(id == null ? "" : id, 0, ListQuery.MAX_SIZE)))
+                .entries().stream()
+                .filter(txn -> txn.transactionalId().equals(id) && Objects.equals(txn.branch() == null ? null : txn.branch().xid(), xid))
                 .findFirst().orElse(null);
         loaded = true;
     }
 
-    /** Null when it is over. */
+    /** Returns the transaction, or null if it has completed. */
     public UnfinishedTransaction getTransaction() {
         if (!loaded) {
             load();
@@ -75,7 +76,10 @@ public class TransactionPage {
         return transaction;
     }
 
-    /** The records of share groups that stay locked until the transaction ends. After a decision, the producer id may be in another transaction. */
+    /**
+     * Returns the share group records that stay locked until the transaction ends. The list is empty after a heuristic decision, because the producer
+     * id may then already belong to another transaction.
+     */
     public List<PendingAcknowledgement> getAcknowledgements() {
         if (acknowledgements == null) {
             acknowledgements = getTransaction() == null || transaction.state() == State.DECIDED ? List.of()
@@ -84,7 +88,7 @@ public class TransactionPage {
         return acknowledgements;
     }
 
-    private WaitingBranch branch() {
+    private WaitingBranch requireBranch() {
         load();
         if (transaction == null || transaction.branch() == null) {
             throw new InputException(Texts.of(TEXTS, "refused.over"));
@@ -92,7 +96,10 @@ public class TransactionPage {
         return transaction.branch();
     }
 
-    /** A producer uses one transactional id for all its transactions, so the form names the start time of the one that it showed. */
+    /**
+     * Aborts the open transaction. A producer uses one transactional id for all its transactions, so the form submits the start time of the
+     * transaction that it showed, and no other transaction is aborted.
+     */
     public void abort() {
         load();
         if (transaction == null || transaction.state() != State.OPEN
@@ -100,7 +107,7 @@ public class TransactionPage {
             throw new InputException(Texts.of(TEXTS, "refused.over"));
         }
         Answers.of(transactions.abort(me.caller(), id));
-        done("aborted", id);
+        reportSuccess("aborted", id);
     }
 
     public void commit() {
@@ -112,8 +119,8 @@ public class TransactionPage {
     }
 
     private void complete(boolean commit) {
-        BranchAnswer answer = Answers.of(transactions.completeBranch(me.caller(), branch(), commit));
-        done(switch (answer) {
+        BranchAnswer result = Answers.of(transactions.completeBranch(me.caller(), requireBranch(), commit));
+        reportSuccess(switch (result) {
             case DONE -> commit ? "committed" : "rolledback";
             case COMMITTED_BEFORE -> throw new InputException(Texts.of(TEXTS, "committed.before", xid));
             case ROLLED_BACK_BEFORE -> throw new InputException(Texts.of(TEXTS, "rolledback.before", xid));
@@ -121,18 +128,22 @@ public class TransactionPage {
         }, xid);
     }
 
+    /** Deletes the broker's record of the heuristic decision on the XA branch. */
     public void forget() {
-        if (Answers.of(transactions.forgetBranch(me.caller(), branch())) != BranchAnswer.DONE) {
+        if (Answers.of(transactions.forgetBranch(me.caller(), requireBranch())) != BranchAnswer.DONE) {
             throw new InputException(Texts.of(TEXTS, "refused.over"));
         }
-        done("forgotten", xid);
+        reportSuccess("forgotten", xid);
     }
 
-    private void done(String key, String name) {
+    private void reportSuccess(String key, String name) {
         notices.done(Texts.of(TEXTS, key, name), CurrentUrl.of("transactions"));
     }
 
-    /** Whether the user may act on the transaction in this state. Every form takes a submit, so that a stale one is refused with the cause. */
+    /**
+     * Whether the page offers the form for a transaction in the given state. Before the render phase every form counts as offered to an operator, so
+     * that a stale form is still processed, and is rejected with an error that names the cause.
+     */
     public boolean offers(String state) {
         return me.isOperator() && (Faces.getCurrentPhaseId() != PhaseId.RENDER_RESPONSE
                 || getTransaction() != null && transaction.state().name().equals(state));

@@ -24,7 +24,9 @@ import org.milena.web.messages.Export;
 import org.milena.web.page.Answers;
 import org.milena.web.page.InputException;
 
-/** Exports the results of a search. It takes the parameters of the message list, and repeats a search that is no longer kept. */
+/**
+ * Exports the results of a search. It takes the same parameters as the message list, and runs the search again if its results are no longer cached.
+ */
 @WebServlet({"/messages.csv", "/messages.jsonl"})
 public class MessageFile extends HttpServlet {
 
@@ -49,7 +51,7 @@ public class MessageFile extends HttpServlet {
         try {
             SearchQuery query = new SearchParameters(request::getParameter, Instant.now()).query();
             Answers.of(topics.describe(me.caller(), query.topic()));
-            Search search = services.searches().find(me.getName(), query).filter(kept -> kept.state() != Search.State.FAILED).orElse(null);
+            Search search = services.searches().find(me.getName(), query).filter(cached -> cached.state() != Search.State.FAILED).orElse(null);
             if (search == null) {
                 search = services.searches().start(me.caller(), query);
                 search.await(WAIT_MS);

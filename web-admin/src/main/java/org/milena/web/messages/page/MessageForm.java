@@ -31,7 +31,10 @@ import org.milena.web.page.Notices;
 import org.milena.web.page.Texts;
 import org.omnifaces.util.Faces;
 
-/** The form that produces a message. With {@code show=PARTITION:OFFSET} it is filled so that, unedited, it produces the same bytes again. */
+/**
+ * The form that produces a message. With the parameter {@code show=PARTITION:OFFSET}, the form is prefilled from that message, so that submitting it
+ * unedited produces the same bytes again.
+ */
 @Named
 @RequestScoped
 public class MessageForm {
@@ -121,7 +124,7 @@ public class MessageForm {
         return problem;
     }
 
-    /** Produces the message and opens it. */
+    /** Produces the message and redirects to the page that shows it. */
     public void send() {
         String name = topic.strip();
         if (name.isEmpty()) {
@@ -142,27 +145,27 @@ public class MessageForm {
                 CurrentUrl.of("messages", "topic", name, "show", sent.partition() + ":" + sent.offset()));
     }
 
-    /** -1 leaves the choice to the default partitioner. */
+    /** Returns the entered partition, or -1 to leave the choice to the default partitioner. */
     private int partitionIn(String name) {
-        String typed = partition.strip();
-        if (typed.isEmpty()) {
+        String input = partition.strip();
+        if (input.isEmpty()) {
             return -1;
         }
         int count = Answers.of(topics.describe(me.caller(), name)).partitions().size();
-        if (!typed.matches("\\d{1,7}") || Integer.parseInt(typed) >= count) {
-            throw new InputException(Texts.of(TEXTS, "produce.partition.invalid", name, typed, count - 1));
+        if (!input.matches("\\d{1,7}") || Integer.parseInt(input) >= count) {
+            throw new InputException(Texts.of(TEXTS, "produce.partition.invalid", name, input, count - 1));
         }
-        return Integer.parseInt(typed);
+        return Integer.parseInt(input);
     }
 
-    /** Encoding with a schema removes the part's schema header, which would override the id in the new content. */
-    private byte[] encode(RecordPart part, String typed, Format format, SchemaFields schema, List<Header> sentHeaders) {
+    /** Encodes the key or value. Encoding with a schema removes the part's schema header, which would override the schema id in the new content. */
+    private byte[] encode(RecordPart part, String input, Format format, SchemaFields schema, List<Header> sentHeaders) {
         if (format == Format.SCHEMA) {
             sentHeaders.removeIf(header -> header.name().equals(part.headerName()));
-            return schema.encode(topic.strip(), typed, schemas);
+            return schema.encode(topic.strip(), input, schemas);
         }
         try {
-            return ContentWriter.write(typed, format);
+            return ContentWriter.write(input, format);
         } catch (IllegalArgumentException e) {
             throw new InputException(Texts.of(TEXTS, "produce.invalid." + part, label(format), e.getMessage()));
         }
@@ -172,12 +175,12 @@ public class MessageForm {
         return Texts.of(TEXTS, "format." + SearchParameters.word(format));
     }
 
-    /** The typed headers as they would be produced; empty if they are invalid. */
+    /** Returns the entered headers as they would be produced, for the preview. The list is empty if the headers are invalid. */
     public List<HeaderRow> getUnderstoodHeaders() {
         return getHeaderProblem() != null ? List.of() : HeaderRow.of(HeaderLines.read(headers), services.reader(topic), Format.AUTO);
     }
 
-    /** Why the typed headers are invalid, or null. */
+    /** Why the entered headers are invalid, or null. */
     public String getHeaderProblem() {
         try {
             HeaderLines.read(headers);

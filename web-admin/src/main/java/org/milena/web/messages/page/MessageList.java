@@ -31,8 +31,8 @@ import org.milena.web.page.Texts;
 import org.omnifaces.util.Faces;
 
 /**
- * The results of the search in {@link SearchForm}. A slow search continues in the background, and its URL shows the results so far. A quick one is
- * repeated, so that reloading the page shows new messages.
+ * The results of the search in {@link SearchForm}. A slow search continues in the background, and its URL shows the results so far. A fast search is
+ * run again for each page load, so that reloading the page shows new messages.
  */
 @Named
 @RequestScoped
@@ -42,6 +42,7 @@ public class MessageList {
 
     /** How long a request waits for a search before it shows the progress. */
     private static final long WAIT_MS = 1500;
+    /** The results of a search that took longer than this are reused when the page is reloaded. */
     private static final long SLOW_MS = 3000;
     private static final int KEY_LENGTH = 80;
     private static final int VALUE_LENGTH = 300;
@@ -61,7 +62,7 @@ public class MessageList {
     private Refresh refresh;
 
     @Inject
-    private ListParameters list;
+    private ListParameters parameters;
 
     private Search search;
     private Search.Progress progress;
@@ -76,8 +77,9 @@ public class MessageList {
     /**
      * A message in the list.
      *
-     * @param size   of its value; -1 for a tombstone
+     * @param size   the size of the value in bytes; -1 for a tombstone
      * @param fields the cells of the JSON columns
+     * @param open   whether this message is shown in detail
      */
     public record Row(Message message, String id, Preview key, Preview value, int size, List<String> fields, boolean open) {
     }
@@ -97,7 +99,7 @@ public class MessageList {
                 search = search(query);
                 progress = search.progress();
             }
-            show(tail != null ? tail.messages() : search.messages(), query.filter());
+            selectRows(tail != null ? tail.messages() : search.messages(), query.filter());
         } catch (ExpressionException e) {
             mistake = e;
         } catch (InputException | BusyException | OperationException e) {
@@ -108,34 +110,35 @@ public class MessageList {
     }
 
     private Search search(SearchQuery query) throws ExpressionException, InterruptedException {
-        Search known = services.searches().find(me.getName(), query).orElse(null);
-        if (known != null && (!known.state().isEnd() || refresh.isAsked() || !form.text("page").isEmpty() || hasOpenMessage(known)
-                || isKept(known) && !known.id().equals(form.text("again")))) {
-            return known;
+        Search cached = services.searches().find(me.getName(), query).orElse(null);
+        if (cached != null && (!cached.state().isEnd() || refresh.isAsked() || !form.text("page").isEmpty() || hasOpenMessage(cached)
+                || isReusable(cached) && !cached.id().equals(form.text("again")))) {
+            return cached;
         }
         Search started = services.searches().start(me.caller(), query);
         started.await(WAIT_MS);
         return started;
     }
 
-    /** Opening a message does not move the list under the reader. */
-    private boolean hasOpenMessage(Search known) {
+    /** Whether the opened message is in the cached results. They are then reused, so that opening a message does not shift the list. */
+    private boolean hasOpenMessage(Search cached) {
         String open = form.text("show");
-        return !open.isEmpty() && known.messages().stream().anyMatch(message -> message.id().equals(open));
+        return !open.isEmpty() && cached.messages().stream().anyMatch(message -> message.id().equals(open));
     }
 
-    private static boolean isKept(Search search) {
+    /** Whether a finished search is reused instead of being run again: it was cancelled or slow. */
+    private static boolean isReusable(Search search) {
         return search.state() == Search.State.CANCELLED || search.duration().toMillis() > SLOW_MS;
     }
 
-    private void show(List<Message> messages, Filter filter) {
+    private void selectRows(List<Message> messages, Filter filter) {
         total = messages.size();
-        page = Math.min(list.getPage(), pages(total));
-        rows = messages.stream().skip((page - 1L) * list.getSize()).limit(list.getSize()).map(message -> row(message, filter)).toList();
+        page = Math.min(parameters.getPage(), pageCount(total));
+        rows = messages.stream().skip((page - 1L) * parameters.getSize()).limit(parameters.getSize()).map(message -> row(message, filter)).toList();
     }
 
-    private int pages(int messages) {
-        return Math.max(0, messages - 1) / list.getSize() + 1;
+    private int pageCount(int messages) {
+        return Math.max(0, messages - 1) / parameters.getSize() + 1;
     }
 
     private Row row(Message message, Filter filter) {
@@ -164,12 +167,12 @@ public class MessageList {
         return progress != null && !progress.state().isEnd();
     }
 
-    /** 0 to 100. */
+    /** Returns the progress of the search, from 0 to 100. */
     public int getPercent() {
         return progress.percent();
     }
 
-    /** The progress of the search, or its cost. */
+    /** Describes the progress of a running search, or the records, bytes and time that a finished search took. */
     public String getSummary() {
         if (tail != null) {
             return Texts.of(TEXTS, "summary.live", Format.count(total));
@@ -187,19 +190,19 @@ public class MessageList {
                 Format.duration(search.duration().toMillis()), Format.time(search.started()));
     }
 
-    /** Everything that ended the search early or kept it from examining a message. */
+    /** Returns the warnings about everything that ended the search early or kept it from examining a message. */
     public List<String> getRemarks() {
         if (!isListed()) {
             return List.of();
         }
         List<String> remarks = new ArrayList<>();
         if (tail != null) {
-            remark(remarks, tail.skipped(), "skipped.live");
-            remark(remarks, tail.unavailable(), "skipped.partitions");
+            addRemark(remarks, tail.skipped(), "skipped.live");
+            addRemark(remarks, tail.unavailable(), "skipped.partitions");
         } else {
             remarks.addAll(progress.problems());
-            remark(remarks, progress.shortened() ? total : 0, "skipped.memory");
-            remark(remarks, progress.heldBack(), "skipped.transaction");
+            addRemark(remarks, progress.shortened() ? total : 0, "skipped.memory");
+            addRemark(remarks, progress.heldBack(), "skipped.transaction");
             if (search.older().or(search::newer).filter(start -> !fitsUrl(start)).isPresent()) {
                 remarks.add(Texts.of(TEXTS, "skipped.paging"));
             }
@@ -212,7 +215,7 @@ public class MessageList {
         return remarks;
     }
 
-    private static void remark(List<String> remarks, long count, String key) {
+    private static void addRemark(List<String> remarks, long count, String key) {
         if (count > 0) {
             remarks.add(Texts.of(TEXTS, key, Format.count(count)));
         }
@@ -230,23 +233,23 @@ public class MessageList {
         return search == null || search.query().isNewestFirst();
     }
 
-    /** The URL of the rows above these: in the same result, or else the last rows of the adjacent one. Null if there are none. */
+    /** Returns the URL of the previous page, in the same search result or else at the end of the adjacent result; null if there is none. */
     public String getPrevious() {
         if (page > 1) {
             return form.link("page", String.valueOf(page - 1), "show", "");
         }
-        return search == null ? null : adjacent(isNewestFirst() ? search.newer() : search.older(), pages(search.query().limit()));
+        return search == null ? null : adjacentUrl(isNewestFirst() ? search.newer() : search.older(), pageCount(search.query().limit()));
     }
 
-    /** The URL of the rows below these; null if there are none. */
+    /** Returns the URL of the next page; null if there is none. */
     public String getNext() {
-        if (page < pages(total)) {
+        if (page < pageCount(total)) {
             return form.link("page", String.valueOf(page + 1), "show", "");
         }
-        return search == null ? null : adjacent(isNewestFirst() ? search.older() : search.newer(), 1);
+        return search == null ? null : adjacentUrl(isNewestFirst() ? search.older() : search.newer(), 1);
     }
 
-    private String adjacent(Optional<PageStart> adjacent, int number) {
+    private String adjacentUrl(Optional<PageStart> adjacent, int number) {
         return adjacent.filter(MessageList::fitsUrl).map(start -> form.link(SearchParameters.BEFORE, "", SearchParameters.AFTER, "", "show", "",
                 start.older() ? SearchParameters.BEFORE : SearchParameters.AFTER, SearchParameters.encode(start),
                 "page", number == 1 ? "" : String.valueOf(number))).orElse(null);
@@ -256,16 +259,16 @@ public class MessageList {
         return SearchParameters.encode(start).length() <= MAX_PAGE_START_LENGTH;
     }
 
-    /** Which rows of the result are shown; empty if all are. */
+    /** Describes which rows of the result are shown; empty if all rows are shown. */
     public String getRange() {
-        int first = (page - 1) * list.getSize();
+        int first = (page - 1) * parameters.getSize();
         return total == rows.size() ? ""
                 : Texts.of(TEXTS, "paging.range", Format.count(first + 1L), Format.count((long) first + rows.size()), Format.count(total));
     }
 
-    /** The id of a kept search. The form submits it to request a new one. */
+    /** Returns the id of a finished search that a reload would reuse, otherwise "". The form submits this id to have the search run again. */
     public String getAgain() {
-        return search != null && search.state().isEnd() && isKept(search) ? search.id() : "";
+        return search != null && search.state().isEnd() && isReusable(search) ? search.id() : "";
     }
 
     /** Why the search was not started, or null. */
@@ -273,16 +276,17 @@ public class MessageList {
         return problem;
     }
 
-    /** The error in the expression, or null. */
+    /** Returns the error in the filter expression, or null. */
     public ExpressionException getMistake() {
         return mistake;
     }
 
+    /** Returns the message for the error in the filter expression. */
     public String getMistakeExplained() {
         return ExpressionErrors.explain(mistake.getMessage());
     }
 
-    /** The expression's line with a caret under the error. */
+    /** Returns the line of the filter expression that has the error, with a caret under the error. */
     public String getMistakeShown() {
         String line = form.text("expression").lines().skip(mistake.line() - 1L).findFirst().orElse("");
         return line + "\n" + " ".repeat(Math.min(line.length(), mistake.column() - 1)) + "^";

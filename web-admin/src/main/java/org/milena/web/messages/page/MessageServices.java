@@ -14,7 +14,10 @@ import org.milena.records.Tails;
 import org.milena.records.content.ContentReader;
 import org.milena.web.messages.MessageSchemas;
 
-/** What all pages of messages share. Its threads come from the server, and end with the application. */
+/**
+ * The services that all message pages share: searches, live tails and content decoding. Searches run on threads of the application server and are
+ * stopped with the application.
+ */
 @ApplicationScoped
 public class MessageServices {
 

@@ -58,11 +58,11 @@ public class OpenMessage {
     /**
      * The key or the value.
      *
-     * @param text     for display; null for null content
-     * @param format   the name of the format in which it was decoded
-     * @param original the text to copy, as Base64 of its UTF-8: HTML cannot carry every character
-     * @param warnings why it is incomplete, or not in the requested format
-     * @param branches the branches of its Avro unions for display, one in each line
+     * @param text     the text to display; null for null content
+     * @param format   the name of the format in which the content was decoded
+     * @param original the text to copy, as Base64 of its UTF-8 bytes, because HTML cannot carry every character
+     * @param warnings why the text is incomplete or not in the requested format
+     * @param branches the branches of the content's Avro unions for display, one per line
      */
     public record Part(String text, String format, boolean json, String schema, int size, String original, List<String> warnings, String branches) {
     }
@@ -114,8 +114,9 @@ public class OpenMessage {
             warnings.add(Texts.of("Messages", "open.shortened"));
         }
         String original = Base64.getEncoder().encodeToString(reader.original(content, format).getBytes(StandardCharsets.UTF_8));
-        return new Part(PlainText.abbreviate(shown.text(), MAX_SHOWN_LENGTH, false), SearchParameters.word(shown.format()), shown.format().isJson(),
-                shown.schema(), content.size(), original, warnings, shown.format() == Format.SCHEMA ? lines(reader.export(content).branches()) : "");
+        return new Part(PlainText.abbreviate(shown.text(), MAX_SHOWN_LENGTH, false), SearchParameters.word(shown.format()),
+                shown.format().isJson(), shown.schema(), content.size(), original, warnings,
+                shown.format() == Format.SCHEMA ? lines(reader.export(content).branches()) : "");
     }
 
     private static String lines(Map<String, String> branches) {
@@ -124,11 +125,12 @@ public class OpenMessage {
         return PlainText.visible(PlainText.abbreviate(lines.toString(), MAX_SHOWN_LENGTH, false));
     }
 
+    /** Whether the URL selects a message. */
     public boolean isAsked() {
         return !form.text("show").isEmpty();
     }
 
-    /** Null if there is a {@link #getProblem problem}. */
+    /** Returns the message, or null if it could not be loaded; {@link #getProblem} then returns the error message. */
     public Message getMessage() {
         return message;
     }
@@ -153,12 +155,12 @@ public class OpenMessage {
         return Content.hasCutHeaders(message.stored());
     }
 
-    /** Whether the console has all of its bytes, so that it can be resent. */
+    /** Whether the console has read all bytes of the message. Only then can the message be resent. */
     public boolean isComplete() {
         return !Content.hasCutPart(message.stored());
     }
 
-    /** The URL of the form that resends it. */
+    /** Returns the URL of the form that resends the message. */
     public String getResend() {
         return CurrentUrl.of("new-message", "topic", form.getTopic(), "show", message.id());
     }

@@ -47,13 +47,13 @@ final class SearchParameters {
         this.now = now.truncatedTo(ChronoUnit.SECONDS);
     }
 
-    /** Empty if the parameter is absent. */
+    /** Returns the stripped value of a parameter, or "" if it is absent. */
     String text(String name) {
         String value = parameters.apply(name);
         return value == null ? "" : value.strip();
     }
 
-    /** All parameters as alternating names and values, after the given changes of the same shape. An empty value removes a parameter. */
+    /** Returns all parameters as alternating names and values, with the changes (in the same form) applied. An empty value removes a parameter. */
     String[] with(String... changes) {
         Map<String, String> changed = new LinkedHashMap<>();
         NAMES.forEach(name -> changed.put(name, text(name)));
@@ -74,19 +74,19 @@ final class SearchParameters {
             case "oldest" -> Start.OLDEST;
             case "offset" -> Start.OFFSET;
             case "time" -> Start.TIME;
-            default -> throw refusal("choice", "from", text("from"), String.join(", ", STARTS));
+            default -> throw invalidParameter("choice", "from", text("from"), String.join(", ", STARTS));
         };
         Instant since = start == Start.TIME ? time("since") : null;
         Instant until = isLive() || text("until").isEmpty() ? null : time("until");
         long limit = number("limit", DEFAULT_LIMIT);
         if (text("topic").isEmpty()) {
-            throw refusal("topic");
+            throw invalidParameter("topic");
         }
         if (limit < 1 || limit > SearchQuery.MAX_RECORDS) {
-            throw refusal("limit", SearchQuery.MAX_RECORDS, limit);
+            throw invalidParameter("limit", SearchQuery.MAX_RECORDS, limit);
         }
         if (since != null && until != null && !since.isBefore(until)) {
-            throw refusal("range");
+            throw invalidParameter("range");
         }
         Filter filter = new Filter(text("key"), text("value"), text("header"), text("text"), text("expression"), format("keyFormat"),
                 format("valueFormat"));
@@ -98,12 +98,12 @@ final class SearchParameters {
         return Times.parse(text(name), Times.zone(), now);
     }
 
-    /** The format that the first present one of these parameters names. */
+    /** Returns the format named by the first of these parameters that is present, or {@code AUTO} if none is. */
     Format format(String... names) {
         for (String name : names) {
             if (!text(name).isEmpty()) {
                 return Arrays.stream(Format.values()).filter(format -> word(format).equalsIgnoreCase(text(name))).findFirst()
-                        .orElseThrow(() -> refusal("choice", name, text(name),
+                        .orElseThrow(() -> invalidParameter("choice", name, text(name),
                                 Arrays.stream(Format.values()).map(SearchParameters::word).collect(Collectors.joining(", "))));
             }
         }
@@ -114,18 +114,18 @@ final class SearchParameters {
         return format.name().toLowerCase(Locale.ROOT);
     }
 
-    private long number(String name, long absent) {
+    private long number(String name, long defaultValue) {
         String digits = text(name);
         if (digits.isEmpty()) {
-            return absent;
+            return defaultValue;
         }
         if (!digits.matches("\\d{1,18}|\\d{1,3}(,\\d{3}){1,5}")) {
-            throw refusal("number", Texts.of("Messages", name), digits);
+            throw invalidParameter("number", Texts.of("Messages", name), digits);
         }
         return Long.parseLong(digits.replace(",", ""));
     }
 
-    /** Numbers and ranges, such as {@code 0, 3-5}. */
+    /** Parses partition numbers and ranges, such as {@code 0, 3-5}. */
     private static Set<Integer> partitions(String text) {
         Set<Integer> partitions = new TreeSet<>();
         for (String part : text.split("[,\\s]+")) {
@@ -133,13 +133,13 @@ final class SearchParameters {
                 continue;
             }
             if (!part.matches("\\d{1,7}(-\\d{1,7})?")) {
-                throw refusal("partitions", part);
+                throw invalidParameter("partitions", part);
             }
-            String[] ends = part.split("-");
-            int first = Integer.parseInt(ends[0]);
-            int last = Integer.parseInt(ends[ends.length - 1]);
+            String[] bounds = part.split("-");
+            int first = Integer.parseInt(bounds[0]);
+            int last = Integer.parseInt(bounds[bounds.length - 1]);
             if (last < first || last - first >= MAX_PARTITIONS || partitions.size() >= MAX_PARTITIONS) {
-                throw refusal("partitions", part);
+                throw invalidParameter("partitions", part);
             }
             for (int partition = first; partition <= last; partition++) {
                 partitions.add(partition);
@@ -148,7 +148,7 @@ final class SearchParameters {
         return partitions;
     }
 
-    /** Offsets in base 36, separated by dots: a URL must hold one for each partition. */
+    /** Encodes the offsets in base 36, separated by dots. The encoding is compact because a URL must hold one offset for each partition. */
     static String encode(PageStart page) {
         return page.offsets().stream().map(offset -> Long.toString(offset, Character.MAX_RADIX)).collect(Collectors.joining("."));
     }
@@ -160,16 +160,16 @@ final class SearchParameters {
             return null;
         }
         if (older && !text(AFTER).isEmpty() || encoded.contains("-")) {
-            throw refusal("page");
+            throw invalidParameter("page");
         }
         try {
             return new PageStart(older, Arrays.stream(encoded.split("\\.", -1)).map(offset -> Long.valueOf(offset, Character.MAX_RADIX)).toList());
         } catch (NumberFormatException e) {
-            throw refusal("page");
+            throw invalidParameter("page");
         }
     }
 
-    private static InputException refusal(String cause, Object... values) {
+    private static InputException invalidParameter(String cause, Object... values) {
         return new InputException(Texts.of("Messages", "invalid." + cause, values));
     }
 }

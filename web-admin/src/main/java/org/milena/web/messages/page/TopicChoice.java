@@ -13,7 +13,7 @@ import org.milena.web.login.CurrentUser;
 import org.milena.web.page.Answers;
 import org.milena.web.page.ListParameters;
 
-/** The topics to look into, where the address names none. */
+/** The list of topics that the message browser offers if the URL names no topic. */
 @Named
 @RequestScoped
 public class TopicChoice {

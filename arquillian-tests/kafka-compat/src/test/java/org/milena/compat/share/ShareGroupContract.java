@@ -46,7 +46,12 @@ import org.junit.jupiter.api.Test;
 import org.milena.testing.Wait;
 import org.milena.testing.process.Tools;
 
-/** What {@code KafkaShareConsumer}, {@code Admin} and Kafka's tools observe of a share group. One subclass runs it on Milena, one on Apache Kafka. */
+/**
+ * What {@code KafkaShareConsumer}, {@code Admin} and Kafka's tools observe of a share group. One subclass runs it on Milena, one on Apache Kafka.
+ *
+ * <p>If a response arrives just after {@code poll} has found the buffer empty, the consumer fetches once more than it needs, even with a record
+ * limit. A member that stops polling may therefore hold one more fetch than it has returned, and tests with two members must allow for that.
+ */
 abstract class ShareGroupContract {
 
     /** For both brokers: frequent heartbeats, and locks that expire only in the test that shortens them. */
@@ -95,23 +100,28 @@ abstract class ShareGroupContract {
 
     @Test
     void membersShareOneBatchAndAClosedMembersRecordsReturn() throws Exception {
-        queue.produce(6);
+        queue.produce(9);
         KafkaShareConsumer<String, String> second = queue.consumer(THREE_AT_A_TIME);
+        List<String> accepted = new ArrayList<>();
         try (KafkaShareConsumer<String, String> first = queue.consumer(THREE_AT_A_TIME)) {
             assertThat(deliveries(next(first))).containsExactly("0#1", "1#1", "2#1");
-            assertThat(accept(second, 3)).containsExactly("3#1", "4#1", "5#1");
-            queue.awaitLag(3);
+            accepted.addAll(accept(second, 3));
+            assertThat(accepted).isIn(List.of("3#1", "4#1", "5#1"), List.of("6#1", "7#1", "8#1"));
+            queue.awaitLag(6);
         }
-        assertThat(accept(second, 3)).containsExactly("0#2", "1#2", "2#2");
+        accepted.addAll(accept(second, 6));
+        assertThat(accepted).contains("0#2", "1#2", "2#2").map(delivery -> delivery.split("#")[0])
+                .containsExactlyInAnyOrder("0", "1", "2", "3", "4", "5", "6", "7", "8");
         queue.awaitLag(0);
     }
 
     @Test
     void withoutARecordLimitAMemberAcquiresWholeBatches() throws Exception {
         queue.produce(6);
-        queue.produce(1);
+        queue.produce(3);
+        queue.produce(3);
         assertThat(next(queue.consumer(Map.of("max.poll.records", 3)))).isNotEmpty();
-        assertThat(accept(queue.consumer(), 1)).containsExactly("6#1");
+        assertThat(accept(queue.consumer(), 1)).isSubsetOf("6#1", "7#1", "8#1", "9#1", "10#1", "11#1");
     }
 
     @Test
@@ -121,7 +131,7 @@ abstract class ShareGroupContract {
         KafkaShareConsumer<String, String> slow = queue.consumer(THREE_AT_A_TIME);
         ConsumerRecord<String, String> held = next(slow).get(0);
         assertThat(slow.acquisitionLockTimeoutMs()).contains(1_000);
-        assertThat(deliveries(next(queue.consumer(THREE_AT_A_TIME)))).containsExactly("0#2");
+        assertThat(deliveries(next(queue.consumer(THREE_AT_A_TIME)))).singleElement().isIn("0#2", "0#3");
         slow.acknowledge(held, ACCEPT);
         assertThat(slow.commitSync().values()).singleElement().satisfies(error ->
                 assertThat(error).containsInstanceOf(InvalidRecordStateException.class));

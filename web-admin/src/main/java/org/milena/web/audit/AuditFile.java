@@ -18,7 +18,7 @@ import org.milena.web.login.CurrentUser;
 import org.milena.web.page.Csv;
 import org.milena.web.page.InputException;
 
-/** All changes that a search finds, as a file. Its address has the parameters of the page. */
+/** Downloads all results of an audit log search as CSV. Takes the same query parameters as the audit page, and requires the administrator role. */
 @WebServlet("/audit.csv")
 public class AuditFile extends HttpServlet {
 
@@ -49,18 +49,18 @@ public class AuditFile extends HttpServlet {
         response.setHeader("Cache-Control", "no-store");
         try (Writer out = new BufferedWriter(new OutputStreamWriter(response.getOutputStream(), StandardCharsets.UTF_8))) {
             out.write(Csv.BEGIN + Csv.line("time", "user", "address", "origin", "operation", "subject", "before", "after", "result"));
-            long readOn = Long.MAX_VALUE;
-            for (List<Entry> page = page(search, readOn); !page.isEmpty(); page = page(search, readOn)) {
+            long beforeId = Long.MAX_VALUE;
+            for (List<Entry> page = page(search, beforeId); !page.isEmpty(); page = page(search, beforeId)) {
                 for (Entry entry : page) {
                     out.write(Csv.line(entry.at().toString(), entry.user(), entry.address(), entry.origin(), entry.operation(), entry.subject(),
                             entry.before(), entry.after(), entry.result()));
                 }
-                readOn = page.get(page.size() - 1).id();
+                beforeId = page.get(page.size() - 1).id();
             }
         }
     }
 
-    private List<Entry> page(AuditSearch search, long readOn) {
-        return audit.search(me.caller(), search.query(readOn, AT_A_TIME));
+    private List<Entry> page(AuditSearch search, long beforeId) {
+        return audit.search(me.caller(), search.query(beforeId, AT_A_TIME));
     }
 }

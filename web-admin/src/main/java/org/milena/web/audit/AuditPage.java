@@ -51,7 +51,7 @@ public class AuditPage {
         return found.subList(0, Math.min(SIZE, found.size()));
     }
 
-    /** Where the next page begins; null on the last one. */
+    /** The {@code before} parameter of the next page, which has older entries; null on the last page. */
     public Long getOlder() {
         return found.size() > SIZE ? found.get(SIZE - 1).id() : null;
     }
@@ -65,11 +65,12 @@ public class AuditPage {
         return search.isForAll();
     }
 
+    /** Whether the audited operation succeeded. */
     public boolean isDone(Entry entry) {
         return entry.result().equals(DONE);
     }
 
-    /** The URL of all results as a file, with the times that this page has used. */
+    /** The URL of the CSV download of all results, with the time range that this page has resolved. */
     public String getFile() {
         return CurrentUrl.of("audit.csv", "q", search.text(), "from", Objects.toString(getFrom(), ""), "until", Objects.toString(getUntil(), ""));
     }

@@ -10,9 +10,9 @@ import org.milena.web.page.Times;
 /**
  * A search of the audit log, read from query parameters.
  *
- * @param from   null for the beginning
- * @param until  null for now
- * @param before the id of the entry after which the page begins; {@link Long#MAX_VALUE} for the newest
+ * @param from   null for no lower bound
+ * @param until  null for the current time
+ * @param before only entries with a smaller id are shown; {@link Long#MAX_VALUE} for the first page
  */
 record AuditSearch(String text, Instant from, Instant until, long before) {
 
@@ -40,7 +40,7 @@ record AuditSearch(String text, Instant from, Instant until, long before) {
         return text.isEmpty() && from == null && until == null;
     }
 
-    Query query(long readOn, int limit) {
-        return new Query(text, from, until, readOn, limit);
+    Query query(long beforeId, int limit) {
+        return new Query(text, from, until, beforeId, limit);
     }
 }

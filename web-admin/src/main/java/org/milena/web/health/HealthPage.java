@@ -39,7 +39,7 @@ public class HealthPage {
     /**
      * The result of a check.
      *
-     * @param warning it is up, and reports a problem that needs an operator
+     * @param warning whether the check reports a problem that needs an operator, even if it is up
      * @param details the check's data, one line for each entry
      */
     public record CheckRow(String name, boolean up, boolean warning, List<String> details) {
@@ -85,7 +85,7 @@ public class HealthPage {
         return check.data().containsKey(Check.WARNING) || !check.warnings().isEmpty();
     }
 
-    /** Why the broker is not ready. The login page shows this too, without a user. */
+    /** The reasons why the broker is not ready. The login page shows them too, so this must work without a logged-in user. */
     public List<String> getProblems() {
         return BrokerStatus.current().readiness().entrySet().stream().filter(check -> !check.getValue().up())
                 .flatMap(check -> details(check.getKey(), check.getValue()).stream()).toList();
@@ -95,10 +95,11 @@ public class HealthPage {
         if (!check.warnings().isEmpty()) {
             return check.warnings().stream().map(HealthPage::describe).toList();
         }
-        List<String> full = check.up() || !name.equals(CheckNames.DISK_SPACE) ? List.of() : monitoring.totals().disks().stream().filter(Disk::full)
+        List<String> diskAdvice = check.up() || !name.equals(CheckNames.DISK_SPACE) ? List.of()
+                : monitoring.totals().disks().stream().filter(Disk::full)
                 .map(disk -> DiskAdvice.full(disk, me.isLoggedIn() ? reserve.of(me.caller()) : 0)).toList();
-        return full.isEmpty() ? check.data().entrySet().stream().map(each -> each.getKey().equals(Check.WARNING)
-                ? warning(name, each.getValue()) : detail(each.getKey(), each.getValue())).sorted().toList() : full;
+        return diskAdvice.isEmpty() ? check.data().entrySet().stream().map(each -> each.getKey().equals(Check.WARNING)
+                ? warning(name, each.getValue()) : detail(each.getKey(), each.getValue())).sorted().toList() : diskAdvice;
     }
 
     private static String warning(String check, String value) {
@@ -146,9 +147,9 @@ public class HealthPage {
     public List<PhaseRow> getPhases() {
         List<Phase> phases = BrokerStatus.current().phases();
         long begin = phases.stream().mapToLong(Phase::beginMs).min().orElse(0);
-        double whole = Math.max(1, phases.stream().mapToLong(Phase::endMs).max().orElse(0) - begin);
-        return phases.stream().map(phase -> new PhaseRow(title(phase), phase.millis(), (phase.beginMs() - begin) * 100 / whole,
-                Math.max(0.5, phase.millis() * 100 / whole))).toList();
+        double totalMs = Math.max(1, phases.stream().mapToLong(Phase::endMs).max().orElse(0) - begin);
+        return phases.stream().map(phase -> new PhaseRow(title(phase), phase.millis(), (phase.beginMs() - begin) * 100 / totalMs,
+                Math.max(0.5, phase.millis() * 100 / totalMs))).toList();
     }
 
     static String title(Phase phase) {

@@ -23,7 +23,7 @@ public class TrafficCharts {
     @EJB
     private Monitoring monitoring;
 
-    /** The tag reads a chart several times. */
+    /** Caches the charts, because the tag reads each one several times. */
     private final Map<String, LineChart> charts = new HashMap<>();
     private List<Sample> samples;
 

@@ -1,5 +1,5 @@
 /**
- * How the broker is doing, in checks, charts and figures; all of it comes from {@link org.milena.broker.api.Monitoring} and
- * {@link org.milena.broker.api.BrokerStatus}, so pages may ask for it often.
+ * The console's health checks, charts and JVM figures. All data comes from {@link org.milena.broker.api.Monitoring} and
+ * {@link org.milena.broker.api.BrokerStatus}, which are cheap enough for pages to call often.
  */
 package org.milena.web.health;

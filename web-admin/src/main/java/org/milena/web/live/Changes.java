@@ -20,8 +20,9 @@ import org.omnifaces.cdi.push.SocketEvent.Closed;
 import org.omnifaces.cdi.push.SocketEvent.Opened;
 
 /**
- * Tells open pages to look again, within seconds when the broker has changed in something that they show, and else now and then, as ages and memory
- * change all the time. Does nothing while no page is open.
+ * Notifies open console pages over a WebSocket that they should refresh. While at least one page is open, a thread of this bean polls the broker's
+ * change counter every 3 seconds. Pages are notified when the counter has changed, and otherwise about once a minute, because ages and memory usage
+ * change all the time. All mutable state is guarded by this object's monitor.
  */
 @ApplicationScoped
 public class Changes {
@@ -38,7 +39,7 @@ public class Changes {
     @EJB
     private Monitoring monitoring;
 
-    /** The server's pools would keep what runs in them beyond the application's end. */
+    /** For an executor of our own: a task in one of the application server's pools would outlive the application. */
     @Resource
     private ManagedThreadFactory threads;
 
@@ -53,7 +54,8 @@ public class Changes {
             return;
         }
         if (periodsSinceChange <= 1) {
-            periodsSinceTold = MOST_QUIET_PERIODS; // the page may have been made before the change that the others have just been told of
+            // Forces a notification at the next poll: this page may have been rendered before the change that the others were just notified of.
+            periodsSinceTold = MOST_QUIET_PERIODS;
         }
         if (++open == 1) {
             ticking = Executors.newSingleThreadScheduledExecutor(threads);
@@ -61,7 +63,7 @@ public class Changes {
         }
     }
 
-    /** What is thrown here would end all looking. */
+    /** Must not throw, because an exception would cancel the periodic task. */
     private void look() {
         try {
             if (isNews(monitoring.changes())) {
@@ -72,15 +74,16 @@ public class Changes {
         }
     }
 
-    private synchronized boolean isNews(long changes) {
-        periodsSinceChange = changes == told ? periodsSinceChange + 1 : 0;
-        periodsSinceTold = changes == told ? periodsSinceTold + 1 : MOST_QUIET_PERIODS + 1;
-        told = changes;
-        boolean news = periodsSinceTold > MOST_QUIET_PERIODS;
-        if (news) {
+    /** Records the result of one poll, and returns whether the pages should be notified. */
+    private synchronized boolean isNews(long changeCount) {
+        periodsSinceChange = changeCount == told ? periodsSinceChange + 1 : 0;
+        periodsSinceTold = changeCount == told ? periodsSinceTold + 1 : MOST_QUIET_PERIODS + 1;
+        told = changeCount;
+        boolean refresh = periodsSinceTold > MOST_QUIET_PERIODS;
+        if (refresh) {
             periodsSinceTold = 0;
         }
-        return news;
+        return refresh;
     }
 
     synchronized void closed(@Observes @Closed SocketEvent event) {

@@ -5,7 +5,7 @@ import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import jakarta.servlet.http.HttpServletRequest;
 
-/** Whether a page asks for itself again, to bring its live parts up to date: then it needs no state, and tells no notices. */
+/** Detects the request with which an open page refreshes its live parts. Such a request needs no view state and does not consume pending notices. */
 @Named
 @RequestScoped
 public class Refresh {
@@ -13,6 +13,7 @@ public class Refresh {
     @Inject
     private HttpServletRequest request;
 
+    /** Whether the current request is an automatic refresh. */
     public boolean isAsked() {
         return request.getHeader("X-Milena-Refresh") != null;
     }

@@ -1,5 +1,5 @@
 /**
- * Keeps open pages up to date without being asked: {@link org.milena.web.live.Changes} tells browsers when something has changed, and they fetch the
- * page again for its parts that are marked {@code data-live}.
+ * Keeps open console pages up to date. {@link org.milena.web.live.Changes} notifies browsers when something has changed. They then fetch the page
+ * again and replace the elements that are marked {@code data-live}.
  */
 package org.milena.web.live;

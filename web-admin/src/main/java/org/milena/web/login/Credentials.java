@@ -13,7 +13,7 @@ import org.milena.broker.api.access.User;
 import org.milena.broker.api.access.Users;
 import org.milena.broker.api.access.Users.Login;
 
-/** What a program sends in {@code Authorization}: a token, or a name and a password. */
+/** The {@code Authorization} header of a request: a Bearer token, or a Basic user name and password. The scheme is empty if there is no header. */
 record Credentials(String scheme, String value) {
 
     static Credentials of(HttpServletRequest request) {
@@ -25,7 +25,7 @@ record Credentials(String scheme, String value) {
         return new Credentials(parts[0].toLowerCase(Locale.ROOT), parts.length == 2 ? parts[1] : "");
     }
 
-    /** None when the request carries nothing. */
+    /** Authenticates the credentials. Returns empty if the request has none. */
     Optional<Login> login(Users users, String address) throws LoginRefusedException {
         return switch (scheme) {
             case "" -> Optional.empty();
@@ -35,7 +35,7 @@ record Credentials(String scheme, String value) {
         };
     }
 
-    /** As {@link #login}, for a client of the schema registry. */
+    /** Like {@link #login}, for a client of the schema registry, which also admits users without a role. */
     Optional<User> loginClient(Users users, String address) throws LoginRefusedException {
         return switch (scheme) {
             case "" -> Optional.empty();
@@ -49,7 +49,7 @@ record Credentials(String scheme, String value) {
         return new LoginRefusedException("The Authorization scheme must be Basic (user name and password) or Bearer (token).", Duration.ZERO);
     }
 
-    /** The name and the password. */
+    /** Returns an array of the user name and the password. */
     private String[] basic() throws LoginRefusedException {
         String pair;
         try {

@@ -12,7 +12,7 @@ import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.NameLimits;
 import org.milena.broker.api.security.AclOperations;
 
-/** Who makes this request: {@code #{me}} in pages, and the caller of every operation. */
+/** The user of the current request. Pages reach it as {@code #{me}}, and {@link #caller} identifies it to the broker's operations. */
 @Named("me")
 @RequestScoped
 public class CurrentUser {
@@ -37,22 +37,22 @@ public class CurrentUser {
         return getUser().name();
     }
 
-    /** Reads messages. */
+    /** Whether the user may read messages. */
     public boolean isReader() {
         return getUser().role().includes(Role.READER);
     }
 
-    /** Changes topics, groups and transactions. */
+    /** Whether the user may change topics, groups and transactions. */
     public boolean isOperator() {
         return getUser().role().includes(Role.OPERATOR);
     }
 
-    /** Changes brokers and users. */
+    /** Whether the user may change brokers and users. */
     public boolean isAdministrator() {
         return getUser().role().includes(Role.ADMINISTRATOR);
     }
 
-    /** What lists leave out. */
+    /** The topic and group names that the user may see, by which lists are filtered. */
     public NameLimits limits() {
         return acls.visibleNames(caller());
     }
@@ -62,7 +62,7 @@ public class CurrentUser {
         return limits() != NameLimits.NONE;
     }
 
-    /** After a new password, which ends the sessions of before: this one begins anew. */
+    /** Restarts the login session under a new session id. Call this after the user's password has changed, which ends all earlier sessions. */
     public void stayLoggedIn() {
         request.changeSessionId();
         request.getSession().setAttribute(LoginSession.ATTRIBUTE, new LoginSession(getName()));
@@ -73,7 +73,7 @@ public class CurrentUser {
         return (Instant) request.getAttribute(LOGIN_EXPIRY);
     }
 
-    /** For the broker's operations. */
+    /** The principal, origin and client address to pass to the broker's operations. */
     public Caller caller() {
         return new Caller(isLoggedIn() ? getName() : Caller.ANONYMOUS, LoginFilter.isApi(request) ? Caller.Origin.REST : Caller.Origin.CONSOLE,
                 request.getRemoteAddr());

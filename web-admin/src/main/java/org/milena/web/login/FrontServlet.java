@@ -7,7 +7,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 
-/** The context root: for a stranger the front page, for a user the overview. */
+/** Serves the context root: the login page for anonymous requests, and a redirect to the overview for logged-in users. */
 @WebServlet("")
 public class FrontServlet extends HttpServlet {
 

@@ -22,7 +22,9 @@ import org.milena.web.oidc.OidcClient;
 import org.omnifaces.util.Servlets;
 
 /**
- * Requires an authenticated user for every request except the login page, health, metrics and static resources.
+ * Requires an authenticated user for every request except the login and logout pages, health, the OpenAPI document and static resources. Metrics
+ * require one only if {@code milena.metrics.login} is set. Cross-site requests are refused, and requests for the schema registry are passed to
+ * {@link RegistryLogin}.
  *
  * <p>The application servers' own security is not used, because no one configuration works on both a stock WildFly and a stock Payara.
  */
@@ -112,14 +114,14 @@ public class LoginFilter extends HttpFilter {
         return OPEN.contains(path) || path.startsWith("/health/") || path.startsWith("/jakarta.faces.resource/");
     }
 
-    /** By a trusted proxy's headers, then for programs by what the request carries, then by the session. */
+    /** Authenticates by a trusted proxy's headers, then (for the API only) by the {@code Authorization} header, then by the HTTP session. */
     private Optional<Login> login(HttpServletRequest request, boolean api) throws LoginRefusedException {
-        Optional<User> company = users.loginByHeaders(name -> Collections.list(request.getHeaders(name)), request.getRemoteAddr());
-        if (company.isPresent()) {
-            return Optional.of(new Login(company.get(), null));
+        Optional<User> proxyUser = users.loginByHeaders(name -> Collections.list(request.getHeaders(name)), request.getRemoteAddr());
+        if (proxyUser.isPresent()) {
+            return Optional.of(new Login(proxyUser.get(), null));
         }
-        Optional<Login> program = api ? Credentials.of(request).login(users, request.getRemoteAddr()) : Optional.empty();
-        return program.isPresent() ? program : bySession(request).map(user -> new Login(user, null));
+        Optional<Login> headerLogin = api ? Credentials.of(request).login(users, request.getRemoteAddr()) : Optional.empty();
+        return headerLogin.isPresent() ? headerLogin : bySession(request).map(user -> new Login(user, null));
     }
 
     private Optional<User> bySession(HttpServletRequest request) {
@@ -136,7 +138,7 @@ public class LoginFilter extends HttpFilter {
         return user;
     }
 
-    /** Where to go after the login. */
+    /** The URL to return to after the login. */
     private static String wanted(HttpServletRequest request, String path) {
         return request.getQueryString() == null ? path : path + "?" + request.getQueryString();
     }

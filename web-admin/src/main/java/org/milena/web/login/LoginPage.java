@@ -18,7 +18,7 @@ import org.milena.broker.api.access.Users;
 import org.omnifaces.util.Faces;
 import org.omnifaces.util.Messages;
 
-/** The front page: whether Milena is ready, where clients connect to, and the login. */
+/** The login page, which also shows whether the broker is ready and its bootstrap servers. */
 @Named
 @RequestScoped
 public class LoginPage {
@@ -42,7 +42,7 @@ public class LoginPage {
         return BrokerStatus.current().isStarted() && BrokerStatus.current().readiness().values().stream().allMatch(Check::up);
     }
 
-    /** Where Kafka clients connect to. */
+    /** The advertised listeners, as a value for {@code bootstrap.servers}. */
     public String getBootstrap() {
         return String.join(",", listener.advertised());
     }

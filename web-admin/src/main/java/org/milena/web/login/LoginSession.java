@@ -9,7 +9,10 @@ import java.util.Optional;
 import org.milena.broker.api.access.User;
 import org.milena.broker.api.access.Users;
 
-/** That a user has logged in, kept in the session. Over after half an hour in which nobody did anything, and after twelve hours in any case. */
+/**
+ * A console login, stored in the HTTP session. It expires after 30 minutes without user activity, after 12 hours in any case, and when the user's
+ * password changes.
+ */
 final class LoginSession implements Serializable {
 
     static final String ATTRIBUTE = LoginSession.class.getName();
@@ -24,7 +27,7 @@ final class LoginSession implements Serializable {
     private final Instant began = Instant.now();
     private volatile Instant used = began;
 
-    /** Of a user who logged in with a password. */
+    /** Creates the session of a user who logged in with a password. */
     LoginSession(String user) {
         this(user, false, null);
     }
@@ -61,13 +64,17 @@ final class LoginSession implements Serializable {
         return user;
     }
 
-    /** @param alone the page asks by itself: that keeps no session alive */
-    boolean isOver(Users users, boolean alone) {
+    /**
+     * Returns whether the login has expired. If it has not, the request is recorded as user activity.
+     *
+     * @param isRefresh whether the request is a page's automatic refresh, which does not count as activity
+     */
+    boolean isOver(Users users, boolean isRefresh) {
         Instant now = Instant.now();
         if (now.isAfter(used.plus(IDLE)) || now.isAfter(began.plus(WHOLE)) || began.isBefore(users.passwordChangedAt(user))) {
             return true;
         }
-        if (!alone) {
+        if (!isRefresh) {
             used = now;
         }
         return false;

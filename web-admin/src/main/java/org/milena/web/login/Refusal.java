@@ -22,9 +22,9 @@ record Refusal(int status, String title, String reason, Duration delay) {
                 : new Refusal(TOO_MANY_REQUESTS, "Too Many Requests", e.getMessage(), e.getWait());
     }
 
-    void send(HttpServletResponse response, boolean program) throws IOException {
+    void send(HttpServletResponse response, boolean api) throws IOException {
         setRetryAfter(response);
-        if (!program) {
+        if (!api) {
             response.sendError(status, reason);
             return;
         }

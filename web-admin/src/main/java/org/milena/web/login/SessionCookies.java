@@ -5,8 +5,8 @@ import jakarta.servlet.ServletContextListener;
 import jakarta.servlet.annotation.WebListener;
 
 /**
- * Keeps the session's cookie out of requests that other sites make. WildFly 39 reads it here, WildFly 38 in {@code undertow-handlers.conf}, and
- * Payara in {@code glassfish-web.xml}.
+ * Sets {@code SameSite=Strict} on the session cookie, so that browsers omit it from cross-site requests. WildFly 39 takes the attribute from here,
+ * WildFly 38 from {@code undertow-handlers.conf}, and Payara from {@code glassfish-web.xml}.
  */
 @WebListener
 public class SessionCookies implements ServletContextListener {

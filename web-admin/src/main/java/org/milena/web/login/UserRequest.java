@@ -7,10 +7,10 @@ import java.util.Arrays;
 import org.milena.broker.api.access.Role;
 import org.milena.broker.api.access.User;
 
-/** A request whose user is known to pages, servlets and JAX-RS alike. */
+/** Wraps an authenticated request, so that pages, servlets and JAX-RS all see its user through the standard servlet methods. */
 final class UserRequest extends HttpServletRequestWrapper {
 
-    /** Of the request: the {@link User}. */
+    /** The request attribute that holds the {@link User}. */
     static final String ATTRIBUTE = User.class.getName();
 
     private final User user;
@@ -31,7 +31,7 @@ final class UserRequest extends HttpServletRequestWrapper {
         return user::name;
     }
 
-    /** @param role as {@link Role} names it, in letters of any case */
+    /** @param role the name of a {@link Role}, ignoring case */
     @Override
     public boolean isUserInRole(String role) {
         return Arrays.stream(Role.values()).anyMatch(each -> each.name().equalsIgnoreCase(role) && user.role().includes(each));

@@ -1,5 +1,5 @@
 /**
- * Who uses the console and the REST interface. Every request passes {@link org.milena.web.login.LoginFilter}, which names the user, or asks for one.
- * What the user may do, the broker decides.
+ * Authentication for the console and the REST API. Every request passes {@link org.milena.web.login.LoginFilter}, which identifies the user or
+ * requires a login. Authorization is left to the broker.
  */
 package org.milena.web.login;

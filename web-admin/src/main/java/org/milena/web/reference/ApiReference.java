@@ -11,7 +11,7 @@ import java.util.List;
 import org.milena.web.login.PublicAddress;
 import org.omnifaces.util.Faces;
 
-/** All operations of the REST API, by subject. */
+/** The console's REST API reference: all operations of {@code openapi.json}, grouped by tag. */
 @Named
 @ApplicationScoped
 public class ApiReference {

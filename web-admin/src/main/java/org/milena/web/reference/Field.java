@@ -1,10 +1,10 @@
 package org.milena.web.reference;
 
 /**
- * A parameter, or a member of a body.
+ * A query parameter, or a field of a request or response body.
  *
- * @param name        with those around it, e.g. {@code items[].retention.ms}
- * @param description "" when the name says enough
+ * @param name        the full path of a nested field, e.g. {@code items[].retention.ms}
+ * @param description empty if there is none
  */
 public record Field(String name, String type, String description, boolean required) {
 }

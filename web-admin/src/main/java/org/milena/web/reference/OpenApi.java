@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.milena.broker.api.access.Role;
 
-/** Reads a description in OpenAPI, of which it knows what ours has. */
+/** Reads an OpenAPI document. Supports only the features that Milena's {@code openapi.json} uses. */
 final class OpenApi {
 
     private static final String REFERENCE = "$ref";
@@ -38,18 +38,17 @@ final class OpenApi {
     }
 
     private Operation operation(String path, JsonObject item, String method, JsonObject operation) {
-        List<JsonObject> inPath = resolved(item);
-        List<JsonObject> inQuery = resolved(operation);
+        List<JsonObject> pathParameters = resolved(item);
+        List<JsonObject> queryParameters = resolved(operation);
         JsonObject body = operation.containsKey("requestBody") ? content(operation.getJsonObject("requestBody")) : null;
-        JsonObject answer = operation.getJsonObject("responses").values().stream().map(JsonValue::asJsonObject)
+        JsonObject response = operation.getJsonObject("responses").values().stream().map(JsonValue::asJsonObject)
                 .filter(each -> each.containsKey("content"))
                 .findFirst().map(OpenApi::content).orElse(null);
         return new Operation(operation.getString("operationId"), method.toUpperCase(Locale.ROOT), path, operation.getString("summary"),
                 operation.getString("description", ""), Role.valueOf(operation.getString("x-role").toUpperCase(Locale.ROOT)),
-                inQuery.stream().map(parameter -> field(parameter.getString("name"), parameter.getJsonObject("schema"),
-                        parameter.getString("description", ""),
-                        parameter.getBoolean("required", false))).toList(),
-                fields(body), fields(answer), example(path, inPath, inQuery), body == null ? "" : body.get("example").toString());
+                queryParameters.stream().map(parameter -> field(parameter.getString("name"), parameter.getJsonObject("schema"),
+                        parameter.getString("description", ""), parameter.getBoolean("required", false))).toList(),
+                fields(body), fields(response), example(path, pathParameters, queryParameters), body == null ? "" : body.get("example").toString());
     }
 
     private List<JsonObject> resolved(JsonObject holder) {
@@ -80,16 +79,16 @@ final class OpenApi {
         return fields;
     }
 
-    /** The members of an object, each followed by its own members. */
-    private void collect(String outer, JsonObject schema, List<Field> fields) {
+    /** Adds the properties of an object schema to {@code fields}, each followed by its nested properties. */
+    private void collect(String prefix, JsonObject schema, List<Field> fields) {
         JsonObject object = resolve(schema);
         List<String> required = object.getOrDefault("required", JsonValue.EMPTY_JSON_ARRAY).asJsonArray().getValuesAs(JsonString::getString);
         object.getOrDefault("properties", JsonValue.EMPTY_JSON_OBJECT).asJsonObject().forEach((name, value) -> {
-            JsonObject member = value.asJsonObject();
-            fields.add(field(outer + name, member, member.getString("description", ""), required.contains(name)));
-            collect(outer + name + ".", member, fields);
-            if (member.containsKey("items")) {
-                collect(outer + name + "[].", member.getJsonObject("items"), fields);
+            JsonObject property = value.asJsonObject();
+            fields.add(field(prefix + name, property, property.getString("description", ""), required.contains(name)));
+            collect(prefix + name + ".", property, fields);
+            if (property.containsKey("items")) {
+                collect(prefix + name + "[].", property.getJsonObject("items"), fields);
             }
         });
     }
@@ -99,25 +98,26 @@ final class OpenApi {
     }
 
     private String type(JsonObject schema) {
-        JsonObject known = resolve(schema);
-        if (known.containsKey("enum")) {
-            return known.getJsonArray("enum").getValuesAs(JsonString::getString).stream().collect(Collectors.joining(" | "));
-        } else if (known.containsKey("items")) {
-            return "[" + type(known.getJsonObject("items")) + "]";
+        JsonObject resolvedSchema = resolve(schema);
+        if (resolvedSchema.containsKey("enum")) {
+            return resolvedSchema.getJsonArray("enum").getValuesAs(JsonString::getString).stream().collect(Collectors.joining(" | "));
+        } else if (resolvedSchema.containsKey("items")) {
+            return "[" + type(resolvedSchema.getJsonObject("items")) + "]";
         }
-        JsonValue type = known.getOrDefault("type", JsonValue.EMPTY_JSON_ARRAY);
-        String name = type instanceof JsonArray several ? String.join(" | ", several.getValuesAs(JsonString::getString))
+        JsonValue type = resolvedSchema.getOrDefault("type", JsonValue.EMPTY_JSON_ARRAY);
+        String name = type instanceof JsonArray types ? String.join(" | ", types.getValuesAs(JsonString::getString))
                 : ((JsonString) type).getString();
-        return known.getString("format", "").equals("date-time") ? name.replace("string", "time") : name;
+        return resolvedSchema.getString("format", "").equals("date-time") ? name.replace("string", "time") : name;
     }
 
-    private static String example(String path, List<JsonObject> inPath, List<JsonObject> inQuery) {
+    private static String example(String path, List<JsonObject> pathParameters, List<JsonObject> queryParameters) {
         String filled = path;
-        for (JsonObject parameter : inPath) {
+        for (JsonObject parameter : pathParameters) {
             filled = filled.replace("{" + parameter.getString("name") + "}", example(parameter));
         }
-        return filled + inQuery.stream().filter(parameter -> parameter.containsKey("example")).map(parameter -> parameter.getString("name") + "="
-                + example(parameter)).collect(Collectors.collectingAndThen(Collectors.joining("&"), query -> query.isEmpty() ? "" : "?" + query));
+        return filled + queryParameters.stream().filter(parameter -> parameter.containsKey("example"))
+                .map(parameter -> parameter.getString("name") + "=" + example(parameter))
+                .collect(Collectors.collectingAndThen(Collectors.joining("&"), query -> query.isEmpty() ? "" : "?" + query));
     }
 
     private static String example(JsonObject parameter) {

@@ -4,21 +4,22 @@ import java.util.List;
 import org.milena.broker.api.access.Role;
 
 /**
- * An operation of the REST interface.
+ * An operation of the REST API.
  *
- * @param description "" when the summary says enough
- * @param role        that is needed
- * @param example     the path of a call, with its parameters
- * @param content     of its body; "" when it has none
+ * @param description empty if there is only a summary
+ * @param role        the role that the caller needs
+ * @param body        the fields of the request body
+ * @param answer      the fields of the response body
+ * @param example     an example path, with its query parameters
+ * @param content     an example request body; empty if the operation takes none
  */
 public record Operation(String id, String method, String path, String summary, String description, Role role, List<Field> parameters,
-                        List<Field> body,
-                        List<Field> answer, String example, String content) {
+                        List<Field> body, List<Field> answer, String example, String content) {
 
-    /** A command that does it, for a shell that has a token in {@code $TOKEN}. */
-    public String command(String address) {
+    /** Returns a curl command for the example request. The command expects a token in {@code $TOKEN}. */
+    public String command(String baseUrl) {
         return "curl -H \"Authorization: Bearer $TOKEN\""
                 + (method.equals("GET") || method.equals("POST") && !content.isEmpty() ? "" : " -X " + method)
-                + (content.isEmpty() ? "" : " -H 'Content-Type: application/json' \\\n  -d '" + content + "'") + " \\\n  '" + address + example + "'";
+                + (content.isEmpty() ? "" : " -H 'Content-Type: application/json' \\\n  -d '" + content + "'") + " \\\n  '" + baseUrl + example + "'";
     }
 }

@@ -2,6 +2,6 @@ package org.milena.web.reference;
 
 import java.util.List;
 
-/** Operations that belong together. */
+/** The operations that share an OpenAPI tag. */
 public record Subject(String name, List<Operation> operations) {
 }

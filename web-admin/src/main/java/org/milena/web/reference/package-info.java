@@ -1,5 +1,5 @@
 /**
- * The console's page about the REST interface: {@code openapi.json} as people read it, with commands to copy. Start reading at
+ * The console's reference page for the REST API. It presents {@code openapi.json} in readable form, with curl commands to copy. Start reading at
  * {@link org.milena.web.reference.ApiReference}.
  */
 package org.milena.web.reference;

@@ -10,7 +10,7 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.Type;
 import org.milena.web.rest.json.JsonOutput;
 
-/** Writes what resources answer. The servers' own way differs from one to the other: in the order of members, and in numbers. */
+/** Writes Java records as JSON response bodies. The application servers' own writers differ in the order of fields and in how they write numbers. */
 @Provider
 @Produces({MediaType.APPLICATION_JSON, "application/problem+json"})
 public class AnswerBodies implements MessageBodyWriter<Record> {
@@ -21,8 +21,8 @@ public class AnswerBodies implements MessageBodyWriter<Record> {
     }
 
     @Override
-    public void writeTo(Record answer, Class<?> type, Type genericType, Annotation[] annotations, MediaType mediaType,
+    public void writeTo(Record body, Class<?> type, Type genericType, Annotation[] annotations, MediaType mediaType,
                         MultivaluedMap<String, Object> headers, OutputStream out) {
-        JsonOutput.write(answer, out);
+        JsonOutput.write(body, out);
     }
 }

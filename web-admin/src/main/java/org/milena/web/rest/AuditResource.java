@@ -19,7 +19,7 @@ import org.milena.web.login.CurrentUser;
 import org.milena.web.rest.view.AuditPage;
 import org.milena.web.rest.view.AuditView;
 
-/** What was changed, when and by whom. */
+/** Searches the audit log. */
 @Path("audit")
 @RequestScoped
 @Produces(MediaType.APPLICATION_JSON)
@@ -34,14 +34,14 @@ public class AuditResource {
     @Inject
     private CurrentUser me;
 
-    /** The newest first. */
+    /** Returns the matching entries, newest first. */
     @GET
     public AuditPage search(@QueryParam("q") String text, @QueryParam("from") String from, @QueryParam("until") String until,
-                            @QueryParam("before") String before, @QueryParam("size") String size, @Context UriInfo address) {
+                            @QueryParam("before") String before, @QueryParam("size") String size, @Context UriInfo uriInfo) {
         int limit = Parameters.number("size", size, NORMAL_SIZE, 1, MOST);
         List<Entry> found = audit.search(me.caller(), new Query(text == null ? "" : text.strip(), Parameters.time("from", from),
                 Parameters.time("until", until), Parameters.number("before", before, Long.MAX_VALUE, 0, Long.MAX_VALUE), limit));
         return new AuditPage(found.stream().map(AuditView::of).toList(), found.size() < limit ? Optional.empty()
-                : Optional.of(Links.with(address, "before", String.valueOf(found.get(found.size() - 1).id()))));
+                : Optional.of(Links.with(uriInfo, "before", String.valueOf(found.get(found.size() - 1).id()))));
     }
 }

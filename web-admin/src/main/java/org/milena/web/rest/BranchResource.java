@@ -22,7 +22,7 @@ import org.milena.web.login.CurrentUser;
 import org.milena.web.rest.view.BranchView;
 import org.milena.web.rest.view.Listed;
 
-/** Branches of XA transactions that wait for their transaction manager. */
+/** Lists, commits, rolls back and forgets prepared XA branches that are waiting for their transaction manager. */
 @Path("xa-branches")
 @RequestScoped
 @Produces(MediaType.APPLICATION_JSON)
@@ -56,22 +56,22 @@ public class BranchResource {
 
     private CompletionStage<BranchView> complete(String xid, String resourceManager, boolean commit) {
         Caller caller = me.caller();
-        State wanted = commit ? State.COMMITTED : State.ROLLED_BACK;
+        State requested = commit ? State.COMMITTED : State.ROLLED_BACK;
         return replies.of(transactions.waitingBranches(caller).thenCompose(all -> {
             WaitingBranch branch = find(all, xid, resourceManager);
-            return transactions.completeBranch(caller, branch, commit).thenApply(answer -> BranchView.of(branch, wanted(answer, wanted, xid)));
+            return transactions.completeBranch(caller, branch, commit).thenApply(result -> BranchView.of(branch, wanted(result, requested, xid)));
         }), branch -> branch);
     }
 
-    /** What was decided before, and as it is wanted now, is well. */
-    private static State wanted(BranchAnswer answer, State wanted, String xid) {
-        State state = switch (answer) {
-            case DONE -> wanted;
+    /** Returns the branch's new state. Repeating an earlier decision succeeds; contradicting it fails with status 409. */
+    private static State wanted(BranchAnswer result, State requested, String xid) {
+        State state = switch (result) {
+            case DONE -> requested;
             case COMMITTED_BEFORE -> State.COMMITTED;
             case ROLLED_BACK_BEFORE -> State.ROLLED_BACK;
             case NOT_WAITING -> throw none(xid);
         };
-        if (state != wanted) {
+        if (state != requested) {
             throw new ProblemException(Problem.of(409, "XA branch " + xid + " has already been "
                     + (state == State.COMMITTED ? "committed" : "rolled back") + " by an operator. The decision cannot be undone"));
         }
@@ -83,10 +83,10 @@ public class BranchResource {
     public CompletionStage<Void> forget(@PathParam("xid") String xid, @QueryParam("resourceManager") String resourceManager) {
         Caller caller = me.caller();
         return replies.of(transactions.waitingBranches(caller).thenCompose(all -> transactions.forgetBranch(caller, find(all, xid, resourceManager))),
-                answer -> null);
+                result -> null);
     }
 
-    /** @param resourceManager null when the XID says enough */
+    /** @param resourceManager may be null if only one resource manager has a branch with this XID */
     private static WaitingBranch find(List<WaitingBranch> all, String xid, String resourceManager) {
         List<WaitingBranch> found = all.stream().filter(branch -> branch.xid().equals(xid))
                 .filter(branch -> resourceManager == null || branch.resourceManager().equals(resourceManager)).toList();

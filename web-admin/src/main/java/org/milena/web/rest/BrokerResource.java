@@ -21,7 +21,7 @@ import org.milena.web.rest.view.LogDirectoryView;
 import org.milena.web.rest.view.SettingView;
 import org.milena.web.rest.view.SettingsInput;
 
-/** The brokers of the cluster. */
+/** Lists the online brokers and their log directories, and describes and alters broker configs. */
 @Path("brokers")
 @RequestScoped
 @Produces(MediaType.APPLICATION_JSON)
@@ -57,7 +57,7 @@ public class BrokerResource {
         return replies.of(known(caller, broker).thenCompose(id -> brokers.alterSettings(caller, id, changes.settings())), Function.identity());
     }
 
-    /** Of all brokers, where one has none of its own. */
+    /** Alters the cluster-wide defaults, which apply to every broker that does not override them. */
     @PATCH
     @Path("settings")
     public CompletionStage<Void> alterAll(SettingsInput changes) {
@@ -72,6 +72,7 @@ public class BrokerResource {
                 directories -> Listed.whole(directories.stream().map(LogDirectoryView::of).toList()));
     }
 
+    /** Parses a broker id, and fails with status 404 unless that broker is online. */
     private CompletionStage<Integer> known(Caller caller, String broker) {
         int id = Parameters.number("broker", broker, 0, 0, Integer.MAX_VALUE);
         return brokers.cluster(caller).thenApply(cluster -> {

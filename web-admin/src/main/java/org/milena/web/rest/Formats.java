@@ -12,7 +12,7 @@ import org.milena.web.rest.view.RecordView;
 import org.milena.web.rest.view.SchemaDecoder;
 import org.milena.web.rest.view.SchemaEncoder;
 
-/** How keys and values of records stand in JSON, as the caller says. */
+/** The query parameters {@code keyFormat} and {@code format}, which select how record keys and values are represented in JSON. */
 public class Formats {
 
     @QueryParam("format")
@@ -29,7 +29,7 @@ public class Formats {
         return Parameters.word("format", format, ContentFormat.class, ContentFormat.TEXT);
     }
 
-    /** May be used when the request's own thread has gone on. */
+    /** Returns a function that builds the response. It reads the parameters now, so the function may run after the request thread has returned. */
     Function<Records, RecordPageView> records(SchemaDecoder decoder) {
         ContentFormat keys = keys();
         ContentFormat values = values();
@@ -38,7 +38,7 @@ public class Formats {
                 found.end(), found.next(), found.previous(), found.truncated() ? Optional.of(true) : Optional.empty());
     }
 
-    /** @param field where it stands in the request's body */
+    /** @param field the record's path in the request body, for error messages */
     NewRecord content(String field, NewRecordInput record, SchemaEncoder encoder) {
         return record.record(field, keys(), values(), encoder);
     }

@@ -65,13 +65,13 @@ public class GroupResource {
     @GET
     public CompletionStage<Listed<GroupSummary>> list(@QueryParam("q") String search, @QueryParam("state") String state,
                                                       @QueryParam("type") String type, @QueryParam("sort") String sort,
-                                                      @BeanParam Paging part) {
+                                                      @BeanParam Paging paging) {
         Parameters.Sort<Order> order = Parameters.sort(sort, COLUMNS, Order.NAME);
-        GroupQuery query = new GroupQuery(part.query(search), state == null ? "" : state, order.column(), order.descending(),
+        GroupQuery query = new GroupQuery(paging.query(search), state == null ? "" : state, order.column(), order.descending(),
                 Parameters.word("type", type, GroupQuery.Kind.class, GroupQuery.Kind.ALL));
         Caller caller = me.caller();
         return replies.of(groups.overview(caller, query, me.limits()).thenCompose(page -> GroupRow.of(groups, caller, page)
-                .thenCombine(ShareTotals.of(shares, caller, page), GroupResource::summaries)), part.of(Function.identity()));
+                .thenCombine(ShareTotals.of(shares, caller, page), GroupResource::summaries)), paging.of(Function.identity()));
     }
 
     private static Page<GroupSummary> summaries(Page<GroupRow> rows, Map<String, Deliveries> deliveries) {
@@ -102,11 +102,11 @@ public class GroupResource {
     /** @param dryRun only previews the new offsets */
     @PATCH
     @Path("{group}/offsets")
-    public CompletionStage<OffsetsView> setOffsets(@PathParam("group") String group, @QueryParam("dryRun") String dryRun, NewOffsetsInput wanted) {
+    public CompletionStage<OffsetsView> setOffsets(@PathParam("group") String group, @QueryParam("dryRun") String dryRun, NewOffsetsInput input) {
         OffsetChanges changes = new OffsetChanges(groups, topics, me.caller(), group);
-        boolean only = Parameters.truth("dryRun", dryRun, false);
-        return replies.of(changes.plan(wanted).thenCompose(plan -> only ? OffsetChanges.nothingDone(plan) : changes.apply(plan, wanted.members())),
-                Function.identity());
+        boolean isDryRun = Parameters.truth("dryRun", dryRun, false);
+        return replies.of(changes.plan(input)
+                .thenCompose(plan -> isDryRun ? OffsetChanges.nothingDone(plan) : changes.apply(plan, input.members())), Function.identity());
     }
 
     @DELETE

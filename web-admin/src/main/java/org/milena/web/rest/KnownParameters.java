@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.milena.web.rest.json.InvalidFieldException;
 
-/** Refuses parameters that a method does not have: a misspelt one that is passed over would do something else than was asked for. */
+/** Rejects query parameters that the resource method does not declare. Ignoring a misspelled one would silently change what the request does. */
 @Provider
 public class KnownParameters implements ContainerRequestFilter {
 
@@ -23,7 +23,7 @@ public class KnownParameters implements ContainerRequestFilter {
 
     @Override
     public void filter(ContainerRequestContext request) {
-        if (resource.getResourceMethod() == null) { // the server answers by itself: OPTIONS
+        if (resource.getResourceMethod() == null) { // an OPTIONS request, which the JAX-RS runtime handles itself
             return;
         }
         Set<String> known = of(resource.getResourceMethod());
@@ -33,7 +33,7 @@ public class KnownParameters implements ContainerRequestFilter {
         });
     }
 
-    /** Those in the address that a method takes, by name. */
+    /** Returns the sorted names of the query parameters that a resource method declares, directly or in a {@code @BeanParam}. */
     static Set<String> of(Method method) {
         Set<String> names = new TreeSet<>();
         for (Parameter parameter : method.getParameters()) {

@@ -8,30 +8,30 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Addresses in answers. They begin with the path: which host and port a caller uses, a proxy may know alone. */
+/** Builds the URLs in responses. They start at the path, because only a proxy may know the host and port that the client uses. */
 final class Links {
 
     private Links() {
     }
 
-    /** The address of this request with another value of a parameter, and without others. */
-    static String with(UriInfo request, String name, String value, String... without) {
+    /** Returns the request's URL without the {@code omitted} parameters, and with {@code name=value} as its last parameter. */
+    static String with(UriInfo request, String name, String value, String... omitted) {
         String query = request.getRequestUri().getRawQuery();
         Stream<String> kept = query == null ? Stream.empty() : Arrays.stream(query.split("&")).filter(pair -> {
             String key = pair.replaceFirst("=.*", "");
-            return !key.isEmpty() && !key.equals(name) && !Arrays.asList(without).contains(key);
+            return !key.isEmpty() && !key.equals(name) && !Arrays.asList(omitted).contains(key);
         });
         return request.getRequestUri().getRawPath()
                 + Stream.concat(kept, Stream.of(name + "=" + encode(value))).collect(Collectors.joining("&", "?", ""));
     }
 
-    /** The address of what a list at this request's address has by a name. */
+    /** Returns the URL of the named item in the collection at the request's URL. */
     static String below(UriInfo request, String name) {
         return request.getRequestUri().getRawPath().replaceFirst("/$", "") + "/" + encode(name);
     }
 
-    static Optional<String> when(boolean there, String link) {
-        return there ? Optional.of(link) : Optional.empty();
+    static Optional<String> when(boolean condition, String link) {
+        return condition ? Optional.of(link) : Optional.empty();
     }
 
     private static String encode(String text) {

@@ -16,7 +16,7 @@ import org.milena.web.login.CurrentUser;
 import org.milena.web.rest.view.Listed;
 import org.milena.web.rest.view.MemberView;
 
-/** The brokers that belong to the cluster, those that are away as well. */
+/** Lists and unregisters the cluster's registered brokers, including those that are offline. */
 @Path("members")
 @RequestScoped
 @Produces(MediaType.APPLICATION_JSON)

@@ -20,7 +20,7 @@ import org.milena.web.rest.view.BalancePlanView;
 import org.milena.web.rest.view.Listed;
 import org.milena.web.rest.view.MoveView;
 
-/** Partitions that move between brokers. */
+/** Lists and cancels partition reassignments, and starts those that balance the cluster. */
 @Path("moves")
 @RequestScoped
 @Produces(MediaType.APPLICATION_JSON)
@@ -41,13 +41,13 @@ public class MoveResource {
         return replies.of(brokers.moves(me.caller()), moves -> Listed.whole(MoveView.of(moves)));
     }
 
-    /** @param dryRun says only what would be */
+    /** @param dryRun if true, only returns the plan */
     @POST
-    public CompletionStage<BalancePlanView> balance(@QueryParam("dryRun") String dryRun, BalanceInput wanted) {
-        boolean only = Parameters.truth("dryRun", dryRun, false);
-        Set<Integer> leaving = Set.copyOf(wanted.leaving());
-        return replies.of(only ? brokers.planBalance(me.caller(), leaving) : brokers.balance(me.caller(), leaving),
-                plan -> BalancePlanView.of(plan, !only));
+    public CompletionStage<BalancePlanView> balance(@QueryParam("dryRun") String dryRun, BalanceInput input) {
+        boolean isDryRun = Parameters.truth("dryRun", dryRun, false);
+        Set<Integer> leaving = Set.copyOf(input.leaving());
+        return replies.of(isDryRun ? brokers.planBalance(me.caller(), leaving) : brokers.balance(me.caller(), leaving),
+                plan -> BalancePlanView.of(plan, !isDryRun));
     }
 
     @DELETE

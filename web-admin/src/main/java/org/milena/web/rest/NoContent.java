@@ -8,7 +8,7 @@ import jakarta.ws.rs.core.Response.Status;
 import jakarta.ws.rs.ext.Provider;
 import java.util.Set;
 
-/** Answers a change that there is nothing to tell of with 204 on each server. Jersey has 200 where the answer comes later. */
+/** Returns status 204 for a modifying request whose response has no body. Without this filter, Jersey returns 200 from asynchronous methods. */
 @Provider
 public class NoContent implements ContainerResponseFilter {
 

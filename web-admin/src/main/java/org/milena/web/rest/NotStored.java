@@ -6,7 +6,7 @@ import jakarta.ws.rs.container.ContainerResponseFilter;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.ext.Provider;
 
-/** Keeps answers out of caches: they belong to one user, and to one moment. */
+/** Forbids caching of responses, because they depend on the user and go stale at once. */
 @Provider
 public class NotStored implements ContainerResponseFilter {
 

@@ -21,27 +21,27 @@ import org.milena.web.rest.view.NewOffsetsInput;
 import org.milena.web.rest.view.OffsetChange;
 import org.milena.web.rest.view.OffsetsView;
 
-/** Plans where a group goes on, and sets it. */
+/** Plans and applies a reset of a group's committed offsets. */
 record OffsetChanges(GroupOperations groups, TopicOperations topics, Caller caller, String group) {
 
-    CompletionStage<List<PlannedOffset>> plan(NewOffsetsInput wanted) {
-        OffsetTarget target = wanted.target();
-        return target == null ? each(wanted) : partitions(wanted).thenCompose(partitions -> groups.planOffsets(caller, group, partitions, target));
+    CompletionStage<List<PlannedOffset>> plan(NewOffsetsInput input) {
+        OffsetTarget target = input.target();
+        return target == null ? each(input) : partitions(input).thenCompose(partitions -> groups.planOffsets(caller, group, partitions, target));
     }
 
-    /** Those that are named, and all of the topics that are named, each once. */
-    private CompletionStage<List<PartitionName>> partitions(NewOffsetsInput wanted) {
-        return Stages.all(wanted.topics(), topic -> topics.describe(caller, topic)).thenApply(found -> {
+    /** Returns all partitions of the listed topics and the individually listed partitions, without duplicates. */
+    private CompletionStage<List<PartitionName>> partitions(NewOffsetsInput input) {
+        return Stages.all(input.topics(), topic -> topics.describe(caller, topic)).thenApply(found -> {
             Set<PartitionName> all = new LinkedHashSet<>();
             found.forEach(topic -> topic.partitions().forEach(partition -> all.add(new PartitionName(topic.name(), partition.index()))));
-            wanted.partitions().forEach(partition -> all.add(new PartitionName(partition.topic(), partition.partition())));
+            input.partitions().forEach(partition -> all.add(new PartitionName(partition.topic(), partition.partition())));
             return List.copyOf(all);
         });
     }
 
-    /** Each partition goes to an offset of its own; those with the same one are planned together. */
-    private CompletionStage<List<PlannedOffset>> each(NewOffsetsInput wanted) {
-        Map<Long, List<PartitionName>> byOffset = wanted.partitions().stream().collect(
+    /** Plans a reset in which each partition has its own target offset. Partitions with the same offset are planned in one call. */
+    private CompletionStage<List<PlannedOffset>> each(NewOffsetsInput input) {
+        Map<Long, List<PartitionName>> byOffset = input.partitions().stream().collect(
                 Collectors.groupingBy(NewOffsetsInput.PartitionTargetInput::offset,
                 Collectors.mapping(partition -> new PartitionName(partition.topic(), partition.partition()), Collectors.toList())));
         return Stages.all(List.copyOf(byOffset.entrySet()), entry ->
@@ -53,7 +53,7 @@ record OffsetChanges(GroupOperations groups, TopicOperations topics, Caller call
         return CompletableFuture.completedStage(new OffsetsView(false, 0, plan.stream().map(OffsetChange::of).toList()));
     }
 
-    /** Sets what the plan has an offset for. Where a partition can't be asked now nothing is set at all: the caller wanted it, too. */
+    /** Commits the planned offsets, skipping partitions that have none. If any partition is unavailable, fails with 503 and commits nothing. */
     CompletionStage<OffsetsView> apply(List<PlannedOffset> plan, Members members) {
         return apply(plan, offsets -> groups.setOffsets(caller, group, offsets, members));
     }

@@ -9,7 +9,7 @@ import org.milena.broker.api.operation.ListQuery;
 import org.milena.broker.api.operation.Page;
 import org.milena.web.rest.view.Listed;
 
-/** Which page of a list a caller wants. */
+/** The query parameters {@code page} and {@code size}, which select a page of a list. */
 public class Paging {
 
     private static final int NORMAL_SIZE = 100;
@@ -36,21 +36,24 @@ public class Paging {
         return (page() - 1) * size();
     }
 
-    /** @param search null for all */
+    /** @param search null matches everything */
     ListQuery query(String search) {
         return new ListQuery(search == null ? "" : search.strip(), from(), size());
     }
 
-    /** The page of a list that is here as a whole. */
+    /** Returns the requested page of a complete list. */
     <T> Page<T> cut(List<T> all) {
         int from = Math.min(from(), all.size());
         return new Page<>(all.subList(from, Math.min(from + size(), all.size())), all.size());
     }
 
-    /** Makes an answer of a page, with the address of the next one. May be used when the request's own thread has gone on. */
+    /**
+     * Returns a function that converts a page to a response with the URL of the next page. It reads the request now, so the function may run after
+     * the request thread has returned.
+     */
     <T, V> Function<Page<T>, Listed<V>> of(Function<T, V> view) {
-        int shown = from() + size();
+        int pageEnd = from() + size();
         String next = Links.with(address, "page", String.valueOf(page() + 1));
-        return found -> new Listed<>(found.entries().stream().map(view).toList(), found.total(), Links.when(shown < found.total(), next));
+        return found -> new Listed<>(found.entries().stream().map(view).toList(), found.total(), Links.when(pageEnd < found.total(), next));
     }
 }

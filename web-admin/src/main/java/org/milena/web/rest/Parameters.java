@@ -7,56 +7,58 @@ import org.milena.web.rest.json.InvalidFieldException;
 import org.milena.web.rest.json.JsonInput;
 import org.milena.web.rest.json.Words;
 
-/** Values of parameters in the address. All are read as text: JAX-RS would answer a wrong number as if the address did not exist. */
+/**
+ * Parses query and path parameters. Resources declare them all as strings, because JAX-RS would respond to a malformed number with 404. A null text
+ * means that the parameter is absent, and an invalid one throws {@link InvalidFieldException}.
+ */
 final class Parameters {
 
     private Parameters() {
     }
 
-    /** @param text null for the default */
-    static long number(String name, String text, long normal, long least, long most) {
+    static long number(String name, String text, long defaultValue, long min, long max) {
         if (text == null) {
-            return normal;
+            return defaultValue;
         }
         if (text.matches("\\d{1,19}")) {
             BigInteger number = new BigInteger(text);
-            if (number.compareTo(BigInteger.valueOf(least)) >= 0 && number.compareTo(BigInteger.valueOf(most)) <= 0) {
+            if (number.compareTo(BigInteger.valueOf(min)) >= 0 && number.compareTo(BigInteger.valueOf(max)) <= 0) {
                 return number.longValue();
             }
         }
         throw new InvalidFieldException(name,
-                "must be an integer " + (most == Long.MAX_VALUE ? "of at least " + least : "from " + least + " to " + most));
+                "must be an integer " + (max == Long.MAX_VALUE ? "of at least " + min : "from " + min + " to " + max));
     }
 
-    static int number(String name, String text, int normal, int least, int most) {
-        return (int) number(name, text, (long) normal, least, most);
+    static int number(String name, String text, int defaultValue, int min, int max) {
+        return (int) number(name, text, (long) defaultValue, min, max);
     }
 
-    static boolean truth(String name, String text, boolean normal) {
+    static boolean truth(String name, String text, boolean defaultValue) {
         if (text == null || text.equals("true") || text.equals("false")) {
-            return text == null ? normal : text.equals("true");
+            return text == null ? defaultValue : text.equals("true");
         }
         throw new InvalidFieldException(name, "must be true or false");
     }
 
-    static <E extends Enum<E>> E word(String name, String text, Class<E> type, E normal) {
-        return text == null ? normal
+    static <E extends Enum<E>> E word(String name, String text, Class<E> type, E defaultValue) {
+        return text == null ? defaultValue
                 : Words.find(type, text).orElseThrow(() -> new InvalidFieldException(name, "must be one of: " + Words.all(type)));
     }
 
-    /** Null when there is none. A plus that stands for a blank in an address is taken as it was meant. */
+    /** Returns null if the parameter is absent. A space is read as "+", because URL decoding turns an unescaped "+" in a zone offset into one. */
     static Instant time(String name, String text) {
         return text == null ? null : JsonInput.time(name, text.replace(' ', '+'));
     }
 
     /**
-     * A column to sort a list by; with a minus before it the largest, or the last name, is first.
+     * Parses the {@code sort} parameter: a column name, with a leading minus sign for descending order.
      *
-     * @param columns by name
+     * @param columns the sortable columns by name
      */
-    static <E> Sort<E> sort(String text, Map<String, E> columns, E normal) {
+    static <E> Sort<E> sort(String text, Map<String, E> columns, E defaultValue) {
         if (text == null) {
-            return new Sort<>(normal, false);
+            return new Sort<>(defaultValue, false);
         }
         boolean descending = text.startsWith("-");
         E column = columns.get(descending ? text.substring(1) : text);

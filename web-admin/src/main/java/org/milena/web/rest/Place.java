@@ -19,7 +19,7 @@ import org.milena.records.RecordWalk;
 import org.milena.records.TopicReader;
 import org.milena.web.rest.json.InvalidFieldException;
 
-/** Which records of a topic a caller wants to see. */
+/** The query parameters that select which records of a topic to fetch: from an offset, a time or given positions, or the newest records. */
 public class Place {
 
     private static final String BEFORE = "before";
@@ -51,18 +51,18 @@ public class Place {
     @Context
     private UriInfo address;
 
-    /** What was read. */
+    /** The fetched records and the paging state; see {@link org.milena.web.rest.view.RecordPageView}. */
     record Records(List<Message> items, boolean end, Optional<String> next, Optional<String> previous, boolean truncated) {
     }
 
-    /** Null when none is named. */
+    /** Parses the {@code partition} parameter; returns null if it is absent. */
     static Integer partition(String text) {
         return text == null ? null : (Integer) Parameters.number("partition", text, 0, 0, Integer.MAX_VALUE);
     }
 
-    /** @param one null for all partitions of the topic */
-    static CompletionStage<List<Integer>> partitions(TopicReader reader, Integer one) {
-        return one != null ? CompletableFuture.completedStage(List.of(one)) : reader.partitions().thenApply(all -> {
+    /** @param selected a single partition, or null for all partitions of the topic */
+    static CompletionStage<List<Integer>> partitions(TopicReader reader, Integer selected) {
+        return selected != null ? CompletableFuture.completedStage(List.of(selected)) : reader.partitions().thenApply(all -> {
             if (all.size() > MAX_PARTITIONS) {
                 throw new ProblemException(Problem.of(400, "partition is required: topic " + reader.topic() + " has " + all.size()
                         + " partitions, and a request can cover at most " + MAX_PARTITIONS).with("partition"));
@@ -71,7 +71,7 @@ public class Place {
         });
     }
 
-    CompletionStage<Records> read(TopicReader reader, Executor threads) {
+    CompletionStage<Records> read(TopicReader reader, Executor executor) {
         if (Stream.of(offset, time, last, positions).filter(Objects::nonNull).count() > 1) {
             throw new InvalidFieldException("offset", "cannot be combined with time, last or positions: specify only one of them");
         } else if (last != null && limit != null) {
@@ -82,12 +82,12 @@ public class Place {
         if (before != null && (last == null || partition != null)) {
             throw new InvalidFieldException(BEFORE, "requires last and cannot be combined with partition");
         }
-        int most = Parameters.number("limit", limit, NORMAL_LIMIT, 1, RecordQuery.MAX_RECORDS);
+        int maxRecords = Parameters.number("limit", limit, NORMAL_LIMIT, 1, RecordQuery.MAX_RECORDS);
         if (last != null) {
-            return newest(reader, new NewestRecords(reader, threads, Parameters.number("last", last, 0, 1, RecordQuery.MAX_RECORDS)));
+            return newest(reader, new NewestRecords(reader, executor, Parameters.number("last", last, 0, 1, RecordQuery.MAX_RECORDS)));
         }
         String path = Links.with(address, Positions.PARAMETER, "", "partition", "offset", "time");
-        return start(reader).thenCompose(from -> new RecordWalk(reader, threads, from, most).read())
+        return start(reader).thenCompose(from -> new RecordWalk(reader, executor, from, maxRecords).read())
                 .thenApply(walk -> new Records(walk.found(), walk.isAtEnd(), Optional.of(path + Positions.text(walk.positions())),
                         Optional.empty(), false));
     }
@@ -100,16 +100,17 @@ public class Place {
     }
 
     private CompletionStage<List<Position>> start(TopicReader reader) {
-        Integer one = partition(partition);
+        Integer selected = partition(partition);
         if (positions != null) {
             return CompletableFuture.completedStage(Positions.parse(Positions.PARAMETER, positions));
         } else if (offset != null) {
-            if (one == null) {
+            if (selected == null) {
                 throw new InvalidFieldException("partition", "is required with offset");
             }
-            return CompletableFuture.completedStage(List.of(new Position(one, Parameters.number("offset", offset, 0, 0, Long.MAX_VALUE), false)));
+            return CompletableFuture.completedStage(
+                    List.of(new Position(selected, Parameters.number("offset", offset, 0, 0, Long.MAX_VALUE), false)));
         }
         Instant from = Parameters.time("time", time);
-        return partitions(reader, one).thenCompose(all -> Stages.all(all, each -> reader.start(each, from)));
+        return partitions(reader, selected).thenCompose(all -> Stages.all(all, each -> reader.start(each, from)));
     }
 }

@@ -14,7 +14,7 @@ final class Positions {
     private Positions() {
     }
 
-    /** @param name of the parameter, for errors */
+    /** @param name the parameter's name, for error messages */
     static List<Position> parse(String name, String text) {
         List<Position> positions = Arrays.stream(text.split(",")).map(pair -> one(name, pair)).toList();
         if (positions.stream().map(Position::partition).distinct().count() < positions.size()) {

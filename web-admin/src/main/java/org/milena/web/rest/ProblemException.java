@@ -1,6 +1,6 @@
 package org.milena.web.rest;
 
-/** Ends a request with a problem that is ready to be told. */
+/** Fails a request with the given {@link Problem} as its response. */
 class ProblemException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

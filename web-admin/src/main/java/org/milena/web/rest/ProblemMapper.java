@@ -9,7 +9,7 @@ import jakarta.ws.rs.ext.Provider;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 
-/** Answers whatever fails with a problem. */
+/** Converts every exception to a {@link Problem} response. An unexpected exception is logged and results in status 500. */
 @Provider
 public class ProblemMapper implements ExceptionMapper<Throwable> {
 
@@ -22,13 +22,13 @@ public class ProblemMapper implements ExceptionMapper<Throwable> {
             LOG.log(Level.ERROR, "A REST request failed with an unexpected error. The client received status 500", thrown);
             return Problem.of(500, "An unexpected error occurred. See the application server's log for details");
         });
-        ResponseBuilder answer = Response.status(problem.status()).type("application/problem+json").entity(problem);
+        ResponseBuilder response = Response.status(problem.status()).type("application/problem+json").entity(problem);
         if (problem.status() == UNAVAILABLE) {
-            answer.header(HttpHeaders.RETRY_AFTER, 1);
+            response.header(HttpHeaders.RETRY_AFTER, 1);
         }
         if (thrown instanceof WebApplicationException refused && refused.getResponse().getHeaderString(HttpHeaders.ALLOW) != null) {
-            answer.header(HttpHeaders.ALLOW, refused.getResponse().getHeaderString(HttpHeaders.ALLOW));
+            response.header(HttpHeaders.ALLOW, refused.getResponse().getHeaderString(HttpHeaders.ALLOW));
         }
-        return answer.build();
+        return response.build();
     }
 }

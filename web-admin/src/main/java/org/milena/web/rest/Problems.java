@@ -9,16 +9,19 @@ import org.milena.web.rest.json.InvalidBodyException;
 import org.milena.web.rest.json.InvalidFieldException;
 import org.milena.web.security.FieldException;
 
-/** Tells problems by what was thrown. */
+/** Maps exceptions to {@link Problem}s. */
 final class Problems {
 
-    /** A client that has just created a topic may ask again; here whoever created it was answered when it was there. */
+    /**
+     * An error with this status is never reported as retriable. Kafka clients retry an unknown topic because it may just have been created, but this
+     * API responds to a create request only after the topic exists.
+     */
     private static final int NOT_FOUND = 404;
 
     private Problems() {
     }
 
-    /** None when it is not the caller's business: a fault of ours. Looks at the causes, too, as servers and futures wrap what they are thrown. */
+    /** Returns empty for an unexpected exception, which is a bug. Also examines the causes, because servers and futures wrap exceptions. */
     static Optional<Problem> of(Throwable thrown) {
         for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
             Problem problem = known(cause);
@@ -29,15 +32,15 @@ final class Problems {
         return Optional.empty();
     }
 
-    /** Names the field if the user's name was refused. */
+    /** Maps the failure to create a user, and sets {@code field} if the user's name was rejected. */
     static Problem ofNewUser(OperationException refused) {
         boolean isAboutName = refused.error().equals("DUPLICATE_RESOURCE") || refused instanceof InvalidUserNameException;
         return isAboutName ? known(refused).with("name") : known(refused);
     }
 
     private static Problem known(Throwable cause) {
-        if (cause instanceof ProblemException ready) {
-            return ready.problem();
+        if (cause instanceof ProblemException problemException) {
+            return problemException.problem();
         } else if (cause instanceof OperationException refused) {
             int status = Statuses.of(refused);
             return Problem.of(status, refused.getMessage()).with(refused.error(), refused.retriable() && status != NOT_FOUND);
@@ -47,7 +50,7 @@ final class Problems {
             return Problem.of(400, invalid.getMessage()).with(invalid.field());
         } else if (cause instanceof InvalidBodyException) {
             return Problem.of(400, cause.getMessage());
-        } else if (cause instanceof IOException) { // the only files here are connections
+        } else if (cause instanceof IOException) { // the only I/O of a resource is on the client connection
             return Problem.of(400, "The connection failed before the request was complete");
         } else if (cause instanceof WebApplicationException request) {
             return Problem.of(request.getResponse().getStatus(), detail(request.getResponse().getStatus()));
@@ -55,7 +58,7 @@ final class Problems {
         return null;
     }
 
-    /** Of what the server itself refuses, before a resource sees it. */
+    /** The message for a request that the JAX-RS runtime rejects before it reaches a resource. */
     private static String detail(int status) {
         return switch (status) {
             case 404 -> "No resource exists at this URL. See /openapi.json for the available endpoints";

@@ -57,20 +57,20 @@ public class RecordResource {
     @Inject
     private MessageSchemas schemas;
 
-    /** From an offset of a partition, from a time, or the newest; else from the beginning. */
+    /** Fetches from an offset, a time or given positions, or fetches the newest records. The default is the log start offset. */
     @GET
-    public CompletionStage<RecordPageView> fetch(@PathParam("topic") String topic, @BeanParam Place place, @BeanParam Formats formats,
+    public CompletionStage<RecordPageView> fetch(@PathParam("topic") String topic, @BeanParam Place selection, @BeanParam Formats formats,
                                                  @QueryParam("committed") String committed) {
         TopicReader reader = new TopicReader(topics, records, me.caller(), topic, Parameters.truth("committed", committed, true));
-        return replies.of(place.read(reader, replies.threads()), formats.records(new SchemaDecoder(schemas.reader().forTopic(topic))));
+        return replies.of(selection.read(reader, replies.threads()), formats.records(new SchemaDecoder(schemas.reader().forTopic(topic))));
     }
 
     @POST
-    public CompletionStage<Listed<SentRecordView>> send(@PathParam("topic") String topic, @BeanParam Formats formats, RecordsInput wanted) {
+    public CompletionStage<Listed<SentRecordView>> send(@PathParam("topic") String topic, @BeanParam Formats formats, RecordsInput input) {
         SchemaEncoder encoder = new SchemaEncoder(topic, schemas::forProducing);
         List<NewRecord> contents = new ArrayList<>();
-        for (int i = 0; i < wanted.records().size(); i++) {
-            contents.add(formats.content("records[" + i + "]", wanted.records().get(i), encoder));
+        for (int i = 0; i < input.records().size(); i++) {
+            contents.add(formats.content("records[" + i + "]", input.records().get(i), encoder));
         }
         return replies.of(new RecordSending(records, me.caller(), topic, contents, replies.threads()).send(), Listed::whole);
     }
@@ -78,8 +78,8 @@ public class RecordResource {
     /**
      * Deletes the oldest records. Exactly one bound must be specified.
      *
-     * @param beforeOffset of one partition
-     * @param beforeTime   of one partition, or of all
+     * @param beforeOffset requires {@code partition}
+     * @param beforeTime   applies to {@code partition}, or to all partitions if that is absent
      * @param all          deletes every record
      */
     @DELETE
@@ -87,24 +87,24 @@ public class RecordResource {
                                                        @QueryParam("beforeOffset") String beforeOffset, @QueryParam("beforeTime") String beforeTime,
                                                        @QueryParam("all") String all) {
         Caller caller = me.caller();
-        Integer one = Place.partition(partition);
+        Integer selected = Place.partition(partition);
         Instant time = Parameters.time("beforeTime", beforeTime);
-        Function<Integer, CompletionStage<Long>> before;
+        Function<Integer, CompletionStage<Long>> cutoffOffset;
         if (beforeOffset != null && time == null && all == null) {
-            if (one == null) {
+            if (selected == null) {
                 throw new InvalidFieldException("partition", "is required with beforeOffset");
             }
             long offset = Parameters.number("beforeOffset", beforeOffset, 0, 0, Long.MAX_VALUE);
-            before = index -> CompletableFuture.completedStage(offset);
+            cutoffOffset = index -> CompletableFuture.completedStage(offset);
         } else if (time != null && beforeOffset == null && all == null) {
-            before = index -> records.offsetAt(caller, topic, index, time);
+            cutoffOffset = index -> records.offsetAt(caller, topic, index, time);
         } else if (beforeOffset == null && time == null && Parameters.truth("all", all, false)) {
-            before = index -> CompletableFuture.completedStage(-1L);
+            cutoffOffset = index -> CompletableFuture.completedStage(-1L);
         } else {
             throw new InvalidFieldException("beforeOffset", "or beforeTime or all=true is required: specify exactly one of them");
         }
         TopicReader reader = new TopicReader(topics, records, caller, topic, false);
-        return replies.of(Place.partitions(reader, one).thenCompose(partitions -> Stages.all(partitions, index -> before.apply(index)
+        return replies.of(Place.partitions(reader, selected).thenCompose(partitions -> Stages.all(partitions, index -> cutoffOffset.apply(index)
                 .thenCompose(offset -> records.deleteBefore(caller, topic, index, offset)).thenApply(first -> new RemainderView(index, first)))),
                 Listed::whole);
     }

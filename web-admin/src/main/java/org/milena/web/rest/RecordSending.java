@@ -10,7 +10,7 @@ import org.milena.broker.api.operation.RecordOperations;
 import org.milena.broker.api.operation.RecordOperations.NewRecord;
 import org.milena.web.rest.view.SentRecordView;
 
-/** Sends records one after the other, so that they keep their order. Ends with the first that fails, and then tells which were sent. */
+/** Produces records one at a time, to preserve their order. Stops at the first failure, and reports the records sent so far in the problem. */
 final class RecordSending {
 
     private final RecordOperations records;

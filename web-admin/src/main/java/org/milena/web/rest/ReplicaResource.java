@@ -15,7 +15,7 @@ import org.milena.web.login.CurrentUser;
 import org.milena.web.rest.view.MoreReplicasInput;
 import org.milena.web.rest.view.ReplicaPlanView;
 
-/** More replicas for topics that were made when there were fewer brokers. */
+/** Increases the replication factor of topics that were created when the cluster had fewer brokers. */
 @Path("replicas")
 @RequestScoped
 @Produces(MediaType.APPLICATION_JSON)
@@ -31,11 +31,11 @@ public class ReplicaResource {
     @Inject
     private Replies replies;
 
-    /** @param dryRun says only what would be */
+    /** @param dryRun if true, only returns the plan */
     @POST
-    public CompletionStage<ReplicaPlanView> add(@QueryParam("dryRun") String dryRun, MoreReplicasInput wanted) {
-        boolean only = Parameters.truth("dryRun", dryRun, false);
-        return replies.of(only ? topics.planReplicas(me.caller(), wanted.topics()) : topics.addReplicas(me.caller(), wanted.topics()),
-                plan -> ReplicaPlanView.of(plan, !only));
+    public CompletionStage<ReplicaPlanView> add(@QueryParam("dryRun") String dryRun, MoreReplicasInput input) {
+        boolean isDryRun = Parameters.truth("dryRun", dryRun, false);
+        return replies.of(isDryRun ? topics.planReplicas(me.caller(), input.topics()) : topics.addReplicas(me.caller(), input.topics()),
+                plan -> ReplicaPlanView.of(plan, !isDryRun));
     }
 }

@@ -9,7 +9,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 
-/** Makes answers to callers of what the broker answers, on threads that may wait for a slow network. The broker's may not, and the server has few. */
+/**
+ * Completes asynchronous REST responses on a dedicated executor. Writing a response may block on a slow client: the broker's threads must not
+ * block, and the application server has only a few threads of its own.
+ */
 @ApplicationScoped
 @ManagedExecutorDefinition(name = Replies.THREADS, maxAsync = 32)
 public class Replies {
@@ -19,12 +22,13 @@ public class Replies {
     @Resource(lookup = THREADS)
     private ManagedExecutorService threads;
 
-    <T, R> CompletionStage<R> of(CompletionStage<T> answer, Function<T, R> view) {
-        return answer.handleAsync((result, failure) -> failure == null ? CompletableFuture.completedStage(view.apply(result))
+    /** Converts the result of a broker operation with {@code view}. The outcome, whether success or failure, is handed over to the executor. */
+    <T, R> CompletionStage<R> of(CompletionStage<T> operation, Function<T, R> view) {
+        return operation.handleAsync((result, failure) -> failure == null ? CompletableFuture.completedStage(view.apply(result))
                 : CompletableFuture.<R>failedStage(failure), threads).thenCompose(Function.identity());
     }
 
-    /** For steps between operations. */
+    /** The executor for intermediate steps of a request that chains several broker operations. */
     Executor threads() {
         return threads;
     }

@@ -12,7 +12,7 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.Type;
 import org.milena.web.rest.json.JsonInput;
 
-/** Reads what callers send, up to a limit. */
+/** Reads JSON request bodies into Java records. A body larger than 4 MiB is rejected with status 413. */
 @Provider
 @Consumes(MediaType.APPLICATION_JSON)
 public class RequestBodies implements MessageBodyReader<Record> {
@@ -26,8 +26,7 @@ public class RequestBodies implements MessageBodyReader<Record> {
 
     @Override
     public Record readFrom(Class<Record> type, Type genericType, Annotation[] annotations, MediaType mediaType,
-                           MultivaluedMap<String, String> headers,
-                           InputStream in) throws IOException {
+                           MultivaluedMap<String, String> headers, InputStream in) throws IOException {
         String length = headers.getFirst(HttpHeaders.CONTENT_LENGTH);
         checkLength(length != null && length.matches("\\d{1,18}") ? Long.parseLong(length) : 0);
         byte[] body = in.readNBytes(MOST_BYTES + 1);

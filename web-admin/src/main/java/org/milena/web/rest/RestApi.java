@@ -4,11 +4,14 @@ import jakarta.ws.rs.ApplicationPath;
 import jakarta.ws.rs.core.Application;
 import java.util.Map;
 
-/** Where the REST interface is found. It has all resources and providers of this package. */
+/** The JAX-RS application at {@code /api/v1}. It consists of all resources and providers in this package. */
 @ApplicationPath("/api/v1")
 public class RestApi extends Application {
 
-    /** For Jersey: it has a description of its own, and would complete relative addresses by what a proxy may hide. Other servers pass them over. */
+    /**
+     * Disables Jersey's WADL description, and its resolution of relative {@code Location} headers against a host that a proxy may hide. Other JAX-RS
+     * implementations ignore these properties.
+     */
     @Override
     public Map<String, Object> getProperties() {
         return Map.of("jersey.config.server.wadl.disableWadl", true, "jersey.config.server.headers.location.relative.resolution.disabled", true);

@@ -7,22 +7,22 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.milena.broker.api.operation.OperationException;
 
-/** Several answers for one request. */
+/** Helpers for composing the {@link CompletionStage}s of broker operations. */
 final class Stages {
 
     private Stages() {
     }
 
-    /** Of all that are asked at the same time, in their order; fails when one does. */
-    static <Q, R> CompletionStage<List<R>> all(List<Q> asked, Function<Q, CompletionStage<R>> question) {
-        List<CompletableFuture<R>> answers = asked.stream().map(question).map(CompletionStage::toCompletableFuture).toList();
-        return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
-                .thenApply(done -> answers.stream().map(CompletableFuture::join).toList());
+    /** Starts the operation for all inputs concurrently, and returns the results in input order. Fails if any operation fails. */
+    static <Q, R> CompletionStage<List<R>> all(List<Q> inputs, Function<Q, CompletionStage<R>> operation) {
+        List<CompletableFuture<R>> futures = inputs.stream().map(operation).map(CompletionStage::toCompletableFuture).toList();
+        return CompletableFuture.allOf(futures.toArray(CompletableFuture[]::new))
+                .thenApply(done -> futures.stream().map(CompletableFuture::join).toList());
     }
 
-    /** The same, but done where it fails with this error of Kafka. */
-    static CompletionStage<Void> butFor(String error, CompletionStage<Void> answer) {
-        return answer.exceptionally(failure -> {
+    /** Treats a failure with the named Kafka error as success. */
+    static CompletionStage<Void> butFor(String error, CompletionStage<Void> stage) {
+        return stage.exceptionally(failure -> {
             Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
             if (cause instanceof OperationException refused && refused.error().equals(error)) {
                 return null;

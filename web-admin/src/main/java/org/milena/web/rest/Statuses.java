@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.milena.broker.api.operation.OperationException;
 
-/** Which status of HTTP fits an error of Kafka. */
+/** Maps Kafka errors to HTTP status codes. */
 final class Statuses {
 
     private static final Map<String, Status> BY_ERROR = new HashMap<>();
@@ -17,8 +17,7 @@ final class Statuses {
         put(Status.FORBIDDEN, "TOPIC_AUTHORIZATION_FAILED", "GROUP_AUTHORIZATION_FAILED", "TRANSACTIONAL_ID_AUTHORIZATION_FAILED",
                 "CLUSTER_AUTHORIZATION_FAILED");
         put(Status.NOT_FOUND, "UNKNOWN_TOPIC_OR_PARTITION", "UNKNOWN_TOPIC_ID", "GROUP_ID_NOT_FOUND", "TRANSACTIONAL_ID_NOT_FOUND",
-                "UNKNOWN_MEMBER_ID",
-                "RESOURCE_NOT_FOUND", "BROKER_ID_NOT_REGISTERED");
+                "UNKNOWN_MEMBER_ID", "RESOURCE_NOT_FOUND", "BROKER_ID_NOT_REGISTERED");
         put(Status.CONFLICT, "TOPIC_ALREADY_EXISTS", "NON_EMPTY_GROUP", "GROUP_SUBSCRIBED_TO_TOPIC", "UNSTABLE_OFFSET_COMMIT", "INVALID_TXN_STATE",
                 "CONCURRENT_TRANSACTIONS", "PREFERRED_LEADER_NOT_AVAILABLE", "ELIGIBLE_LEADERS_NOT_AVAILABLE", "DUPLICATE_RESOURCE",
                 "REASSIGNMENT_IN_PROGRESS", "FENCED_INSTANCE_ID");
@@ -37,7 +36,7 @@ final class Statuses {
         }
     }
 
-    /** One that has none of its own is the server's fault: for now, when it can be tried again. */
+    /** An error without a mapping results in 503 if it is retriable, and otherwise in 500. */
     static int of(OperationException failure) {
         Status status = BY_ERROR.get(failure.error());
         return (status != null ? status : failure.retriable() ? Status.SERVICE_UNAVAILABLE : Status.INTERNAL_SERVER_ERROR).getStatusCode();

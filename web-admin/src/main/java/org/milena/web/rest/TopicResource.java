@@ -66,17 +66,17 @@ public class TopicResource {
     @GET
     public CompletionStage<Listed<TopicSummary>> list(@QueryParam("q") String search, @QueryParam("sort") String sort,
                                                       @QueryParam("internal") String internal, @QueryParam("unhealthy") String unhealthy,
-                                                      @BeanParam Paging part) {
+                                                      @BeanParam Paging paging) {
         Parameters.Sort<Order> order = Parameters.sort(sort, COLUMNS, Order.NAME);
-        TopicQuery query = new TopicQuery(part.query(search), order.column(), order.descending(), Parameters.truth("internal", internal, false),
+        TopicQuery query = new TopicQuery(paging.query(search), order.column(), order.descending(), Parameters.truth("internal", internal, false),
                 Parameters.truth("unhealthy", unhealthy, false));
-        return replies.of(topics.overview(me.caller(), query, me.limits()), part.of(TopicSummary::of));
+        return replies.of(topics.overview(me.caller(), query, me.limits()), paging.of(TopicSummary::of));
     }
 
     @POST
-    public CompletionStage<Response> create(NewTopicInput topic, @Context UriInfo address) {
+    public CompletionStage<Response> create(NewTopicInput topic, @Context UriInfo uriInfo) {
         Caller caller = me.caller();
-        String location = Links.below(address, topic.name());
+        String location = Links.below(uriInfo, topic.name());
         return replies.of(topics.create(caller, topic.topic()).thenCompose(done -> topics.summary(caller, topic.name())),
                 created -> Response.status(Response.Status.CREATED).header(HttpHeaders.LOCATION, location).entity(TopicView.of(created)).build());
     }
@@ -89,9 +89,9 @@ public class TopicResource {
 
     @PATCH
     @Path("{topic}")
-    public CompletionStage<TopicView> addPartitions(@PathParam("topic") String topic, PartitionCountInput wanted) {
+    public CompletionStage<TopicView> addPartitions(@PathParam("topic") String topic, PartitionCountInput input) {
         Caller caller = me.caller();
-        return replies.of(topics.addPartitions(caller, topic, wanted.partitions()).thenCompose(done -> topics.summary(caller, topic)),
+        return replies.of(topics.addPartitions(caller, topic, input.partitions()).thenCompose(done -> topics.summary(caller, topic)),
                 TopicView::of);
     }
 
@@ -116,10 +116,10 @@ public class TopicResource {
     /** Offsets are requested only for the partitions on the page. */
     @GET
     @Path("{topic}/partitions")
-    public CompletionStage<Listed<PartitionView>> partitions(@PathParam("topic") String topic, @BeanParam Paging part) {
+    public CompletionStage<Listed<PartitionView>> partitions(@PathParam("topic") String topic, @BeanParam Paging paging) {
         Caller caller = me.caller();
-        return replies.of(topics.describe(caller, topic).thenCompose(found -> withOffsets(caller, found, part.cut(found.partitions()))),
-                part.of(Function.identity()));
+        return replies.of(topics.describe(caller, topic).thenCompose(found -> withOffsets(caller, found, paging.cut(found.partitions()))),
+                paging.of(Function.identity()));
     }
 
     private CompletionStage<Page<PartitionView>> withOffsets(Caller caller, TopicDescription topic, Page<Partition> page) {

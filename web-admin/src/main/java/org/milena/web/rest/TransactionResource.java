@@ -19,7 +19,7 @@ import org.milena.web.rest.view.Listed;
 import org.milena.web.rest.view.TransactionSummary;
 import org.milena.web.rest.view.TransactionView;
 
-/** Kafka's transactions, by transactional id. */
+/** Lists, describes and aborts Kafka transactions by transactional id. */
 @Path("transactions")
 @RequestScoped
 @Produces(MediaType.APPLICATION_JSON)
@@ -35,8 +35,8 @@ public class TransactionResource {
     private Replies replies;
 
     @GET
-    public CompletionStage<Listed<TransactionSummary>> list(@QueryParam("q") String search, @BeanParam Paging part) {
-        return replies.of(transactions.list(me.caller(), part.query(search)), part.of(TransactionSummary::of));
+    public CompletionStage<Listed<TransactionSummary>> list(@QueryParam("q") String search, @BeanParam Paging paging) {
+        return replies.of(transactions.list(me.caller(), paging.query(search)), paging.of(TransactionSummary::of));
     }
 
     @GET

@@ -62,18 +62,18 @@ public class UserResource {
 
     /** Creates a user without a role, and returns its generated password. */
     @POST
-    public Response createApplicationUser(NewApplicationUserInput wanted, @Context UriInfo address) {
+    public Response createApplicationUser(NewApplicationUserInput input, @Context UriInfo uriInfo) {
         String password;
         try {
-            password = users.createApplicationUser(me.caller(), wanted.name(), me.loginExpiry());
+            password = users.createApplicationUser(me.caller(), input.name(), me.loginExpiry());
         } catch (OperationException e) {
             throw new ProblemException(Problems.ofNewUser(e));
         }
-        return Response.status(Response.Status.CREATED).header(HttpHeaders.LOCATION, Links.below(address, wanted.name()))
-                .entity(new GeneratedPasswordView(wanted.name(), password)).build();
+        return Response.status(Response.Status.CREATED).header(HttpHeaders.LOCATION, Links.below(uriInfo, input.name()))
+                .entity(new GeneratedPasswordView(input.name(), password)).build();
     }
 
-    /** Everybody may see themselves. */
+    /** Any user may read their own account; reading another requires the administrator role. */
     @GET
     @Path("{name}")
     public UserView get(@PathParam("name") String name) {
@@ -85,15 +85,15 @@ public class UserResource {
     /** Creates a user, or alters one. */
     @PUT
     @Path("{name}")
-    public Response save(@PathParam("name") String name, UserUpdateInput wanted) {
+    public Response save(@PathParam("name") String name, UserUpdateInput input) {
         Optional<User> stored = users.find(name);
-        List<String> topics = prefixes("topics", Prefixes.TOPICS, wanted.topics(), stored.map(User::topics));
-        List<String> groups = prefixes("groups", Prefixes.GROUPS, wanted.groups(), stored.map(User::groups));
-        users.update(me.caller(), new Users.Update(name, wanted.role(), topics, groups, wanted.password()), me.loginExpiry());
+        List<String> topics = prefixes("topics", Prefixes.TOPICS, input.topics(), stored.map(User::topics));
+        List<String> groups = prefixes("groups", Prefixes.GROUPS, input.groups(), stored.map(User::groups));
+        users.update(me.caller(), new Users.Update(name, input.role(), topics, groups, input.password()), me.loginExpiry());
         return Response.status(stored.isPresent() ? Response.Status.OK : Response.Status.CREATED).entity(get(name)).build();
     }
 
-    /** The entries of a caller who is not an administrator are passed on unread, so that the broker refuses and audits the request. */
+    /** Parses prefixes. If the caller is not an administrator they are passed on unparsed, so that the broker rejects and audits the request. */
     private List<String> prefixes(String field, Prefixes kind, List<String> entries, Optional<List<String>> stored) {
         try {
             return entries == null || !me.isAdministrator() ? entries : kind.read(entries, stored.orElse(List.of()));
@@ -110,8 +110,8 @@ public class UserResource {
 
     @PUT
     @Path("{name}/password")
-    public void setPassword(@PathParam("name") String name, PasswordInput wanted) {
-        users.setPassword(me.caller(), name, wanted.password(), me.loginExpiry());
+    public void setPassword(@PathParam("name") String name, PasswordInput input) {
+        users.setPassword(me.caller(), name, input.password(), me.loginExpiry());
     }
 
     @POST
@@ -136,8 +136,8 @@ public class UserResource {
 
     @PUT
     @Path("{name}/identity")
-    public void bind(@PathParam("name") String name, NewIdentityInput wanted) {
-        users.setOidcIdentity(me.caller(), name, new OidcIdentity(wanted.issuer(), wanted.subject()), me.loginExpiry());
+    public void bind(@PathParam("name") String name, NewIdentityInput input) {
+        users.setOidcIdentity(me.caller(), name, new OidcIdentity(input.issuer(), input.subject()), me.loginExpiry());
     }
 
     @DELETE
@@ -154,10 +154,10 @@ public class UserResource {
 
     @POST
     @Path("{name}/tokens")
-    public Response createToken(@PathParam("name") String name, NewTokenInput wanted, @Context UriInfo address) {
-        String secret = users.createToken(me.caller(), name, wanted.name(), wanted.expiresAt(), me.loginExpiry());
-        return Response.status(Response.Status.CREATED).header(HttpHeaders.LOCATION, Links.below(address, wanted.name()))
-                .entity(new CreatedTokenView(wanted.name(), secret, wanted.expiresAt())).build();
+    public Response createToken(@PathParam("name") String name, NewTokenInput input, @Context UriInfo uriInfo) {
+        String secret = users.createToken(me.caller(), name, input.name(), input.expiresAt(), me.loginExpiry());
+        return Response.status(Response.Status.CREATED).header(HttpHeaders.LOCATION, Links.below(uriInfo, input.name()))
+                .entity(new CreatedTokenView(input.name(), secret, input.expiresAt())).build();
     }
 
     @DELETE

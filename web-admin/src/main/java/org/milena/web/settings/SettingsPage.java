@@ -60,17 +60,17 @@ public abstract class SettingsPage {
     public abstract String getAddress();
 
     /** Whether the current user may change the config. */
-    public abstract boolean isChangeable(Setting each);
+    public abstract boolean isChangeable(Setting config);
 
     /** Whether the config has an override that can be removed. */
-    public abstract boolean isResettable(Setting each);
+    public abstract boolean isResettable(Setting config);
 
     /** Identifies the form's input: if it differs from that of the preview, saving shows a new preview instead. */
     protected String input() {
         return value;
     }
 
-    protected boolean isListed(Setting each) {
+    protected boolean isListed(Setting config) {
         return true;
     }
 
@@ -98,17 +98,18 @@ public abstract class SettingsPage {
         if (groups == null) {
             String search = parameters.getSearch().toLowerCase(Locale.ROOT);
             groups = grouped(all().stream()
-                    .filter(each -> isListed(each) && (each.name().contains(search) || description(each).toLowerCase(Locale.ROOT).contains(search)))
-                    .sorted(Comparator.comparing((Setting each) -> !isChanged(each)).thenComparing(each -> !each.name().contains(search))
+                    .filter(config -> isListed(config)
+                            && (config.name().contains(search) || description(config).toLowerCase(Locale.ROOT).contains(search)))
+                    .sorted(Comparator.comparing((Setting config) -> !isChanged(config)).thenComparing(config -> !config.name().contains(search))
                             .thenComparing(Setting::name)).toList(), common());
         }
         return groups;
     }
 
     static List<Group> grouped(List<Setting> found, List<String> common) {
-        List<Setting> first = found.stream().filter(each -> common.contains(each.name()))
-                .sorted(Comparator.comparing(each -> common.indexOf(each.name()))).toList();
-        List<Setting> others = found.stream().filter(each -> !common.contains(each.name())).toList();
+        List<Setting> first = found.stream().filter(config -> common.contains(config.name()))
+                .sorted(Comparator.comparing(config -> common.indexOf(config.name()))).toList();
+        List<Setting> others = found.stream().filter(config -> !common.contains(config.name())).toList();
         if (first.isEmpty()) {
             return others.isEmpty() ? List.of() : List.of(new Group("", others));
         }
@@ -117,22 +118,22 @@ public abstract class SettingsPage {
     }
 
     /** Whether the value is set anywhere, as opposed to the built-in default. */
-    public boolean isChanged(Setting each) {
-        return !each.source().equals("DEFAULT_CONFIG");
+    public boolean isChanged(Setting config) {
+        return !config.source().equals("DEFAULT_CONFIG");
     }
 
-    public String source(Setting each) {
-        return Texts.of("Settings", "source." + each.source());
+    public String source(Setting config) {
+        return Texts.of("Settings", "source." + config.source());
     }
 
     /** A duration or size in readable units and in parentheses; empty for other values. */
-    public String inWords(Setting each) {
-        String words = ConfigValues.inWords(each.name(), each.value());
+    public String inWords(Setting config) {
+        String words = ConfigValues.inWords(config.name(), config.value());
         return words.isEmpty() ? "" : "(" + words + ")";
     }
 
-    public String description(Setting each) {
-        return plain(each.documentation());
+    public String description(Setting config) {
+        return plain(config.documentation());
     }
 
     /** Some of Kafka's descriptions contain HTML. */
@@ -150,7 +151,7 @@ public abstract class SettingsPage {
     /** The config that is being changed; null if it does not exist or the user cannot change it. */
     public Setting getCurrent() {
         String name = getSetting();
-        return all().stream().filter(each -> each.name().equals(name) && isChangeable(each)).findFirst().orElse(null);
+        return all().stream().filter(config -> config.name().equals(name) && isChangeable(config)).findFirst().orElse(null);
     }
 
     private Setting current() {

@@ -12,7 +12,7 @@ import org.milena.web.page.InputException;
 import org.milena.web.page.Notices;
 import org.milena.web.page.Texts;
 
-/** Changes one's own password. The old one is asked for: a browser may have been left open. */
+/** Changes the current user's password. The old password is required, because the browser may have been left unattended. */
 @Named
 @RequestScoped
 public class PasswordForm {
@@ -27,7 +27,9 @@ public class PasswordForm {
     private Notices notices;
 
     private String old;
+    /** The new password. */
     private String wanted;
+    /** The confirmation of the new password. */
     private String again;
 
     public void save() {

@@ -16,7 +16,7 @@ import org.milena.web.page.Notices;
 import org.milena.web.page.Texts;
 import org.omnifaces.util.Faces;
 
-/** Tokens of a user: one's own, or as an administrator anybody's. */
+/** Lists, creates and revokes tokens. Users manage their own tokens, and administrators those of any user. */
 @Named
 @RequestScoped
 public class TokenForm {
@@ -37,7 +37,7 @@ public class TokenForm {
     private int days = 90;
     private String secret;
 
-    /** @param owner null while a form is only being read */
+    /** Returns the tokens of a user. The owner is null while a submitted form is being decoded. */
     public List<Token> of(String owner) {
         return owner == null ? List.of() : users.tokens(me.caller(), owner);
     }
@@ -46,14 +46,14 @@ public class TokenForm {
         return token.expiresAt() != null && !token.expiresAt().isAfter(Instant.now());
     }
 
-    /** The answer to this request is the only page that shows the secret, so it leads to no other. */
+    /** Creates a token. Does not redirect, because the response to this request is the only page that shows the secret. */
     public void create(String owner) {
         secret = users.createToken(me.caller(), owner, name, days == 0 ? null : Instant.now().truncatedTo(ChronoUnit.SECONDS)
                 .plus(Duration.ofDays(days)));
         name = null;
     }
 
-    /** By the name on the button that was pressed: the list may have changed since it was shown. */
+    /** Revokes the token named by the pressed button. A row index would be unsafe, because the list may have changed since it was rendered. */
     public void revoke(String owner) {
         String token = Faces.getRequestParameter("revoke");
         users.revokeToken(me.caller(), owner, token);
@@ -61,7 +61,7 @@ public class TokenForm {
                 owner.equals(userForm.getName()) ? CurrentUrl.of("user", "name", owner) : CurrentUrl.of("account"));
     }
 
-    /** Null but right after it was made. */
+    /** The secret of the token that this request has created; otherwise null. */
     public String getSecret() {
         return secret;
     }
@@ -74,7 +74,7 @@ public class TokenForm {
         this.name = name == null ? null : name.strip();
     }
 
-    /** Until it expires; 0 for never. */
+    /** The lifetime of the new token in days; 0 if it never expires. */
     public int getDays() {
         return days;
     }

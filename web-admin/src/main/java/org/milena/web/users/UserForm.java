@@ -73,15 +73,15 @@ public class UserForm {
         users.list(me.caller());
     }
 
-    /** A password that is refused creates no user. */
+    /** Creates the user. If the password is rejected, no user is created. */
     public void create() {
         if (users.find(name).isPresent()) {
             throw new InputException(Texts.of(TEXTS, "exists", name));
         }
-        User wanted = wanted(new User(name, role, List.of(), List.of(), false));
-        users.update(me.caller(), new Users.Update(name, role, wanted.topics(), wanted.groups(),
+        User user = wanted(new User(name, role, List.of(), List.of(), false));
+        users.update(me.caller(), new Users.Update(name, role, user.topics(), user.groups(),
                 password == null || password.isEmpty() ? null : password), me.loginExpiry());
-        saved("created", wanted);
+        saved("created", user);
     }
 
     public void save() {
@@ -89,12 +89,12 @@ public class UserForm {
         if (stored.company()) {
             role = stored.role(); // the field is disabled
         }
-        User wanted = wanted(stored);
-        users.save(me.caller(), wanted);
-        saved("saved", wanted);
+        User user = wanted(stored);
+        users.save(me.caller(), user);
+        saved("saved", user);
     }
 
-    /** The form hides the prefixes for roles on which they have no effect, so those keep the stored ones. */
+    /** Builds a user from the form. The form hides the prefixes for roles on which they have no effect, so such a user keeps the stored prefixes. */
     private User wanted(User stored) {
         if (!stored.company() && (role == Role.NONE || role == Role.ADMINISTRATOR)) {
             return new User(name, role, stored.topics(), stored.groups(), false);
@@ -103,10 +103,10 @@ public class UserForm {
                 Prefixes.GROUPS.readLines(groups == null ? "" : groups, stored.groups()), false);
     }
 
-    /** The notice states how the prefixes were read. */
-    private void saved(String text, User user) {
+    /** Redirects to the user's page, with a notice that states how the prefixes were parsed. */
+    private void saved(String textKey, User user) {
         String limits = user.role() != Role.NONE && user.isLimited() ? describe("topics", user.topics()) + describe("groups", user.groups()) : "";
-        notices.done(Texts.of(TEXTS, text, name) + limits, CurrentUrl.of("user", "name", name));
+        notices.done(Texts.of(TEXTS, textKey, name) + limits, CurrentUrl.of("user", "name", name));
     }
 
     private static String describe(String kind, List<String> prefixes) {

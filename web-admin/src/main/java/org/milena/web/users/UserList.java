@@ -12,7 +12,7 @@ import org.milena.broker.api.operation.Page;
 import org.milena.web.login.CurrentUser;
 import org.milena.web.page.ListParameters;
 
-/** All users, by name; the address says which of them. */
+/** The list of users, sorted by name. The URL's query parameters select the search text and the page. */
 @Named
 @RequestScoped
 public class UserList {
@@ -28,7 +28,7 @@ public class UserList {
 
     private Page<User> page;
 
-    /** Before anything is shown: somebody else is told that this is for administrators. */
+    /** Runs before rendering, so that a user who is not an administrator sees only the refusal. */
     public void load() {
         String search = asked.getSearch().toLowerCase(Locale.ROOT);
         List<User> found = users.list(me.caller()).stream().filter(user -> user.name().toLowerCase(Locale.ROOT).contains(search)).toList();

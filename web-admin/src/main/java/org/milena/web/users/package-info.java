@@ -1,5 +1,5 @@
 /**
- * The pages about users: the list for administrators, one user, and everybody's own account with its tokens. What may be done is the broker's to
- * decide; start reading at {@link org.milena.web.users.UserForm}.
+ * The console's user pages: the list for administrators, the page of one user, and each user's own account with its tokens. The broker authorizes
+ * every operation. Start reading at {@link org.milena.web.users.UserForm}.
  */
 package org.milena.web.users;

@@ -6,7 +6,7 @@ import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.List;
 
-/** The components of a record class, looked up once. */
+/** The components and the canonical constructor of a record class, looked up by reflection once per class. */
 final class Components {
 
     private static final ClassValue<Components> KNOWN = new ClassValue<>() {
@@ -48,7 +48,7 @@ final class Components {
         }
     }
 
-    /** @throws InvalidFieldException the record refuses a value */
+    /** @throws InvalidFieldException if the record's constructor rejects a value */
     Object create(Object... values) {
         try {
             return constructor.newInstance(values);

@@ -1,6 +1,6 @@
 package org.milena.web.rest.json;
 
-/** The body of a request is no JSON object. */
+/** Thrown if a request body is not a valid JSON object. */
 public class InvalidBodyException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

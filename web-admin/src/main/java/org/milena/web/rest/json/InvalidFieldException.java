@@ -1,6 +1,6 @@
 package org.milena.web.rest.json;
 
-/** A member of a request's body, or one of its parameters, can't be used. */
+/** Thrown if a field of a request body, or a request parameter, is invalid. */
 public class InvalidFieldException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
@@ -9,8 +9,8 @@ public class InvalidFieldException extends RuntimeException {
     private final String remark;
 
     /**
-     * @param field  its name
-     * @param remark what is right, as a sentence that begins with the name, e.g. "must be 1 or more"
+     * @param field  the name of the field or parameter
+     * @param remark the rest of a sentence that begins with that name, e.g. "must be 1 or more"
      */
     public InvalidFieldException(String field, String remark) {
         super(field + " " + remark);
@@ -18,13 +18,13 @@ public class InvalidFieldException extends RuntimeException {
         this.remark = remark;
     }
 
-    /** As it is found in the whole body, e.g. {@code records[3].partition}. */
+    /** The field's path in the body, e.g. {@code records[3].partition}. */
     public String field() {
         return field;
     }
 
-    /** The same for somebody who sees the member from further outside. */
-    InvalidFieldException within(String outer) {
-        return new InvalidFieldException(outer.isEmpty() ? field : outer + "." + field, remark);
+    /** Returns the same error with the path of the enclosing object prepended to the field. */
+    InvalidFieldException within(String parentPath) {
+        return new InvalidFieldException(parentPath.isEmpty() ? field : parentPath + "." + field, remark);
     }
 }

@@ -33,8 +33,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Makes a record of a JSON object. What the record does not have is refused, and so is a value of another type: a misspelt name that is passed over
- * would do something else than was asked for. A member that is missing or null is null; only where a component is a {@link JsonValue} the two differ.
+ * Strictly deserializes a JSON object into a Java record. Unknown fields and values of the wrong type are rejected, because ignoring a misspelled
+ * name would silently change what the request does. A missing field and a JSON null both become null, except in a component of type
+ * {@link JsonValue}, which receives {@link JsonValue#NULL} for the latter.
  */
 public final class JsonInput {
 
@@ -47,8 +48,8 @@ public final class JsonInput {
     }
 
     /**
-     * @throws InvalidBodyException  it is no JSON object
-     * @throws InvalidFieldException a member is not as it should be
+     * @throws InvalidBodyException  if the body is not a JSON object
+     * @throws InvalidFieldException if a field is unknown or invalid
      */
     public static <T> T read(byte[] json, Class<T> type) {
         byte[] body = withoutByteOrderMark(json);
@@ -69,9 +70,9 @@ public final class JsonInput {
     }
 
     /**
-     * The whole text is one value in UTF-8, and no object in it names a member twice.
+     * Parses exactly one JSON value in UTF-8.
      *
-     * @throws InvalidBodyException the message says where it is not
+     * @throws InvalidBodyException if the text is malformed, continues after the value, or has an object with duplicate field names
      */
     public static JsonValue parse(byte[] json) {
         try (JsonParser parser = PARSERS.createParser(new StringReader(text(json)))) {
@@ -85,7 +86,7 @@ public final class JsonInput {
                     + e.getLocation().getColumnNumber());
         } catch (InvalidBodyException e) {
             throw e;
-        } catch (RuntimeException e) { // what is nested too deeply has no exception of its own
+        } catch (RuntimeException e) { // the parser has no specific exception for excessive nesting
             throw new InvalidBodyException("The body cannot be parsed as JSON: " + e.getMessage());
         }
     }
@@ -98,7 +99,7 @@ public final class JsonInput {
         }
     }
 
-    /** As the parser itself would, but that it keeps one of two members with the same name. */
+    /** Like {@link JsonParser#getValue}, but rejects duplicate field names, of which the parser would silently keep one. */
     private static JsonValue value(JsonParser parser, Event event) {
         if (event == Event.START_OBJECT) {
             JsonObjectBuilder object = BUILDERS.createObjectBuilder();
@@ -146,8 +147,8 @@ public final class JsonInput {
         } else if (json.getValueType() == ValueType.NULL) {
             return null;
         } else if (type instanceof ParameterizedType generic) {
-            Type content = generic.getActualTypeArguments()[generic.getActualTypeArguments().length - 1];
-            return generic.getRawType() == List.class ? list(path, array(path, json), content) : texts(path, object(path, json));
+            Type elementType = generic.getActualTypeArguments()[generic.getActualTypeArguments().length - 1];
+            return generic.getRawType() == List.class ? list(path, array(path, json), elementType) : texts(path, object(path, json));
         } else if (((Class<?>) type).isRecord()) {
             return record(path, object(path, json), (Class<?>) type);
         } else if (type == Boolean.class) {
@@ -160,10 +161,10 @@ public final class JsonInput {
         return text(path, json, (Class<?>) type);
     }
 
-    private static List<Object> list(String path, JsonArray array, Type content) {
+    private static List<Object> list(String path, JsonArray array, Type elementType) {
         List<Object> values = new ArrayList<>(array.size());
         for (int i = 0; i < array.size(); i++) {
-            Object value = value(path + "[" + i + "]", array.get(i), content);
+            Object value = value(path + "[" + i + "]", array.get(i), elementType);
             if (value == null) {
                 throw new InvalidFieldException(path + "[" + i + "]", "must not be null");
             }
@@ -172,7 +173,7 @@ public final class JsonInput {
         return values;
     }
 
-    /** Of settings: numbers and booleans stand for their text. */
+    /** Reads a map of configs. Numbers and booleans are converted to strings. */
     private static Map<String, String> texts(String path, JsonObject object) {
         Map<String, String> texts = new LinkedHashMap<>();
         object.forEach((name, value) -> texts.put(name, switch (value.getValueType()) {
@@ -205,16 +206,16 @@ public final class JsonInput {
         throw new InvalidFieldException(path, "must be true or false");
     }
 
-    private static long number(String path, JsonValue json, long least, long most) {
+    private static long number(String path, JsonValue json, long min, long max) {
         try {
             long value = json instanceof JsonNumber number ? number.longValueExact() : Long.MIN_VALUE;
-            if (json instanceof JsonNumber && value >= least && value <= most) {
+            if (json instanceof JsonNumber && value >= min && value <= max) {
                 return value;
             }
         } catch (ArithmeticException e) {
-            // told below
+            // a fraction or an overflow, which is reported below
         }
-        throw new InvalidFieldException(path, "must be a " + (most == Long.MAX_VALUE ? 64 : 32) + "-bit integer");
+        throw new InvalidFieldException(path, "must be a " + (max == Long.MAX_VALUE ? 64 : 32) + "-bit integer");
     }
 
     private static Object text(String path, JsonValue json, Class<?> type) {
@@ -228,7 +229,7 @@ public final class JsonInput {
         return string.getString();
     }
 
-    /** @throws InvalidFieldException it is none */
+    /** @throws InvalidFieldException if the text is not an ISO 8601 timestamp */
     public static Instant time(String field, String text) {
         try {
             return Instant.parse(text);

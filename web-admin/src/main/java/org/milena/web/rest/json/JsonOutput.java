@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Writes records as JSON objects, with members in the order of their components. An empty {@link Optional} is left out; null is written. Numbers are
- * written whole, whatever their size.
+ * Serializes Java records as JSON objects, with the fields in the order of the components. An empty {@link Optional} is omitted, whereas null is
+ * written. Integers are written in full, whatever their size.
  */
 public final class JsonOutput {
 
@@ -62,8 +62,8 @@ public final class JsonOutput {
     }
 
     private static void plain(JsonGenerator json, Object value) {
-        if (value instanceof JsonValue ready) {
-            json.write(ready);
+        if (value instanceof JsonValue jsonValue) {
+            json.write(jsonValue);
         } else if (value instanceof Boolean bool) {
             json.write(bool);
         } else if (value instanceof Double number) {

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** How constants of enums are written: {@code IN_DOUBT} as {@code in-doubt}. */
+/** Converts between enum constants and their names in the REST API: {@code IN_DOUBT} is written as {@code in-doubt}. */
 public final class Words {
 
     private Words() {
@@ -15,11 +15,11 @@ public final class Words {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    public static <E> Optional<E> find(Class<E> type, String word) {
-        return Arrays.stream(type.getEnumConstants()).filter(each -> of((Enum<?>) each).equals(word)).findFirst();
+    public static <E> Optional<E> find(Class<E> type, String name) {
+        return Arrays.stream(type.getEnumConstants()).filter(each -> of((Enum<?>) each).equals(name)).findFirst();
     }
 
-    /** For whoever wrote another one. */
+    /** Returns all valid names, separated by commas, for error messages. */
     public static String all(Class<?> type) {
         return Arrays.stream(type.getEnumConstants()).map(each -> of((Enum<?>) each)).collect(Collectors.joining(", "));
     }

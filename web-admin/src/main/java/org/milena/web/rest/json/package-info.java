@@ -1,5 +1,5 @@
 /**
- * JSON of the REST interface. {@link org.milena.web.rest.json.JsonInput} makes the records of it that say what a request may contain, and
- * {@link org.milena.web.rest.json.JsonOutput} writes those that say what an answer contains. Names of members are names of record components.
+ * The JSON mapping of the REST API. {@link org.milena.web.rest.json.JsonInput} reads request bodies into Java records, and
+ * {@link org.milena.web.rest.json.JsonOutput} writes Java records as response bodies. The JSON field names are the names of the record components.
  */
 package org.milena.web.rest.json;

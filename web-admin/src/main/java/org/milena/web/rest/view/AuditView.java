@@ -4,22 +4,20 @@ import java.time.Instant;
 import org.milena.broker.api.access.AuditTrail.Entry;
 
 /**
- * A change, or an attempt that was refused.
+ * An audit log entry: a change, or a rejected attempt to make one.
  *
- * @param origin    {@code console}, {@code rest}, {@code application}, or the listener that a Kafka client came through
- * @param operation in Kafka's words, e.g. {@code CreateTopics}
- * @param subject   what it concerned, e.g. a topic's name
- * @param before    what held before; null where that is not known
- * @param after     what was asked for; null when there is nothing to tell
+ * @param origin    {@code console}, {@code rest}, {@code application}, or the listener that a Kafka client connected to
+ * @param operation Kafka's name of the operation, e.g. {@code CreateTopics}
+ * @param subject   the affected resource, e.g. a topic name
+ * @param before    the previous value; null if unknown
+ * @param after     the requested value; null if the operation has none
  * @param result    {@code done}, or Kafka's name of the error
  */
 public record AuditView(long id, Instant at, String user, String address, String origin, String operation, String subject,
-                        String before, String after,
-                        String result) {
+                        String before, String after, String result) {
 
     public static AuditView of(Entry entry) {
         return new AuditView(entry.id(), entry.at(), entry.user(), entry.address(), entry.origin(), entry.operation(), entry.subject(),
-                entry.before(),
-                entry.after(), entry.result());
+                entry.before(), entry.after(), entry.result());
     }
 }

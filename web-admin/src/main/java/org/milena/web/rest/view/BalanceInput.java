@@ -3,9 +3,9 @@ package org.milena.web.rest.view;
 import java.util.List;
 
 /**
- * Over which brokers partitions are to be spread.
+ * A request to balance partitions across the brokers.
  *
- * @param leaving brokers that are to hold nothing afterwards; null for none
+ * @param leaving the brokers to move all replicas off; null for none
  */
 public record BalanceInput(List<Integer> leaving) {
 

@@ -5,18 +5,18 @@ import org.milena.broker.api.operation.BrokerOperations.BalancePlan;
 import org.milena.broker.api.operation.BrokerOperations.Load;
 
 /**
- * Moves that spread partitions evenly.
+ * The reassignments that balance partitions across the brokers.
  *
- * @param started false when it was only asked what would be
- * @param bytes   are copied by all moves together
+ * @param started false for a dry run
+ * @param bytes   the total that the reassignments copy
  */
 public record BalancePlanView(boolean started, long bytes, List<BrokerLoadView> brokers, List<MoveView> moves) {
 
-    /** What a broker holds before and after the moves. */
+    /** A broker's load before and after the reassignments. */
     public record BrokerLoadView(int broker, LoadView before, LoadView after) {
     }
 
-    /** What a broker holds. */
+    /** The number of leaders and replicas on a broker, and their size. */
     public record LoadView(int leaders, int replicas, long bytes) {
 
         static LoadView of(Load load) {

@@ -6,11 +6,11 @@ import org.milena.broker.api.WaitingBranch;
 import org.milena.broker.api.WaitingBranch.State;
 
 /**
- * A branch of an XA transaction that waits for its transaction manager.
+ * A prepared XA branch that is waiting for its transaction manager.
  *
- * @param xid        as logs and tools write it
- * @param state      {@code in-doubt}, or what an operator decided
- * @param partitions whose readers it holds back, as topic-partition
+ * @param xid        the format id, global id and branch qualifier, as logs and tools print them
+ * @param state      {@code in-doubt}, or an operator's decision
+ * @param partitions the partitions in which the branch blocks {@code read_committed} consumers, as topic-partition
  */
 public record BranchView(String xid, String resourceManager, String transactionalId, State state, Instant preparedAt, List<String> partitions) {
 
@@ -18,7 +18,7 @@ public record BranchView(String xid, String resourceManager, String transactiona
         return of(branch, branch.state());
     }
 
-    /** As it is after a decision. */
+    /** Returns the view of a branch with the state that it has after an operator's decision. */
     public static BranchView of(WaitingBranch branch, State state) {
         return new BranchView(branch.xid(), branch.resourceManager(), branch.transactionalId(), state, branch.preparedAt(), branch.partitions());
     }

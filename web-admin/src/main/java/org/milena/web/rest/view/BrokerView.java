@@ -6,9 +6,9 @@ import org.milena.broker.api.operation.BrokerOperations.Cluster;
 /**
  * A broker.
  *
- * @param host       where Kafka clients reach it
- * @param rack       null when it has none
- * @param controller it decides for the cluster
+ * @param host       the advertised host
+ * @param rack       null if the broker has none
+ * @param controller whether this broker is the controller
  */
 public record BrokerView(int id, String host, int port, String rack, boolean controller) {
 

@@ -16,10 +16,10 @@ import org.milena.web.rest.json.InvalidBodyException;
 import org.milena.web.rest.json.InvalidFieldException;
 import org.milena.web.rest.json.JsonInput;
 
-/** How keys and values of records, which are bytes, stand in JSON. Nothing is lost on either way: what a format can't express, it refuses. */
+/** The JSON representation of the bytes of a record key or value. In both directions, a format rejects content that it cannot represent. */
 public enum ContentFormat {
 
-    /** A string of the bytes' characters in UTF-8. */
+    /** The bytes as a UTF-8 string. */
     TEXT {
         @Override
         Optional<JsonValue> show(byte[] content) {
@@ -36,14 +36,15 @@ public enum ContentFormat {
         }
     },
 
-    /** The JSON value that the bytes are. */
+    /** The bytes parsed as a JSON value. */
     JSON {
         @Override
         Optional<JsonValue> show(byte[] content) {
             try {
                 JsonValue value = JsonInput.parse(content);
-                encode(value.toString());
-                return value.getValueType() == ValueType.NULL ? Optional.empty() : Optional.of(value); // null would say that there is nothing
+                encode(value.toString()); // only to reject unpaired surrogates
+                // The text "null" could not be told apart from a null key or value.
+                return value.getValueType() == ValueType.NULL ? Optional.empty() : Optional.of(value);
             } catch (InvalidBodyException | CharacterCodingException e) {
                 return Optional.empty();
             }
@@ -68,7 +69,7 @@ public enum ContentFormat {
         }
     },
 
-    /** The number in eight bytes, as Kafka's LongSerializer writes it. */
+    /** An eight-byte number, as Kafka's LongSerializer writes it. */
     LONG {
         @Override
         Optional<JsonValue> show(byte[] content) {
@@ -81,7 +82,7 @@ public enum ContentFormat {
         }
     },
 
-    /** The number in four bytes, as Kafka's IntegerSerializer writes it. */
+    /** A four-byte number, as Kafka's IntegerSerializer writes it. */
     INTEGER {
         @Override
         Optional<JsonValue> show(byte[] content) {
@@ -109,10 +110,15 @@ public enum ContentFormat {
 
     private static final JsonProvider PROVIDER = JsonProvider.provider();
 
-    /** Empty when it is not of this format. */
+    /** Converts bytes to JSON. Returns empty if they are not valid in this format. */
     abstract Optional<JsonValue> show(byte[] content);
 
-    /** @param content not null, in Java as in JSON */
+    /**
+     * Converts JSON to bytes.
+     *
+     * @param field   the path in the request body, for error messages
+     * @param content neither null nor a JSON null
+     */
     abstract byte[] read(String field, JsonValue content);
 
     static JsonValue string(String text) {
@@ -151,7 +157,7 @@ public enum ContentFormat {
         }
     }
 
-    /** Fails for half a character, which {@link String#getBytes} would replace. */
+    /** Fails for an unpaired surrogate, which {@link String#getBytes} would silently replace. */
     private static byte[] encode(String text) throws CharacterCodingException {
         ByteBuffer bytes = StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(text));
         byte[] exact = new byte[bytes.remaining()];

@@ -3,10 +3,10 @@ package org.milena.web.rest.view;
 import java.time.Instant;
 
 /**
- * A token that was just made.
+ * A newly created token.
  *
- * @param token     the secret, which is told this once
- * @param expiresAt null for never
+ * @param token     the secret, which is returned only in this response
+ * @param expiresAt null if the token never expires
  */
 public record CreatedTokenView(String name, String token, Instant expiresAt) {
 }

@@ -23,7 +23,7 @@ public record GroupView(String name, String type, String state, String assignor,
                         List<GroupMember> members, List<GroupOffset> offsets, List<LagSample> lagHistory) {
 
     /**
-     * A member.
+     * A member of the group.
      *
      * @param instance its {@code group.instance.id}; null if it has none
      * @param assigned its partitions, as topic-partition

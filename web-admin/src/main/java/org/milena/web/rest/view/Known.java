@@ -1,12 +1,12 @@
 package org.milena.web.rest.view;
 
-/** Numbers of the broker that it can't always say. */
+/** Converts the broker's numbers for use in responses. */
 final class Known {
 
     private Known() {
     }
 
-    /** The broker has -1 for what is not known, or for none. */
+    /** Returns null for a negative number: the broker uses -1 for "unknown" and "none". */
     static Long orNull(long number) {
         return number < 0 ? null : number;
     }
@@ -15,7 +15,7 @@ final class Known {
         return number < 0 ? null : number;
     }
 
-    /** With three digits after the point. */
+    /** Rounds to three decimal places. */
     static double rounded(double number) {
         return Math.round(number * 1000) / 1000.0;
     }

@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A part of a list.
+ * A page of a list.
  *
- * @param total how many there are of what was asked for, on all pages
- * @param next  the address of the next page; left out on the last one
+ * @param total the number of matching items on all pages
+ * @param next  the URL of the next page; absent on the last page
  */
 public record Listed<T>(List<T> items, int total, Optional<String> next) {
 
-    /** A list that is given whole. */
+    /** Returns a single page that holds all items. */
     public static <T> Listed<T> whole(List<T> items) {
         return new Listed<>(items, items.size(), Optional.empty());
     }

@@ -3,13 +3,13 @@ package org.milena.web.rest.view;
 import org.milena.broker.api.operation.BrokerOperations.LogDirectory;
 
 /**
- * A directory where a broker keeps its logs.
+ * A log directory of a broker.
  *
- * @param online     false when the disk failed: then no number is known
- * @param partitions how many have their log there
- * @param bytes      the size of these logs
- * @param totalBytes of the file system
- * @param freeBytes  of it
+ * @param online     false if the disk has failed; all numbers are then null
+ * @param partitions the number of partitions with a log in this directory
+ * @param bytes      the total size of these logs
+ * @param totalBytes the size of the file system
+ * @param freeBytes  the usable space on the file system
  */
 public record LogDirectoryView(String path, boolean online, Integer partitions, Long bytes, Long totalBytes, Long freeBytes) {
 

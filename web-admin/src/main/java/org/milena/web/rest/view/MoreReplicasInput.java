@@ -3,9 +3,9 @@ package org.milena.web.rest.view;
 import java.util.List;
 
 /**
- * Which topics are to get more replicas.
+ * A request to increase the replication factor of topics.
  *
- * @param topics by name; null or empty for all
+ * @param topics the topic names; null or empty for all topics
  */
 public record MoreReplicasInput(List<String> topics) {
 

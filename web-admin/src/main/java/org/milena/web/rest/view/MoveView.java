@@ -3,7 +3,7 @@ package org.milena.web.rest.view;
 import java.util.List;
 import org.milena.broker.api.operation.BrokerOperations.Move;
 
-/** A partition's way to other replicas: see {@link Move}. */
+/** The reassignment of a partition. The fields are described in {@link Move}. */
 public record MoveView(String topic, int partition, List<Integer> from, List<Integer> to, long bytes, long copiedBytes) {
 
     public static List<MoveView> of(List<Move> moves) {

@@ -9,25 +9,24 @@ import org.milena.broker.api.operation.OffsetTarget;
 import org.milena.web.rest.json.InvalidFieldException;
 
 /**
- * Where a group is to go on: one target for all partitions that are named, or an offset for each.
+ * A request to reset a group's committed offsets. It has either one target for all selected partitions, or an offset for each partition.
  *
- * @param topics     all their partitions
- * @param partitions besides them; where there is no target, each has its offset
- * @param to         the first record that is left, or behind the last one
- * @param toTime     the first record that is not older
- * @param toOffset   the same in each partition
- * @param shiftBy    so many records on from where the group is, or back
- * @param likeGroup  where another group is
- * @param members    what becomes of the group's members; null for {@code none}
+ * @param topics     selects all partitions of these topics
+ * @param partitions selects individual partitions; each needs an offset if there is no common target
+ * @param to         resets to the earliest or the latest offset
+ * @param toTime     resets to the first record whose timestamp is at or after this time
+ * @param toOffset   resets to the same offset in each partition
+ * @param shiftBy    shifts the committed offsets by this many records; a negative number shifts backward
+ * @param likeGroup  copies the committed offsets of another group
+ * @param members    how to treat the group's active members; null for {@code none}
  */
 public record NewOffsetsInput(List<String> topics, List<PartitionTargetInput> partitions, End to, Instant toTime, Long toOffset, Long shiftBy,
-                              String likeGroup,
-                           Members members) {
+                              String likeGroup, Members members) {
 
-    /** An end of a partition. */
+    /** The start or the end of a partition's log. */
     public enum End { EARLIEST, LATEST }
 
-    /** @param offset of the next record to read; null where there is a target for all */
+    /** @param offset the offset of the next record to consume; null if the request has a common target */
     public record PartitionTargetInput(String topic, Integer partition, Long offset) {
 
         public PartitionTargetInput {
@@ -51,8 +50,8 @@ public record NewOffsetsInput(List<String> topics, List<PartitionTargetInput> pa
             throw new InvalidFieldException("topics", "or partitions is required to select the partitions to reset");
         }
         long targets = Stream.of(to, toTime, toOffset, shiftBy, likeGroup).filter(Objects::nonNull).count();
-        boolean each = topics.isEmpty() && partitions.stream().allMatch(partition -> partition.offset() != null);
-        if (targets > 1 || targets == 0 && !each) {
+        boolean hasExplicitOffsets = topics.isEmpty() && partitions.stream().allMatch(partition -> partition.offset() != null);
+        if (targets > 1 || targets == 0 && !hasExplicitOffsets) {
             throw new InvalidFieldException("to",
                     "or toTime, toOffset, shiftBy or likeGroup is required: specify exactly one of them, or an offset for each partition");
         }
@@ -64,7 +63,7 @@ public record NewOffsetsInput(List<String> topics, List<PartitionTargetInput> pa
         }
     }
 
-    /** Null where each partition has an offset of its own. */
+    /** Returns the common target, or null if each partition has its own offset. */
     public OffsetTarget target() {
         return to == End.EARLIEST ? new OffsetTarget.Earliest() : to == End.LATEST ? new OffsetTarget.Latest()
                 : toTime != null ? new OffsetTarget.AtTime(toTime) : toOffset != null ? new OffsetTarget.AtOffset(toOffset)

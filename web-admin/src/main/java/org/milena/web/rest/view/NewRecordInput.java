@@ -12,21 +12,21 @@ import org.milena.schema.wire.RecordPart;
 import org.milena.web.rest.json.InvalidFieldException;
 
 /**
- * A record to be sent. A key or a value that is missing or null is none.
+ * A record to produce. A missing key or value is the same as a null one.
  *
- * @param partition   null to go by the key as Kafka's producer does, or without a key to any
- * @param timestamp   null for now
- * @param key         in the format that the address says
- * @param keyBase64   may stand in its place
- * @param value       likewise
- * @param valueBase64 likewise
- * @param keySchema   for the format {@code schema}; null for the latest version of the topic's subject
- * @param valueSchema likewise
+ * @param partition   null to partition by the key as Kafka's producer does, or to use any partition if there is no key
+ * @param timestamp   null for the current time
+ * @param key         in the format given by the query parameter {@code keyFormat}
+ * @param keyBase64   the raw key, as an alternative to {@code key}
+ * @param value       in the format given by the query parameter {@code format}
+ * @param valueBase64 the raw value, as an alternative to {@code value}
+ * @param keySchema   the key's schema for the format {@code schema}; null for the latest version of the topic's subject
+ * @param valueSchema the value's schema, with the same rules
  */
 public record NewRecordInput(Integer partition, Instant timestamp, JsonValue key, String keyBase64, JsonValue value, String valueBase64,
                              List<HeaderInput> headers, NewRecordSchemaInput keySchema, NewRecordSchemaInput valueSchema) {
 
-    /** A header with a text, or with bytes in Base64. */
+    /** A record header, whose value is either text or bytes in Base64. */
     public record HeaderInput(String name, String value, String valueBase64) {
 
         public HeaderInput {
@@ -67,7 +67,7 @@ public record NewRecordInput(Integer partition, Instant timestamp, JsonValue key
         return content != null && content.getValueType() != ValueType.NULL;
     }
 
-    /** @param field its own name in the body */
+    /** @param field this record's path in the request body, for error messages */
     public NewRecord record(String field, ContentFormat keys, ContentFormat values, SchemaEncoder encoder) {
         byte[] keyBytes = bytes(field + ".key", key, keyBase64, keys);
         byte[] valueBytes = bytes(field + ".value", value, valueBase64, values);

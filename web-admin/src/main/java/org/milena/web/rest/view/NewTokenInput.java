@@ -3,7 +3,11 @@ package org.milena.web.rest.view;
 import java.time.Instant;
 import org.milena.web.rest.json.InvalidFieldException;
 
-/** @param expiresAt null for never */
+/**
+ * A request to create a token.
+ *
+ * @param expiresAt null if the token never expires
+ */
 public record NewTokenInput(String name, Instant expiresAt) {
 
     public NewTokenInput {

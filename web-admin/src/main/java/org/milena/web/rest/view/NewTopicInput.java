@@ -6,11 +6,11 @@ import org.milena.broker.api.operation.TopicOperations.NewTopic;
 import org.milena.web.rest.json.InvalidFieldException;
 
 /**
- * A topic to be created.
+ * A request to create a topic.
  *
  * @param partitions        null for the broker's default
- * @param replicationFactor likewise
- * @param settings          by name; the others are at their defaults
+ * @param replicationFactor null for the broker's default
+ * @param settings          the topic configs to override; entries with a null value are ignored
  */
 public record NewTopicInput(String name, Integer partitions, Integer replicationFactor, Map<String, String> settings) {
 
@@ -30,8 +30,8 @@ public record NewTopicInput(String name, Integer partitions, Integer replication
     }
 
     public NewTopic topic() {
-        Map<String, String> set = new HashMap<>(settings);
-        set.values().removeIf(value -> value == null);
-        return new NewTopic(name, partitions == null ? -1 : partitions, replicationFactor == null ? -1 : replicationFactor, set);
+        Map<String, String> configs = new HashMap<>(settings);
+        configs.values().removeIf(value -> value == null);
+        return new NewTopic(name, partitions == null ? -1 : partitions, replicationFactor == null ? -1 : replicationFactor, configs);
     }
 }

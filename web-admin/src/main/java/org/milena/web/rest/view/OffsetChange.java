@@ -4,11 +4,11 @@ import org.milena.broker.api.operation.GroupOperations.PlannedOffset;
 import org.milena.broker.api.operation.GroupOperations.Remark;
 
 /**
- * Where a group goes on in a partition.
+ * The old and the new committed offset of a group in one partition.
  *
- * @param before null when it had no offset
- * @param after  null when it gets none, which {@code remark} explains
- * @param remark left at {@code none} where all is as asked for
+ * @param before null if the group had no committed offset
+ * @param after  null if no offset can be set, in which case {@code remark} gives the reason
+ * @param remark why the new offset differs from the requested target; {@code none} if it does not
  */
 public record OffsetChange(String topic, int partition, Long before, Long after, Remark remark) {
 

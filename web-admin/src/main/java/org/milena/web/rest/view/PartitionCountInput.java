@@ -2,7 +2,7 @@ package org.milena.web.rest.view;
 
 import org.milena.web.rest.json.InvalidFieldException;
 
-/** How many partitions a topic is to have. */
+/** A request to increase the number of partitions of a topic to the given total. */
 public record PartitionCountInput(Integer partitions) {
 
     public PartitionCountInput {

@@ -3,7 +3,7 @@ package org.milena.web.rest.view;
 import java.util.List;
 import org.milena.web.rest.json.InvalidFieldException;
 
-/** Records to be sent, in this order. */
+/** The records to produce, in order. */
 public record RecordsInput(List<NewRecordInput> records) {
 
     static final int MOST = 1000;

@@ -1,5 +1,9 @@
 package org.milena.web.rest.view;
 
-/** @param firstOffset of the records that are left in the partition */
+/**
+ * The result of deleting records from a partition.
+ *
+ * @param firstOffset the new log start offset
+ */
 public record RemainderView(int partition, long firstOffset) {
 }

@@ -4,16 +4,16 @@ import java.util.List;
 import org.milena.broker.api.operation.TopicOperations.ReplicaPlan;
 
 /**
- * More replicas for topics.
+ * A plan to increase the replication factor of topics.
  *
- * @param started           false when it was only asked what would be
- * @param replicationFactor how many each partition of these topics has afterwards
- * @param partitions        how many get more
- * @param bytes             are copied to other brokers
+ * @param started           false for a dry run
+ * @param replicationFactor the new replication factor of these topics
+ * @param partitions        the number of partitions that gain replicas
+ * @param bytes             the total to copy to the new replicas
  */
 public record ReplicaPlanView(boolean started, int replicationFactor, int partitions, long bytes, List<GrowingTopicView> topics) {
 
-    /** A topic that gets more. */
+    /** A topic that gains replicas. */
     public record GrowingTopicView(String name, int partitions, long bytes) {
     }
 

@@ -2,7 +2,7 @@ package org.milena.web.rest.view;
 
 import org.milena.broker.api.operation.RecordOperations.SentRecord;
 
-/** Where a record went. */
+/** The partition and offset of a produced record. */
 public record SentRecordView(int partition, long offset) {
 
     public static SentRecordView of(SentRecord sent) {

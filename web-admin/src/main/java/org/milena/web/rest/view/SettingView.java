@@ -3,13 +3,13 @@ package org.milena.web.rest.view;
 import org.milena.broker.api.operation.Setting;
 
 /**
- * A setting of a topic or a broker as it holds now.
+ * The current value of a topic or broker config.
  *
- * @param value       null when it has none, or is a secret
- * @param source      where the value comes from, in Kafka's words, e.g. {@code TOPIC_CONFIG}
- * @param readOnly    it takes a restart to change it
- * @param type        in Kafka's words, e.g. {@code LONG}
- * @param description null when there is none
+ * @param value       null if the config has no value or is sensitive
+ * @param source      Kafka's name of the config source, e.g. {@code TOPIC_CONFIG}
+ * @param readOnly    whether changing the config requires a restart
+ * @param type        Kafka's name of the config type, e.g. {@code LONG}
+ * @param description null if there is none
  */
 public record SettingView(String name, String value, String source, boolean readOnly, boolean secret, String type, String description) {
 

@@ -3,7 +3,7 @@ package org.milena.web.rest.view;
 import java.util.Map;
 import org.milena.web.rest.json.InvalidFieldException;
 
-/** Settings to be altered, all or none of them. One that is null returns to its default. */
+/** The configs to alter. Either all changes are applied or none. A null value resets a config to its default. */
 public record SettingsInput(Map<String, String> settings) {
 
     public SettingsInput {

@@ -6,8 +6,8 @@ import org.milena.broker.api.access.Users.Token;
 /**
  * A token, without its secret.
  *
- * @param expiresAt null for never
- * @param usedAt    to the hour; null when it was not used yet
+ * @param expiresAt null if the token never expires
+ * @param usedAt    the time of the last use, accurate to an hour; null if the token has never been used
  */
 public record TokenView(String name, Instant createdAt, Instant expiresAt, Instant usedAt) {
 

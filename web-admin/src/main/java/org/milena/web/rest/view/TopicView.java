@@ -2,7 +2,7 @@ package org.milena.web.rest.view;
 
 import org.milena.broker.api.operation.TopicOperations.TopicOverview;
 
-/** One topic. The members mean the same as those of {@link TopicSummary}. */
+/** One topic. The fields are described in {@link TopicSummary}. */
 public record TopicView(String name, String id, boolean internal, int partitions, int replicationFactor, int offlinePartitions,
                         int underReplicatedPartitions, Long messages, long bytes) {
 

@@ -2,7 +2,7 @@ package org.milena.web.rest.view;
 
 import org.milena.broker.api.operation.TransactionOperations.Transaction;
 
-/** A transactional id in a list; its state in Kafka's words, e.g. {@code Ongoing}. */
+/** A transactional id in a list, with Kafka's name of its state, e.g. {@code Ongoing}. */
 public record TransactionSummary(String transactionalId, long producerId, String state) {
 
     public static TransactionSummary of(Transaction transaction) {

@@ -5,11 +5,11 @@ import java.util.List;
 import org.milena.broker.api.operation.TransactionOperations.TransactionDescription;
 
 /**
- * What a transactional id is doing.
+ * The current state of a transactional id.
  *
- * @param state      in Kafka's words, e.g. {@code Ongoing}
- * @param startedAt  null when no transaction is open
- * @param partitions those that the open transaction has written to, as topic-partition
+ * @param state      Kafka's name of the state, e.g. {@code Ongoing}
+ * @param startedAt  null if no transaction is open
+ * @param partitions the partitions that the open transaction has written to, as topic-partition
  */
 public record TransactionView(String transactionalId, long producerId, int producerEpoch, String state, long timeoutMs, Instant startedAt,
                               List<String> partitions) {

@@ -5,11 +5,11 @@ import org.milena.broker.api.access.Role;
 import org.milena.web.rest.json.InvalidFieldException;
 
 /**
- * What a user is to be.
+ * A request to create or update a user.
  *
- * @param topics   only topics whose names begin with one of these; all when it is empty; null to leave the limit as it is
- * @param groups   likewise for consumer groups
- * @param password null to leave it as it is
+ * @param topics   the prefixes of the topics that the user may access; empty for all topics; null keeps the current prefixes
+ * @param groups   consumer group prefixes, with the same rules
+ * @param password null keeps the current password
  */
 public record UserUpdateInput(Role role, List<String> topics, List<String> groups, String password) {
 

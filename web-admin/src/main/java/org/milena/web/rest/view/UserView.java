@@ -7,11 +7,11 @@ import org.milena.broker.api.access.User;
 import org.milena.broker.api.access.Users.LoginMethods;
 
 /**
- * A user of the console and of this interface.
+ * A user of the console, the REST API and the Kafka listeners.
  *
- * @param topics     only topics whose names begin with one of these; all when there is none
- * @param groups     likewise for consumer groups
- * @param company    logged in by a proxy, without a password here
+ * @param topics     the prefixes of the topics that the user may access; empty for all topics
+ * @param groups     consumer group prefixes, with the same rules
+ * @param company    whether a trusted proxy or an OIDC provider authenticates the user, who then has no local password
  * @param mechanisms the SASL mechanisms for which the user has a credential
  * @param linked     whether external logins of the same name have the user's role
  * @param identity   empty unless the user is bound to a single sign-on identity

@@ -1,5 +1,5 @@
 /**
- * What requests and answers of the REST interface contain. Their names and types are a promise to scripts, described in {@code openapi.json}; so they
- * stand apart from the broker's own records, which may change. In an answer, a number or a name that is not known, or that there is none of, is null.
+ * The request and response bodies of the REST API. Their names and types are a contract with clients, described in {@code openapi.json}, so they are
+ * kept separate from the broker's own records, which may change. In a response, a number or name that is unknown or does not exist is null.
  */
 package org.milena.web.rest.view;

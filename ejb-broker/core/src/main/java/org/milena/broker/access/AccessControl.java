@@ -29,7 +29,10 @@ import org.milena.broker.handler.audit.AuditLog;
 import org.milena.broker.handler.audit.FormerState;
 import org.milena.broker.time.BrokerClock;
 
-/** Users, permissions and the audit of one broker, with the threads that wait for the database and hash passwords. */
+/**
+ * The entry point to the users, the authorizer and the audit log of one broker. It owns the threads that block on the metadata database or hash
+ * passwords, so that event loops never do. One scheduler thread writes the audit trail and runs the periodic maintenance.
+ */
 public final class AccessControl implements AutoCloseable {
 
     /** The PBKDF2 iterations for a password that a person chose. */
@@ -39,18 +42,18 @@ public final class AccessControl implements AutoCloseable {
     static final String RETENTION = "milena.audit.retention.ms";
     static final String MOST_ENTRIES = "milena.audit.max.entries";
 
-    private static final long LOOK_MS = 1_000;
-    private static final int LOOKS_A_TIDYING = 600;
-    private static final int LOOKS_A_REFRESH = 60;
-    private static final long PATIENCE_S = 10;
+    private static final long TICK_MS = 1_000;
+    private static final int TICKS_PER_HOUSEKEEPING = 600;
+    private static final int TICKS_PER_FULL_RELOAD = 60;
+    private static final long SHUTDOWN_TIMEOUT_SECONDS = 10;
     private static final int HASHING_THREADS = 2;
     private static final Logger LOG = System.getLogger(AccessControl.class.getName());
 
     private final AccessStore store;
     private final BrokerConfig config;
     private final BrokerClock clock;
-    private final ScheduledThreadPoolExecutor thread;
-    /** These three start their threads with the first task. */
+    private final ScheduledThreadPoolExecutor scheduler;
+    /** This executor and the next two start their threads only when the first task is submitted. */
     private final ExecutorService credentialChanges;
     private final ExecutorService hashing;
     private final ScheduledThreadPoolExecutor catchUpThreads;
@@ -60,87 +63,91 @@ public final class AccessControl implements AutoCloseable {
     private final UserDirectory users;
     private final PasswordMechanisms mechanisms;
     private final AclAuthorizer authorizer;
-    private final Map<String, Instant> keptUse = new HashMap<>();
-    private int looks;
-    private int looksAtOthers;
-    /** Up to this entry of the audit, what others have changed is known here. */
-    private long followed = -1;
+    /** The last-use time of each token that has been written to the store, by token hash. */
+    private final Map<String, Instant> storedTokenUse = new HashMap<>();
+    private int maintenanceTicks;
+    private int refreshTicks;
+    /** The id of the newest audit entry at the last full reload. User changes by other brokers up to that entry are in memory. */
+    private long lastSeenAuditId = -1;
 
     /**
-     * Reads all users.
+     * Loads all users from the store.
      *
-     * @param former      what held before a change
-     * @param consolePath where the console is on the server's web port
-     * @throws org.apache.kafka.common.config.ConfigException names key, value and what is allowed
+     * @param previousState provides the values that a change replaces, for the audit trail
+     * @param consolePath   the path of the console on the application server's HTTP port
+     * @throws org.apache.kafka.common.config.ConfigException if a config is invalid; the message names the key, the value and the allowed values
      */
-    public AccessControl(AccessStore store, BrokerConfig config, BrokerClock clock, ThreadFactory threads, FormerState former, String consolePath,
-                         SecurityLevel level, LevelGate release04, int passwordIterations) {
+    public AccessControl(AccessStore store, BrokerConfig config, BrokerClock clock, ThreadFactory threads, FormerState previousState,
+                         String consolePath, SecurityLevel level, LevelGate release04, int passwordIterations) {
         this.store = store;
         this.config = config;
         this.clock = clock;
-        CompanyLogin company = CompanyLogin.of(config);
+        CompanyLogin companyLogin = CompanyLogin.of(config);
         administrator = new AdministratorPassword(config.dataDir(), config.password(ADMIN_PASSWORD), consolePath,
                 config.listenerConfigs().stream().anyMatch(listener -> listener.usesTls() || listener.usesSasl()));
-        thread = new ScheduledThreadPoolExecutor(1, threads);
+        scheduler = new ScheduledThreadPoolExecutor(1, threads);
         credentialChanges = Executors.newFixedThreadPool(1, threads);
         hashing = Executors.newFixedThreadPool(HASHING_THREADS, threads);
         catchUpThreads = new ScheduledThreadPoolExecutor(2, threads);
         catchUpThreads.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         authorizer = new AclAuthorizer(new RoleAuthorizer(this::userOf, this::version), AuthorizerKeys.policy(config, AclSet.EMPTY), clock);
-        trail = new StoredAudit(store, authorizer, thread);
-        audit = new AuditLog(former, trail::add);
+        trail = new StoredAudit(store, authorizer, scheduler);
+        audit = new AuditLog(previousState, trail::add);
         Passwords passwords = new Passwords(passwordIterations);
-        users = new UserDirectory(store, clock, audit, company, passwords, level, release04, credentialChanges, administrator::changed);
+        users = new UserDirectory(store, clock, audit, companyLogin, passwords, level, release04, credentialChanges, administrator::changed);
         mechanisms = new PasswordMechanisms(store, users, passwords, hashing);
     }
 
-    /** The first start ever makes an administrator. */
+    /** Creates the first administrator if there are no users, and starts the periodic maintenance. */
     public void start() {
         administrator.makeFirst(users);
-        thread.scheduleWithFixedDelay(this::lookAfter, LOOK_MS, LOOK_MS, TimeUnit.MILLISECONDS);
+        scheduler.scheduleWithFixedDelay(this::runMaintenance, TICK_MS, TICK_MS, TimeUnit.MILLISECONDS);
     }
 
-    /** From now on other brokers that share the store change users, too. */
+    /** Starts to pick up the changes to users that other brokers make in the shared store. */
     public void followOthers() {
         users.catchUp().start(catchUpThreads);
-        thread.scheduleWithFixedDelay(() -> {
+        scheduler.scheduleWithFixedDelay(() -> {
             try {
                 lookAtOthers();
-            } catch (RuntimeException | Error e) { // the membership tells of a database that is away
+            } catch (RuntimeException | Error e) { // the cluster membership already reports a database outage
                 LOG.log(Level.DEBUG, "Users cannot be refreshed until the metadata database is reachable again", e);
             }
-        }, LOOK_MS, LOOK_MS, TimeUnit.MILLISECONDS);
+        }, TICK_MS, TICK_MS, TimeUnit.MILLISECONDS);
     }
 
-    /** Who changes a user writes that into the audit. The entry may be missing, if that broker ended in between: so all are read now and then. */
+    /**
+     * Reloads all users if the audit trail has a new entry, because every change to a user is audited. The entry is missing if the other broker
+     * stopped between the change and the audit write, so all users are also reloaded periodically.
+     */
     void lookAtOthers() {
-        long audited = store.lastAudited();
-        if (audited != followed || looksAtOthers % LOOKS_A_REFRESH == 0) {
+        long lastAuditId = store.lastAudited();
+        if (lastAuditId != lastSeenAuditId || refreshTicks % TICKS_PER_FULL_RELOAD == 0) {
             users.accounts().reload();
-            followed = audited;
+            lastSeenAuditId = lastAuditId;
         } else {
             users.accounts().reloadIfChanged();
         }
-        looksAtOthers++;
+        refreshTicks++;
     }
 
-    private void lookAfter() {
+    private void runMaintenance() {
         try {
             administrator.resetIfAsked(users);
             trail.write();
-            if (looks++ % LOOKS_A_TIDYING == 0) {
+            if (maintenanceTicks++ % TICKS_PER_HOUSEKEEPING == 0) {
                 audit.summarizeProducedRecords();
                 tidy();
             }
             users.passwordChanges().convertLegacyHashes();
-        } catch (RuntimeException | Error e) { // the next look may succeed
+        } catch (RuntimeException | Error e) { // the next run may succeed
             LOG.log(Level.WARNING, "The periodic maintenance of users and the audit log failed and will be retried", e);
         }
     }
 
-    /** Writes down when tokens were used, and deletes old entries of the audit. */
+    /** Stores the last-use times of tokens, and deletes the audit entries that exceed the retention limits. */
     public synchronized void tidy() {
-        users.accounts().storeTokenUse(keptUse);
+        users.accounts().storeTokenUse(storedTokenUse);
         trail.forget(Instant.ofEpochMilli(clock.millis() - config.longValue(RETENTION)), config.longValue(MOST_ENTRIES));
     }
 
@@ -148,7 +155,7 @@ public final class AccessControl implements AutoCloseable {
         return users;
     }
 
-    /** The stored user whose role applies to the principal; for an external login only if that user is linked. Answered from memory. */
+    /** Returns the stored user whose role applies to the principal. For an external login, that user must be linked. Reads only memory. */
     public Optional<User> userOf(Principal principal) {
         Account account = principal.source() == Principal.Source.NONE || principal.source() == Principal.Source.SERVICE ? null
                 : users.accounts().get(principal.name());
@@ -156,7 +163,7 @@ public final class AccessControl implements AutoCloseable {
         return applies ? Optional.of(account.user()) : Optional.empty();
     }
 
-    /** Changes whenever {@link #userOf} may return something else, after the change is visible. Read it first when caching a decision. */
+    /** Changes whenever the result of {@link #userOf} may have changed, after the change is visible. Read it first when caching a decision. */
     public long version() {
         return users.accounts().version();
     }
@@ -190,20 +197,23 @@ public final class AccessControl implements AutoCloseable {
         return audit;
     }
 
-    /** What a list may show that is made without a request. */
+    /** Returns the names that the caller may see, for listings that are built without a Kafka request. */
     public NameLimits limits(Caller caller) {
         return new Authorization(authorizer, Principal.of(caller)).nameLimits();
     }
 
-    /** Writes down what still waits. Interrupts nothing at first: H2 closes its file when it is interrupted. */
+    /**
+     * Stops the threads and writes the pending audit entries. Threads that use the store are interrupted only after a timeout, because H2 closes its
+     * database file on an interrupt.
+     */
     @Override
     public void close() throws InterruptedException {
-        thread.setContinueExistingPeriodicTasksAfterShutdownPolicy(false);
-        thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-        List<ExecutorService> executors = List.of(hashing, catchUpThreads, credentialChanges, thread);
+        scheduler.setContinueExistingPeriodicTasksAfterShutdownPolicy(false);
+        scheduler.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+        List<ExecutorService> executors = List.of(hashing, catchUpThreads, credentialChanges, scheduler);
         executors.forEach(ExecutorService::shutdown);
         hashing.shutdownNow(); // never uses the store
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_S);
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(SHUTDOWN_TIMEOUT_SECONDS);
         boolean stopped = true;
         for (ExecutorService executor : executors) {
             stopped &= executor.awaitTermination(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
@@ -212,7 +222,7 @@ public final class AccessControl implements AutoCloseable {
         audit.summarizeProducedRecords();
         if (stopped) {
             trail.write();
-            users.accounts().storeTokenUse(keptUse);
+            users.accounts().storeTokenUse(storedTokenUse);
         } else {
             LOG.log(Level.WARNING, "The latest audit entries may not be stored, because the metadata database does not respond. "
                     + "The server log has them");

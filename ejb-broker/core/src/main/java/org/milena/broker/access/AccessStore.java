@@ -12,7 +12,10 @@ import org.milena.broker.api.access.User;
 import org.milena.broker.api.access.Users.Token;
 import org.milena.broker.handler.audit.AuditedChange;
 
-/** Where users, tokens and the audit are kept: the metadata database; memory in unit tests. Each method waits, and is durable on return. */
+/**
+ * Stores users, tokens, cluster secrets and the audit trail: in the metadata database, or in memory for unit tests. Every method blocks, and its
+ * change is durable when it returns.
+ */
 public interface AccessStore {
 
     int LONGEST_SIMPLE_NAME = 100;
@@ -24,13 +27,13 @@ public interface AccessStore {
 
     List<StoredUser> users();
 
-    /** A number that increases with each change of a user or token by this release. Costs one short query. */
+    /** Returns a counter that increases with each change to a user or token, except those made by release 0.2. Costs one short query. */
     long userChanges();
 
     /**
-     * Adds the user if there is nobody yet. Brokers that share the store may start at the same time.
+     * Adds the user only if the store has no users. Safe when brokers that share the store start at the same time.
      *
-     * @return whether it was added
+     * @return whether the user was added
      */
     boolean addFirst(StoredUser user);
 
@@ -39,7 +42,7 @@ public interface AccessStore {
      *
      * @param change receives null if there is no such user, and returns null to delete the user with its tokens. It must be quick. If it throws,
      *               nothing is changed
-     * @return what {@code change} has returned
+     * @return the result of {@code change}
      */
     StoredUser update(String name, UnaryOperator<StoredUser> change);
 
@@ -48,25 +51,25 @@ public interface AccessStore {
         update(user.user().name(), stored -> user);
     }
 
-    /** With the user's tokens. */
+    /** Deletes the user and its tokens. */
     default void deleteUser(String name) {
         update(name, stored -> null);
     }
 
-    /** Returns the cluster's secret of this name. If there is none yet, {@code initial} becomes it. */
+    /** Returns the cluster secret with this name. If there is none yet, stores and returns {@code initial}. */
     String secret(String name, String initial);
 
-    /** The cluster's secret of this name; null if there is none. */
+    /** Returns the cluster secret with this name, or null if there is none. */
     String findSecret(String name);
 
-    /** The cluster's secrets whose names begin with the prefix, by name. */
+    /** Returns the cluster secrets whose names begin with the prefix, keyed by name. */
     Map<String, String> secrets(String prefix);
 
     /**
-     * Changes one secret atomically, which counts in {@link #userChanges}.
+     * Changes one secret atomically, and increments {@link #userChanges}.
      *
      * @param change receives null if there is no such secret, and returns null to delete it
-     * @return what {@code change} has returned
+     * @return the result of {@code change}
      */
     String updateSecret(String name, UnaryOperator<String> change);
 
@@ -76,33 +79,33 @@ public interface AccessStore {
 
     void deleteToken(String user, String name);
 
-    /** Nothing happens if there is no such token any more. */
+    /** Stores the time of the token's last use. Does nothing if the token no longer exists. */
     void tokenUsed(String user, String name, Instant at);
 
-    /** Numbers the entries in their order; all or none are kept. */
+    /** Appends the entries to the audit trail atomically, and assigns their ids in list order. */
     void append(List<AuditedChange> changes);
 
-    /** The number of the last entry that was appended; 0 before the first. Costs next to nothing, as it is asked all the time. */
+    /** Returns the id of the last audit entry, or 0 if none was ever appended. Must be cheap, because brokers poll it. */
     long lastAudited();
 
-    /** The newest first. */
+    /** Returns the audit entries that match the query, newest first. */
     List<Entry> audit(Query query);
 
-    /** The newest first, with what decides who may see them. */
+    /** Returns the most recent audit entries, newest first, each with the topic and group that decide which users may see it. */
     List<AuditedChange> latest(int count);
 
-    /** Deletes entries that are older, and the oldest beyond {@code most}. */
-    void forgetAudit(Instant before, long most);
+    /** Deletes the audit entries older than {@code before}, and the oldest entries in excess of {@code maxEntries}. */
+    void forgetAudit(Instant before, long maxEntries);
 
     /**
      * A user with its credentials.
      *
      * @param password          the legacy hash of its {@link Password}, or null
-     * @param passwordChangedAt also when the user was created, and when its sessions were ended
+     * @param passwordChangedAt when the password was last changed; also set when the user is created and when its sessions are ended
      * @param id                distinguishes the user from a deleted one of the same name
      * @param linked            whether external logins of the same name have this user's role
      * @param scram             the keys of its {@link Password}, or null
-     * @param binding           null unless it is a company user that is bound to a person
+     * @param binding           null unless the user is a company user that is bound to a single sign-on identity
      */
     record StoredUser(User user, String password, Instant passwordChangedAt, long id, boolean linked, String scram, Binding binding) {
 
@@ -115,25 +118,25 @@ public interface AccessStore {
             this(user, password, passwordChangedAt, id, linked, scram, null);
         }
 
-        /** A user as release 0.2 stores it. The time of its password stands in for the id. */
+        /** A user as release 0.2 stores it. The time of the last password change serves as the id. */
         public StoredUser(User user, String password, Instant passwordChangedAt) {
             this(user, password, passwordChangedAt, passwordChangedAt.toEpochMilli(), false, null);
         }
 
-        StoredUser withUser(User next) {
-            return new StoredUser(next, password, passwordChangedAt, id, linked, scram, binding);
+        StoredUser withUser(User newUser) {
+            return new StoredUser(newUser, password, passwordChangedAt, id, linked, scram, binding);
         }
 
-        StoredUser withLink(boolean next) {
-            return new StoredUser(user, password, passwordChangedAt, id, next, scram, binding);
+        StoredUser withLink(boolean newLinked) {
+            return new StoredUser(user, password, passwordChangedAt, id, newLinked, scram, binding);
         }
 
         StoredUser withPassword(String legacyHash, String keys, Instant changedAt) {
             return new StoredUser(user, legacyHash, changedAt, id, linked, keys, binding);
         }
 
-        StoredUser withBinding(Binding next) {
-            return new StoredUser(user, password, passwordChangedAt, id, linked, scram, next);
+        StoredUser withBinding(Binding newBinding) {
+            return new StoredUser(user, password, passwordChangedAt, id, linked, scram, newBinding);
         }
 
         StoredUser withSessionsEnded(Instant now) {
@@ -153,14 +156,18 @@ public interface AccessStore {
     }
 
     /**
-     * The person who logs in as a user by single sign-on. The store refuses a second user with the same identity.
+     * Binds a user to the single sign-on identity that may log in as that user. The store rejects a second user with the same identity.
      *
      * @param tokenCeiling the user's role before it was bound, if it had tokens then; else null. A login with a higher role revokes its tokens
      */
     record Binding(OidcIdentity identity, Role tokenCeiling) {
     }
 
-    /** @param hash of the secret, by {@link Secrets} */
+    /**
+     * A token with the name of its owner.
+     *
+     * @param hash the hash of the token's secret, computed by {@link Secrets#hash}
+     */
     record StoredToken(String user, String hash, Token token) {
     }
 }

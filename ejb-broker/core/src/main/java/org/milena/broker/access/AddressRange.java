@@ -8,21 +8,21 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Addresses that begin with the same bits: {@code 10.1.0.0/16}, or a single one.
+ * A CIDR range such as {@code 10.1.0.0/16}, or a single IP address.
  *
- * @param bits how many count
+ * @param prefixLength the number of leading bits that an address must share with {@code address}
  */
 record AddressRange(byte[] address, int bits) {
 
     private static final int IPV6_BYTES = 16;
-    private static final int[] IPV4_IN_IPV6 = {10, 11};
+    private static final int[] MAPPED_MARKER_INDEXES = {10, 11};
     private static final int MAPPED_PREFIX_BITS = 96;
     private static final String LITERAL = "([0-9a-fA-F:.]+)(?:%[\\w.-]*)?";
     private static final Pattern ADDRESS = Pattern.compile(LITERAL + "|\\[" + LITERAL + "]");
     /** RFC 7239 allows an obfuscated port, which begins with an underscore. */
     private static final Pattern WITH_PORT = Pattern.compile("(\\[.*]|[0-9.]+):[\\w.-]*");
 
-    /** None for what is neither an address in digits nor a range of such. */
+    /** Returns empty if the text is neither an IP address literal nor a CIDR range. */
     static Optional<AddressRange> parse(String text) {
         String[] parts = text.trim().split("/", 2);
         byte[] address = bytes(parts[0]);
@@ -36,7 +36,7 @@ record AddressRange(byte[] address, int bits) {
         return bits > address.length * 8 ? Optional.empty() : Optional.of(new AddressRange(address, bits));
     }
 
-    /** Null for what is no address. IPv4 is IPv4, also where a server writes it as IPv6. */
+    /** Parses an IP address literal, or returns null if it is invalid. An IPv4-mapped IPv6 address is converted to its four IPv4 bytes. */
     static byte[] bytes(String address) {
         Matcher literal = ADDRESS.matcher(address);
         byte[] bytes = literal.matches() ? parseLiteral(literal.group(literal.group(1) == null ? 2 : 1)) : null;
@@ -60,7 +60,7 @@ record AddressRange(byte[] address, int bits) {
     }
 
     private static boolean isMapped(byte[] bytes) {
-        return bytes.length == IPV6_BYTES && Arrays.stream(IPV4_IN_IPV6).allMatch(i -> bytes[i] == (byte) 0xff)
+        return bytes.length == IPV6_BYTES && Arrays.stream(MAPPED_MARKER_INDEXES).allMatch(i -> bytes[i] == (byte) 0xff)
                 && Arrays.equals(bytes, 0, 10, new byte[10], 0, 10);
     }
 

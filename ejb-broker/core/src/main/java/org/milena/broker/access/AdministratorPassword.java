@@ -12,100 +12,100 @@ import java.util.function.Predicate;
 import org.milena.broker.api.operation.Caller;
 
 /**
- * The first administrator, and the way back for whoever lost the password: a file {@value #RESET} in the data directory, which only an operator of
- * the server can make.
+ * Creates the first administrator, and resets its password if it is lost. A reset is requested by creating the file {@value #RESET_FILE} in the
+ * data directory, which only an operator of the application server can do.
  */
 final class AdministratorPassword {
 
     static final String NAME = "admin";
     static final String FILE = "admin-password";
     static final String RESET = "reset-admin-password";
-    private static final Caller SERVER = new Caller("(server)", Caller.Origin.APPLICATION, null);
+    private static final Caller SERVER_CALLER = new Caller("(server)", Caller.Origin.APPLICATION, null);
     private static final Logger LOG = System.getLogger(AdministratorPassword.class.getName());
 
     private final Path directory;
-    private final String configured;
+    private final String configuredPassword;
     private final String consolePath;
     private final boolean secured;
-    private boolean stuck;
+    private boolean resetFileUndeletable;
 
     /**
-     * @param configured  null for a new random one each time
-     * @param consolePath where the console is on the server's web port
-     * @param secured     whether a listener uses TLS or SASL; the password is then logged only if it cannot be written to the file
+     * @param configuredPassword the password to set, or null to generate a random one each time
+     * @param consolePath        the path of the console on the application server's HTTP port
+     * @param secured            whether a listener uses TLS or SASL; the password is then logged only if it cannot be written to the file
      */
-    AdministratorPassword(Path directory, String configured, String consolePath, boolean secured) {
+    AdministratorPassword(Path directory, String configuredPassword, String consolePath, boolean secured) {
         this.secured = secured;
         this.directory = directory;
-        this.configured = configured;
+        this.configuredPassword = configuredPassword;
         this.consolePath = consolePath;
     }
 
-    /** At the start: the first ever has no user. */
+    /** Creates the administrator if there are no users yet. Called at startup. */
     void makeFirst(UserDirectory users) {
         if (users.accounts().all().findAny().isEmpty()
-                && !set(password -> users.passwordChanges().makeFirstAdministrator(SERVER, NAME, password, origin()))) {
+                && !setPassword(password -> users.passwordChanges().makeFirstAdministrator(SERVER_CALLER, NAME, password, origin()))) {
             LOG.log(Level.INFO, "Another broker of the cluster has just created the console user {0}; see its log for the password. "
                     + "If the password is lost, create the file {1} to generate a new one", NAME, directory.resolve(RESET));
         }
     }
 
-    /** Sets the password anew when the file is there. */
+    /** Resets the password if the reset file exists, and deletes that file. */
     void resetIfAsked(UserDirectory users) {
-        Path request = directory.resolve(RESET);
-        if (!Files.exists(request)) {
-            stuck = false;
+        Path resetFile = directory.resolve(RESET);
+        if (!Files.exists(resetFile)) {
+            resetFileUndeletable = false;
             return;
         }
-        if (stuck) {
+        if (resetFileUndeletable) {
             return;
         }
         try {
-            Files.delete(request);
+            Files.delete(resetFile);
         } catch (IOException e) {
-            stuck = true;
-            LOG.log(Level.ERROR, "The password of " + NAME + " was not reset, because " + request + " cannot be deleted (" + e + "). Delete the "
+            resetFileUndeletable = true;
+            LOG.log(Level.ERROR, "The password of " + NAME + " was not reset, because " + resetFile + " cannot be deleted (" + e + "). Delete the "
                     + "file, and create it again as the user that runs the application server");
             return;
         }
-        set(password -> {
-            users.passwordChanges().makeAdministrator(SERVER, NAME, password, origin());
+        setPassword(password -> {
+            users.passwordChanges().makeAdministrator(SERVER_CALLER, NAME, password, origin());
             return true;
         });
     }
 
     /**
-     * The file comes first: a start that is killed in between leaves no administrator whose password nobody knows.
+     * Writes the password file before the user is stored, so that a crash in between cannot leave an administrator with an unknown password.
      *
-     * @param administrator makes him, with a password; says whether it did
+     * @param createAdministrator stores the administrator with the given password, and returns whether it did
      */
-    private boolean set(Predicate<String> administrator) {
-        String password = configured == null ? Secrets.newPassword() : configured;
-        boolean written = configured == null && write(password);
-        if (!administrator.test(password)) {
+    private boolean setPassword(Predicate<String> createAdministrator) {
+        String password = configuredPassword == null ? Secrets.newPassword() : configuredPassword;
+        boolean written = configuredPassword == null && writePasswordFile(password);
+        if (!createAdministrator.test(password)) {
             changed(NAME);
             return false;
         }
         LOG.log(Level.INFO, "Milena''s console is at {0} on this server''s web port. Log in as {1} with {2}", consolePath, NAME,
-                configured != null ? "the password of " + AccessControl.ADMIN_PASSWORD : whereToFind(password, written));
+                configuredPassword != null ? "the password of " + AccessControl.ADMIN_PASSWORD : passwordHint(password, written));
         return true;
     }
 
-    private String whereToFind(String password, boolean written) {
+    private String passwordHint(String password, boolean written) {
         String file = directory.resolve(FILE) + ", which only its owner can read";
         return written && secured ? "the password in " + file
                 : "the password " + password + " and change it there. " + (written ? "It is also in " + file : "It is not stored anywhere else");
     }
 
     private Password.Origin origin() {
-        return configured == null ? Password.Origin.GENERATED : Password.Origin.CHOSEN;
+        return configuredPassword == null ? Password.Origin.GENERATED : Password.Origin.CHOSEN;
     }
 
-    private boolean write(String password) {
+    private boolean writePasswordFile(String password) {
         Path file = directory.resolve(FILE);
         try {
             Files.deleteIfExists(file);
-            Files.createFile(file, onlyForItsOwner());
+            Files.createFile(file, ownerOnlyPermissions());
             Files.writeString(file, password + System.lineSeparator());
             return true;
         } catch (IOException e) {
@@ -114,14 +114,14 @@ final class AdministratorPassword {
         }
     }
 
-    /** Elsewhere than on Unix a new file has the rights of its directory. */
-    private static FileAttribute<?>[] onlyForItsOwner() {
+    /** On a file system without POSIX permissions, a new file inherits the permissions of its directory. */
+    private static FileAttribute<?>[] ownerOnlyPermissions() {
         return FileSystems.getDefault().supportedFileAttributeViews().contains("posix")
                 ? new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))}
                 : new FileAttribute<?>[0];
     }
 
-    /** Somebody has changed a password: what the file says may hold no more. */
+    /** Deletes the password file if the administrator's password has changed, because the file may be out of date. */
     void changed(String user) {
         if (user.equals(NAME)) {
             try {

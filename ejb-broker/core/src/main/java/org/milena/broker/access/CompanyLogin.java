@@ -16,8 +16,9 @@ import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.text.Utf8;
 
 /**
- * Login by a proxy that has asked the company's directory: it writes the user's name, and the names of his groups, into headers. Those count only
- * from the proxy's own address, as everybody can write a header.
+ * Login through a reverse proxy that authenticates users against the company's directory, and passes the user name and the groups in HTTP headers.
+ * The headers are trusted only if the request comes from a configured proxy address, because any client can set a header. This class also maps
+ * groups to roles.
  */
 final class CompanyLogin {
 
@@ -26,8 +27,8 @@ final class CompanyLogin {
     static final String PROXIES = "milena.login.proxies";
     static final String ROLES = "milena.login.roles";
 
-    /** Whatever the groups. */
-    private static final String EVERYBODY = "*";
+    /** The group name in a role mapping that matches every user. */
+    private static final String ANY_GROUP = "*";
 
     private final String userHeader;
     private final String groupsHeader;
@@ -41,7 +42,7 @@ final class CompanyLogin {
         this.roles = roles;
     }
 
-    /** @throws ConfigException names key, value and what is allowed */
+    /** @throws ConfigException if a config is invalid; the message names the key, the value and the allowed values */
     static CompanyLogin of(BrokerConfig config) {
         String header = config.text(USER_HEADER);
         List<AddressRange> proxies = config.list(PROXIES).stream().map(text -> AddressRange.parse(text).orElseThrow(() -> new ConfigException(PROXIES,
@@ -53,9 +54,9 @@ final class CompanyLogin {
         return new CompanyLogin(header, config.text(GROUPS_HEADER), proxies, roles);
     }
 
-    private static Map<String, Role> roles(List<String> texts) {
+    private static Map<String, Role> roles(List<String> mappings) {
         Map<String, Role> roles = new HashMap<>();
-        for (String text : texts) {
+        for (String text : mappings) {
             int colon = text.lastIndexOf(':');
             Optional<Role> role = Stream.of(Role.values()).filter(each -> each != Role.NONE)
                     .filter(each -> each.name().equalsIgnoreCase(text.substring(colon + 1).trim())).findFirst();
@@ -67,11 +68,11 @@ final class CompanyLogin {
         return roles;
     }
 
-    /** Whom a proxy has logged in. */
+    /** The user that a proxy has authenticated. */
     record Identity(String name, Set<String> groups) {
     }
 
-    /** None when the request says nothing that counts. */
+    /** Returns empty if proxy login is not configured, the request is not from a trusted proxy, or it has no user header. */
     Optional<Identity> identify(Function<String, List<String>> headers, String address) throws LoginRefusedException {
         if (userHeader == null || address == null || proxies.stream().noneMatch(range -> range.contains(address))) {
             return Optional.empty();
@@ -95,9 +96,12 @@ final class CompanyLogin {
         return Optional.of(new Identity(Utf8.ofHeader(names.get(0)).trim(), groups));
     }
 
-    /** The highest that a group gives. A configuration may spell a group as earlier releases misread it from the header. */
+    /**
+     * Returns the highest role that any of the groups is mapped to. A mapping also matches if it spells the group as earlier releases decoded it from
+     * the header, as Latin-1.
+     */
     Role role(String name, Collection<String> groups) throws LoginRefusedException {
-        return Stream.concat(groups.stream().flatMap(group -> Stream.of(group, Utf8.asLatin1(group))), Stream.of(EVERYBODY))
+        return Stream.concat(groups.stream().flatMap(group -> Stream.of(group, Utf8.asLatin1(group))), Stream.of(ANY_GROUP))
                 .map(roles::get).filter(role -> role != null).max(Role::compareTo)
                 .orElseThrow(() -> refused("None of the groups of " + name + " is mapped to a role. An administrator can map groups "
                         + "to roles in " + ROLES));

@@ -10,78 +10,81 @@ import org.milena.broker.time.BrokerClock;
 import org.milena.common.retry.Backoff;
 
 /**
- * How long who has failed must wait. The pause grows with the failures at a name, wherever they came from, and with those of an address, whatever the
- * names; but it is counted from one's own last failure, and only who has failed has one. So nobody can lock out somebody else at another address.
- * Thread-safe.
+ * Delays login attempts after failures. The backoff grows with the failures for a user name from all addresses, and with the failures from an
+ * address for all names. It applies only to an address that has failed itself, and runs from that address's last failure, so an attacker cannot lock
+ * out a user at another address. Thread-safe.
  */
 final class LoginThrottle {
 
     static final long LONGEST_MS = 60_000;
-    /** So many wrong passwords are nobody's business. */
+    /** The number of failures for one user name at which the backoff begins. */
     static final int FREE = 5;
-    /** Many people may share an address. */
+    /** The number of failures from one address at which the backoff begins. It is higher because many users may share an address. */
     static final int FREE_BY_ADDRESS = 50;
     private static final Backoff BACKOFF = new Backoff(1_000, LONGEST_MS);
-    private static final long FORGOTTEN_MS = 3_600_000;
-    /** Beyond it those are forgotten who have not tried for the longest time. */
-    private static final int MOST = 10_000;
+    private static final long FAILURE_EXPIRY_MS = 3_600_000;
+    /** Above this size, the least recently used entries are evicted. */
+    private static final int MAX_ENTRIES = 10_000;
     private static final int IPV6_NETWORK_BYTES = 8;
 
     private final BrokerClock clock;
-    private final Map<Who, Failures> failures = bounded();
-    /** The names that have logged in, each with its network. */
-    private final Set<Who> returning = Collections.newSetFromMap(bounded());
+    private final Map<Key, Failures> failures = newLruMap();
+    /** The pairs of user name and network that have logged in successfully. */
+    private final Set<Key> knownLogins = Collections.newSetFromMap(newLruMap());
 
     LoginThrottle(BrokerClock clock) {
         this.clock = clock;
     }
 
-    private static <V> Map<Who, V> bounded() {
+    private static <V> Map<Key, V> newLruMap() {
         return new LinkedHashMap<>(16, 0.75f, true) {
 
             private static final long serialVersionUID = 1;
 
             @Override
-            protected boolean removeEldestEntry(Map.Entry<Who, V> eldest) {
-                return size() > MOST;
+            protected boolean removeEldestEntry(Map.Entry<Key, V> eldest) {
+                return size() > MAX_ENTRIES;
             }
         };
     }
 
-    /** @param name null for any; likewise {@code network} */
-    private record Who(String name, String network) {
+    /** A null {@code name} stands for all user names, and a null {@code network} for all networks. */
+    private record Key(String name, String network) {
     }
 
     private record Failures(int count, long lastMs) {
     }
 
-    /** How long no attempt is looked at; 0 when one may be. */
+    /** Returns how long further attempts must be rejected without checking the password; 0 if an attempt is allowed now. */
     synchronized long waitMs(String name, String address) {
         String network = network(address);
-        return waitMs(name, network, recent(new Who(null, network)));
+        return waitMs(name, network, recentFailures(new Key(null, network)));
     }
 
-    /** For the Kafka port, where many clients share an address: failures at other names do not delay a name that has logged in from there. */
+    /**
+     * Like {@link #waitMs(String, String)}, for the Kafka port, where many clients share an address. Failures for other names do not delay a user
+     * that has logged in from this address before.
+     */
     synchronized long kafkaWaitMs(String name, String address) {
         String network = network(address);
-        return waitMs(name, network, returning.contains(new Who(name, network)) ? none() : recent(new Who(null, network)));
+        return waitMs(name, network, knownLogins.contains(new Key(name, network)) ? noFailures() : recentFailures(new Key(null, network)));
     }
 
-    /** Kafka clients repeat a wrong password without end, so each name counts against the address only once. */
+    /** Kafka clients retry a wrong password indefinitely, so each user name counts against the address only once. */
     synchronized void kafkaFailed(String name, String address) {
         String network = network(address);
-        if (recent(new Who(name, network)).count == 0) {
-            count(new Who(null, network));
+        if (recentFailures(new Key(name, network)).count == 0) {
+            addFailure(new Key(null, network));
         }
-        count(new Who(name, network));
-        count(new Who(name, null));
+        addFailure(new Key(name, network));
+        addFailure(new Key(name, null));
     }
 
-    private long waitMs(String name, String network, Failures fromHere) {
-        Failures here = recent(new Who(name, network));
-        int atName = here.count == 0 ? 0 : Math.max(here.count, recent(new Who(name, null)).count);
-        return Math.max(0, Math.max(here.lastMs + pause(atName - FREE), fromHere.lastMs + pause(fromHere.count - FREE_BY_ADDRESS))
-                - clock.monotonicMillis());
+    private long waitMs(String name, String network, Failures ofNetwork) {
+        Failures ofNameAndNetwork = recentFailures(new Key(name, network));
+        int nameFailures = ofNameAndNetwork.count == 0 ? 0 : Math.max(ofNameAndNetwork.count, recentFailures(new Key(name, null)).count);
+        return Math.max(0, Math.max(ofNameAndNetwork.lastMs + backoffMs(nameFailures - FREE),
+                ofNetwork.lastMs + backoffMs(ofNetwork.count - FREE_BY_ADDRESS)) - clock.monotonicMillis());
     }
 
     void failed(String name, String address) {
@@ -92,38 +95,41 @@ final class LoginThrottle {
     synchronized void failed(List<String> names, String address) {
         String network = network(address);
         for (String name : names) {
-            count(new Who(name, network));
-            count(new Who(name, null));
+            addFailure(new Key(name, network));
+            addFailure(new Key(name, null));
         }
-        count(new Who(null, network));
+        addFailure(new Key(null, network));
     }
 
-    private void count(Who who) {
-        failures.put(who, new Failures(recent(who).count + 1, clock.monotonicMillis()));
+    private void addFailure(Key key) {
+        failures.put(key, new Failures(recentFailures(key).count + 1, clock.monotonicMillis()));
     }
 
-    /** The failures of an address at other names stay: who has an account could else guess on between two logins. */
+    /**
+     * Clears the failures for this name from this address. The address's total is kept; otherwise an attacker with a valid account could reset it by
+     * logging in between guesses.
+     */
     synchronized void succeeded(String name, String address) {
-        Who who = new Who(name, network(address));
-        failures.remove(who);
-        returning.add(who);
+        Key key = new Key(name, network(address));
+        failures.remove(key);
+        knownLogins.add(key);
     }
 
-    private Failures recent(Who who) {
-        Failures known = failures.get(who);
-        return known == null || clock.monotonicMillis() - known.lastMs > FORGOTTEN_MS ? none() : known;
+    private Failures recentFailures(Key key) {
+        Failures recorded = failures.get(key);
+        return recorded == null || clock.monotonicMillis() - recorded.lastMs > FAILURE_EXPIRY_MS ? noFailures() : recorded;
     }
 
-    private Failures none() {
+    private Failures noFailures() {
         return new Failures(0, clock.monotonicMillis() - LONGEST_MS);
     }
 
-    /** Doubles with each failure. */
-    private static long pause(int beyond) {
-        return beyond < 0 ? 0 : BACKOFF.delayMs(beyond);
+    /** The backoff doubles with each further failure. */
+    private static long backoffMs(int excessFailures) {
+        return excessFailures < 0 ? 0 : BACKOFF.delayMs(excessFailures);
     }
 
-    /** Of IPv6 one customer has all addresses that begin with the same half. */
+    /** Returns the key under which an address is counted: the whole IPv4 address, or the /64 prefix of an IPv6 address, which one customer owns. */
     static String network(String address) {
         byte[] bytes = address == null ? null : AddressRange.host(address);
         return bytes == null ? "" : Arrays.toString(bytes.length == 4 ? bytes : Arrays.copyOf(bytes, IPV6_NETWORK_BYTES));

@@ -6,15 +6,15 @@ import java.util.List;
 import org.apache.kafka.common.security.scram.internals.ScramMechanism;
 
 /**
- * Derives and verifies passwords. Once a password has been verified, a quick hash with a key of this process recognizes it, because scripts log in
- * with every request and clients with every connection. Thread-safe.
+ * Derives keys from passwords and verifies passwords. A password that has been verified once is recognized afterwards by a fast HMAC with a
+ * per-process key, because scripts log in with every request and Kafka clients with every connection. Thread-safe.
  */
 final class Passwords {
 
-    /** Kafka's default. More would add nothing to a random password, and a SCRAM client computes them for every connection. */
+    /** Kafka's default. More iterations would not strengthen a random password, and a SCRAM client computes them for every connection. */
     static final int GENERATED_ITERATIONS = 4096;
     static final int SALT_BYTES = 16;
-    /** OWASP's recommendation for PBKDF2 with SHA-512. */
+    /** For passwords that a person chose: OWASP's recommendation for PBKDF2 with SHA-512. */
     static final int CHOSEN_ITERATIONS = 210_000;
 
     private final byte[] quickKey = Secrets.randomBytes(32);
@@ -28,7 +28,7 @@ final class Passwords {
         return chosenIterations;
     }
 
-    /** Slow. Derives the keys of both mechanisms, with new salts. */
+    /** Derives the keys of both SCRAM mechanisms, with new salts. Slow. */
     Password derive(String text, Password.Origin origin, boolean withLegacyHash) {
         int iterations = origin == Password.Origin.GENERATED ? GENERATED_ITERATIONS : chosenIterations;
         List<ScramKeys> keys = new ArrayList<>();
@@ -45,7 +45,7 @@ final class Passwords {
     }
 
     /**
-     * Slow. A failure takes as long as for a chosen password, so that the time does not reveal whether a user exists.
+     * Verifies the password. Slow. A failure is padded to the duration for a chosen password, so that timing does not reveal whether a user exists.
      *
      * @param password null if there is no such user, or it has no password
      */
@@ -60,7 +60,7 @@ final class Passwords {
         return false;
     }
 
-    /** Takes only the iterations of this password. */
+    /** Like {@link #matches}, without padding the duration of a failure. */
     boolean matchesUnpadded(String text, Password password) {
         boolean matches = password.primary().matches(text);
         if (matches) {
@@ -69,7 +69,7 @@ final class Passwords {
         return matches;
     }
 
-    /** Whether this text has matched before. Takes microseconds; {@code password} may be null. */
+    /** Returns whether this text has already been verified against the password, which may be null. Takes microseconds. */
     boolean matchedBefore(String text, Password password) {
         return MessageDigest.isEqual(quickHash(text), password == null ? null : password.quickHash());
     }

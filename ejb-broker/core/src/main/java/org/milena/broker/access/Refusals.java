@@ -10,7 +10,7 @@ import org.milena.broker.api.access.User;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.OperationException;
 
-/** What callers are told who may not, or ask for what can't be. */
+/** Builds the exceptions and messages for operations that are unauthorized or invalid. */
 final class Refusals {
 
     private Refusals() {

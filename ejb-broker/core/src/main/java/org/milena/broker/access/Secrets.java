@@ -7,16 +7,16 @@ import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.HexFormat;
 
-/** Secrets that nobody chooses: tokens, and the first password. */
+/** Generates and hashes random secrets: tokens, generated passwords and salts. */
 final class Secrets {
 
-    /** By it a search finds tokens that were left in a repository. */
-    private static final String TOKEN = "milena_";
+    /** Lets a secret scanner find tokens that were committed to a repository. */
+    private static final String TOKEN_PREFIX = "milena_";
     private static final int TOKEN_BYTES = 32;
-    private static final int TOKEN_LENGTH = TOKEN.length() + (TOKEN_BYTES * 4 + 2) / 3;
-    /** Without what looks alike. */
-    private static final String LETTERS = "abcdefghijkmnpqrstuvwxyzABCDEFGHJKLMNPQRSTUVWXYZ23456789";
-    private static final int PASSWORD_LETTERS = 20;
+    private static final int TOKEN_LENGTH = TOKEN_PREFIX.length() + (TOKEN_BYTES * 4 + 2) / 3;
+    /** Omits characters that are easily confused. */
+    private static final String PASSWORD_ALPHABET = "abcdefghijkmnpqrstuvwxyzABCDEFGHJKLMNPQRSTUVWXYZ23456789";
+    private static final int PASSWORD_LENGTH = 20;
 
     private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -24,7 +24,7 @@ final class Secrets {
     }
 
     static String newToken() {
-        return TOKEN + Base64.getUrlEncoder().withoutPadding().encodeToString(randomBytes(TOKEN_BYTES));
+        return TOKEN_PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(randomBytes(TOKEN_BYTES));
     }
 
     static byte[] randomBytes(int count) {
@@ -37,16 +37,16 @@ final class Secrets {
         return RANDOM.nextLong();
     }
 
-    /** Stricter than {@link #isToken}, for where a password may begin like a token. */
+    /** Also checks the length, unlike {@link #isToken}. Use it where a password may begin with the token prefix. */
     static boolean isWholeToken(String text) {
         return isToken(text) && text.length() == TOKEN_LENGTH;
     }
 
     static boolean isToken(String text) {
-        return text.startsWith(TOKEN);
+        return text.startsWith(TOKEN_PREFIX);
     }
 
-    /** Quick, and without salt: nobody guesses a token. */
+    /** A fast, unsalted hash is sufficient, because a token is too random to be guessed. */
     static String hash(String token) {
         return HexFormat.of().formatHex(digest(token));
     }
@@ -60,7 +60,7 @@ final class Secrets {
     }
 
     static String newPassword() {
-        return RANDOM.ints(PASSWORD_LETTERS, 0, LETTERS.length()).collect(StringBuilder::new, (text, letter) -> text.append(LETTERS.charAt(letter)),
-                StringBuilder::append).toString();
+        return RANDOM.ints(PASSWORD_LENGTH, 0, PASSWORD_ALPHABET.length())
+                .collect(StringBuilder::new, (text, letter) -> text.append(PASSWORD_ALPHABET.charAt(letter)), StringBuilder::append).toString();
     }
 }

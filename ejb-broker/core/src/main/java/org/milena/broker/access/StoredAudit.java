@@ -24,63 +24,64 @@ import org.milena.broker.authorizer.Resource;
 import org.milena.broker.handler.audit.AuditedChange;
 
 /**
- * The audit in the store. Changes wait in memory for their turn, as an event loop can't wait for a database; while it is down, some
- * thousands. Thread-safe.
+ * The audit trail in the {@link AccessStore}. Entries are queued in memory and written by a background thread, because an event loop must not block
+ * on the database. During a database outage up to {@value #MAX_QUEUED} entries are queued; further ones are dropped and appear only in the server
+ * log. Thread-safe.
  */
 final class StoredAudit implements AuditTrail {
 
     static final int MOST_WAITING = 20_000;
-    private static final int MOST_AT_A_TIME = 1_000;
-    private static final int MOST_FOUND = 1_000;
+    private static final int MAX_BATCH_SIZE = 1_000;
+    private static final int MAX_RESULTS = 1_000;
     private static final Logger LOG = System.getLogger(StoredAudit.class.getName());
 
     private final AccessStore store;
     private final Authorizer authorizer;
     private final Executor writer;
-    private final BlockingQueue<AuditedChange> waiting = new LinkedBlockingQueue<>(MOST_WAITING);
-    private final AtomicLong missing = new AtomicLong();
-    private final AtomicBoolean woken = new AtomicBoolean();
-    /** Taken from the queue, and not written yet; guarded by this. */
-    private final List<AuditedChange> taken = new ArrayList<>();
-    /** Null when something was written since. Guarded by this. */
-    private List<AuditedChange> latest;
+    private final BlockingQueue<AuditedChange> queue = new LinkedBlockingQueue<>(MOST_WAITING);
+    private final AtomicLong dropped = new AtomicLong();
+    private final AtomicBoolean writeScheduled = new AtomicBoolean();
+    /** The entries that were taken from the queue and are not written yet. Guarded by this. */
+    private final List<AuditedChange> batch = new ArrayList<>();
+    /** The most recent stored entries; null if this broker has written an entry since they were read. Guarded by this. */
+    private List<AuditedChange> cachedLatest;
 
-    /** @param writer of one thread that may wait */
+    /** @param writer a single-threaded executor that may block */
     StoredAudit(AccessStore store, Authorizer authorizer, Executor writer) {
         this.store = store;
         this.authorizer = authorizer;
         this.writer = writer;
     }
 
-    /** Does not wait. */
+    /** Queues the entries and schedules a write. Does not block. */
     void add(List<AuditedChange> changes) {
         changes.forEach(change -> {
-            if (!waiting.offer(change)) {
-                missing.incrementAndGet();
+            if (!queue.offer(change)) {
+                dropped.incrementAndGet();
             }
         });
-        if (woken.compareAndSet(false, true)) {
+        if (writeScheduled.compareAndSet(false, true)) {
             try {
                 writer.execute(this::write);
             } catch (RejectedExecutionException e) {
-                woken.set(false); // the broker stops, and writes what waits once more
+                writeScheduled.set(false); // the broker is shutting down, and writes the queued entries one last time
             }
         }
     }
 
-    /** Writes what waits; what the store does not take waits for the next time. */
+    /** Writes the queued entries. Entries that cannot be stored are retried by the next call. */
     synchronized void write() {
-        woken.set(false);
-        while (!taken.isEmpty() || waiting.drainTo(taken, MOST_AT_A_TIME) > 0) {
+        writeScheduled.set(false);
+        while (!batch.isEmpty() || queue.drainTo(batch, MAX_BATCH_SIZE) > 0) {
             try {
-                appendTaken();
+                appendBatch();
             } catch (RuntimeException e) {
-                LOG.log(Level.WARNING, "The audit log cannot be written to the metadata database: " + cause(e) + ". "
-                        + (taken.size() + waiting.size()) + " entries wait in memory and will be retried; the server log has them too");
+                LOG.log(Level.WARNING, "The audit log cannot be written to the metadata database: " + rootCauseMessage(e) + ". "
+                        + (batch.size() + queue.size()) + " entries wait in memory and will be retried; the server log has them too");
                 return;
             }
         }
-        long lost = missing.getAndSet(0);
+        long lost = dropped.getAndSet(0);
         if (lost > 0) {
             LOG.log(Level.WARNING, lost + " audit entries were not stored in the metadata database, because the queue was full. "
                     + "The server log has them");
@@ -88,41 +89,42 @@ final class StoredAudit implements AuditTrail {
     }
 
     /** If the database is reachable but rejects the batch, appends entry by entry, so that no entry blocks those behind it. Drops nothing. */
-    private void appendTaken() {
+    private void appendBatch() {
         try {
-            store.append(taken);
-            taken.clear();
-            latest = null;
+            store.append(batch);
+            batch.clear();
+            cachedLatest = null;
         } catch (RuntimeException e) {
             store.lastAudited(); // throws during an outage
-            while (!taken.isEmpty()) {
-                appendAlone(taken.get(0));
-                taken.remove(0);
-                latest = null;
+            while (!batch.isEmpty()) {
+                appendSingle(batch.get(0));
+                batch.remove(0);
+                cachedLatest = null;
             }
         }
     }
 
     /** A database whose encoding is not UTF-8 rejects characters that it lacks, but any database accepts printable ASCII. */
-    private void appendAlone(AuditedChange change) {
+    private void appendSingle(AuditedChange change) {
         try {
             store.append(List.of(change));
         } catch (RuntimeException e) {
             Entry entry = change.entry();
-            store.append(List.of(new AuditedChange(new Entry(entry.id(), entry.at(), ascii(entry.user()), ascii(entry.address()),
-                    ascii(entry.origin()), ascii(entry.operation()), ascii(entry.subject()), ascii(entry.before()), ascii(entry.after()),
-                    ascii(entry.result())), ascii(change.topic()), ascii(change.group()))));
-            LOG.log(Level.WARNING, "The metadata database rejected an audit entry for " + entry.operation() + ": " + cause(e)
+            store.append(List.of(new AuditedChange(new Entry(entry.id(), entry.at(), escapeNonAscii(entry.user()), escapeNonAscii(entry.address()),
+                    escapeNonAscii(entry.origin()), escapeNonAscii(entry.operation()), escapeNonAscii(entry.subject()),
+                    escapeNonAscii(entry.before()), escapeNonAscii(entry.after()), escapeNonAscii(entry.result())),
+                    escapeNonAscii(change.topic()), escapeNonAscii(change.group()))));
+            LOG.log(Level.WARNING, "The metadata database rejected an audit entry for " + entry.operation() + ": " + rootCauseMessage(e)
                     + ". The entry was stored with its non-ASCII characters escaped. Check that the database's encoding is UTF-8");
         }
     }
 
-    /** The messages of the outer exceptions quote the statement with all its values. */
-    private static String cause(Throwable error) {
-        return error.getCause() != null ? cause(error.getCause()) : String.valueOf(error.getMessage()).lines().findFirst().orElse("");
+    /** Skips the outer exceptions, whose messages quote the SQL statement with all its values. */
+    private static String rootCauseMessage(Throwable error) {
+        return error.getCause() != null ? rootCauseMessage(error.getCause()) : String.valueOf(error.getMessage()).lines().findFirst().orElse("");
     }
 
-    private static String ascii(String text) {
+    private static String escapeNonAscii(String text) {
         return text == null ? null : text.chars().mapToObj(c -> c >= ' ' && c <= '~' ? Character.toString(c) : String.format("\\u%04x", c))
                 .collect(Collectors.joining());
     }
@@ -134,7 +136,7 @@ final class StoredAudit implements AuditTrail {
             throw Refusals.refused(decision.error(), decision.reason());
         }
         write();
-        return store.audit(new Query(query.text(), query.from(), query.until(), query.before(), Math.max(1, Math.min(query.limit(), MOST_FOUND))));
+        return store.audit(new Query(query.text(), query.from(), query.until(), query.before(), Math.max(1, Math.min(query.limit(), MAX_RESULTS))));
     }
 
     @Override
@@ -148,20 +150,20 @@ final class StoredAudit implements AuditTrail {
         return latest().stream().filter(change -> seesAll || isVisible(limits, change)).limit(count).map(AuditedChange::entry).toList();
     }
 
-    /** The audit is not open to applications as such: they have the rights of the user they name. */
+    /** Authorizes the caller as a console user. An application has no access of its own to the audit trail, only that of the user it names. */
     private Authorization asUser(Caller caller) {
         return new Authorization(authorizer, Principal.of(new Caller(caller.name(), Caller.Origin.CONSOLE, caller.address())));
     }
 
     private synchronized List<AuditedChange> latest() {
         write();
-        if (latest == null) {
-            latest = store.latest(MOST_FOUND);
+        if (cachedLatest == null) {
+            cachedLatest = store.latest(MAX_RESULTS);
         }
-        return latest;
+        return cachedLatest;
     }
 
-    /** Changes of users are hidden, and a limited user sees only the changes of its topics and groups. */
+    /** For callers that may not see all entries: changes to users are hidden, and a limited user sees only changes to its topics and groups. */
     private static boolean isVisible(NameLimits limits, AuditedChange change) {
         if (change.topic() == null && change.group() == null) {
             return limits == NameLimits.NONE && !UserChanges.OPERATIONS.contains(change.entry().operation());
@@ -169,7 +171,7 @@ final class StoredAudit implements AuditTrail {
         return (change.topic() == null || limits.topics().test(change.topic())) && (change.group() == null || limits.groups().test(change.group()));
     }
 
-    void forget(Instant before, long most) {
-        store.forgetAudit(before, most);
+    void forget(Instant before, long maxEntries) {
+        store.forgetAudit(before, maxEntries);
     }
 }

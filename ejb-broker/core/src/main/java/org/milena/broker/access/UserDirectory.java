@@ -30,12 +30,12 @@ import org.milena.broker.text.Utf8;
 import org.milena.broker.time.BrokerClock;
 
 /**
- * The {@link Users} of one broker. It changes roles, limits and links itself, and delegates passwords, tokens and logins to the parts that it
- * creates, which all share one {@link Accounts}. Thread-safe; changes and password logins block.
+ * Implements {@link Users} for one broker. This class changes roles, limits and links, and delegates passwords, tokens and logins to components that
+ * it creates and that share one {@link Accounts}. Thread-safe; changes and password logins block.
  */
 final class UserDirectory implements Users {
 
-    private final CompanyLogin company;
+    private final CompanyLogin companyLogin;
     private final Accounts accounts;
     private final UserChanges changes;
     private final CatchUp catchUp;
@@ -50,21 +50,21 @@ final class UserDirectory implements Users {
      * @param background      renews passwords after a login; may block on the store
      * @param passwordChanged receives the name of each user whose password was changed
      */
-    UserDirectory(AccessStore store, BrokerClock clock, AuditLog audit, CompanyLogin company, Passwords passwords, SecurityLevel level,
+    UserDirectory(AccessStore store, BrokerClock clock, AuditLog audit, CompanyLogin companyLogin, Passwords passwords, SecurityLevel level,
                   LevelGate release04, Executor background, Consumer<String> passwordChanged) {
-        this.company = company;
+        this.companyLogin = companyLogin;
         accounts = new Accounts(store, new ServiceJobs(store, background), passwordChanged);
         changes = new UserChanges(accounts, audit, level, clock);
         catchUp = new CatchUp(accounts);
         tokens = new Tokens(accounts, changes);
-        singleSignOn = new SingleSignOn(accounts, changes, catchUp, company, level, release04);
+        singleSignOn = new SingleSignOn(accounts, changes, catchUp, companyLogin, level, release04);
         passwordChanges = new PasswordChanges(accounts, changes, passwords, level, passwordChanged);
         LoginThrottle throttle = new LoginThrottle(clock);
         logins = new PasswordLogins(accounts, passwords, throttle, catchUp, (account, text) -> {
             try {
                 background.execute(() -> passwordChanges.renew(account, text));
             } catch (RejectedExecutionException stopping) {
-                // The first login after the restart renews it.
+                // The password is renewed by the first login after the restart.
             }
         });
         kafkaLogins = new KafkaLogins(accounts, passwords, logins, throttle, catchUp);
@@ -103,7 +103,7 @@ final class UserDirectory implements Users {
 
     @Override
     public User login(String name, String password, String address) throws LoginRefusedException {
-        return withRole(logins.login(name, password, address));
+        return requireRole(logins.login(name, password, address));
     }
 
     @Override
@@ -113,8 +113,8 @@ final class UserDirectory implements Users {
 
     @Override
     public Login authenticateToken(String token, String address) throws LoginRefusedException {
-        Login login = ownerOf(token);
-        withRole(login.user());
+        Login login = resolveToken(token);
+        requireRole(login.user());
         return login;
     }
 
@@ -128,24 +128,24 @@ final class UserDirectory implements Users {
         if (name != null && !Secrets.isWholeToken(secret)) {
             return logins.login(name, secret, address);
         }
-        User owner = ownerOf(secret).user();
+        User owner = resolveToken(secret).user();
         if (name != null && !name.equals(owner.name())) {
             throw new LoginRefusedException("The token belongs to another user", Duration.ZERO);
         }
         return owner;
     }
 
-    private Login ownerOf(String token) throws LoginRefusedException {
-        Optional<StoredToken> known = tokens.use(token).or(() -> {
+    private Login resolveToken(String token) throws LoginRefusedException {
+        Optional<StoredToken> storedToken = tokens.use(token).or(() -> {
             catchUp.await(false).join();
             return tokens.use(token);
         });
-        User owner = known.flatMap(found -> find(found.user()))
+        User owner = storedToken.flatMap(found -> find(found.user()))
                 .orElseThrow(() -> new LoginRefusedException("There is no such token, or it has expired", Duration.ZERO));
-        return new Login(owner, known.get().token().expiresAt());
+        return new Login(owner, storedToken.get().token().expiresAt());
     }
 
-    private static User withRole(User user) throws LoginRefusedException {
+    private static User requireRole(User user) throws LoginRefusedException {
         if (user.role() == Role.NONE) {
             throw new LoginRefusedException(user.name() + " has no role, and can only log in on the Kafka port", Duration.ZERO);
         }
@@ -154,7 +154,7 @@ final class UserDirectory implements Users {
 
     @Override
     public Optional<User> loginByHeaders(Function<String, List<String>> headers, String address) throws LoginRefusedException {
-        Optional<CompanyLogin.Identity> identity = company.identify(headers, address);
+        Optional<CompanyLogin.Identity> identity = companyLogin.identify(headers, address);
         return identity.isEmpty() ? Optional.empty() : Optional.of(loginByProxy(identity.get().name(), identity.get().groups(), address));
     }
 
@@ -163,12 +163,12 @@ final class UserDirectory implements Users {
         // A user that an earlier release stored under a garbled name must keep its limits and tokens.
         String storedName = Stream.of(name, Utf8.asLatin1(name), Utf8.asSignExtended(name))
                 .filter(each -> find(each).filter(User::company).isPresent()).findFirst().orElse(name);
-        return enter(storedName, company.role(name, groups), address);
+        return upsertCompanyUser(storedName, companyLogin.role(name, groups), address);
     }
 
     @Override
     public User loginByOidc(String name, Set<String> groups, String address) throws LoginRefusedException {
-        return enter(name, company.role(name, groups), address);
+        return upsertCompanyUser(name, companyLogin.role(name, groups), address);
     }
 
     @Override
@@ -187,17 +187,17 @@ final class UserDirectory implements Users {
     }
 
     /** Creates a company user, or updates its role. */
-    private User enter(String name, Role role, String address) throws LoginRefusedException {
-        User known = find(name).orElse(null);
-        if (known != null && known.company() && known.role() == role) {
-            return known;
+    private User upsertCompanyUser(String name, Role role, String address) throws LoginRefusedException {
+        User existing = find(name).orElse(null);
+        if (existing != null && existing.company() && existing.role() == role) {
+            return existing;
         }
-        User user = UserChanges.companyUser(name, role, known);
+        User user = UserChanges.companyUser(name, role, existing);
         try {
             changes.checkUserName(name);
-            UserChanges.checkCompanyUser(known);
-            changes.run(new Caller(name, Caller.Origin.CONSOLE, address), known == null ? "CreateUser" : "AlterUser", name,
-                    UserChanges.describe(known), UserChanges.describe(user), () -> accounts.update(name, stored -> {
+            UserChanges.checkCompanyUser(existing);
+            changes.run(new Caller(name, Caller.Origin.CONSOLE, address), existing == null ? "CreateUser" : "AlterUser", name,
+                    UserChanges.describe(existing), UserChanges.describe(user), () -> accounts.update(name, stored -> {
                         if (stored == null) {
                             return changes.newUser(user);
                         }
@@ -229,8 +229,8 @@ final class UserDirectory implements Users {
     @Override
     public void save(Caller caller, User user) {
         String name = user.name();
-        User known = find(name).orElse(null);
-        changes.run(caller, known == null ? "CreateUser" : "AlterUser", name, UserChanges.describe(known), UserChanges.describe(user), () -> {
+        User existing = find(name).orElse(null);
+        changes.run(caller, existing == null ? "CreateUser" : "AlterUser", name, UserChanges.describe(existing), UserChanges.describe(user), () -> {
             changes.checkAdministrator(caller);
             changes.checkUserName(name);
             changes.checkRole(user.role());
@@ -250,19 +250,19 @@ final class UserDirectory implements Users {
         }
         String name = update.name();
         User before = find(name).orElse(new User(name, update.role(), List.of(), List.of(), false));
-        User next = new User(name, update.role(), Objects.requireNonNullElse(update.topics(), before.topics()),
+        User updated = new User(name, update.role(), Objects.requireNonNullElse(update.topics(), before.topics()),
                 Objects.requireNonNullElse(update.groups(), before.groups()), before.company());
         if (update.password() == null) {
-            save(caller, next);
+            save(caller, updated);
             return;
         }
         changes.precheck(caller, "SetPassword", name, () -> {
             changes.checkAdministrator(caller);
             PasswordChanges.checkLogin(loginExpiry);
-            PasswordChanges.checkLocal(next);
+            PasswordChanges.checkLocal(updated);
             PasswordChanges.checkLength(update.password());
         });
-        save(caller, next);
+        save(caller, updated);
         setPassword(caller, name, update.password(), loginExpiry);
     }
 
@@ -279,8 +279,8 @@ final class UserDirectory implements Users {
 
     @Override
     public void setLinked(Caller caller, String user, boolean linked) {
-        Account known = accounts.get(user);
-        changes.run(caller, "AlterUser", user, known == null ? null : "linked=" + known.stored().linked(), "linked=" + linked, () -> {
+        Account existing = accounts.get(user);
+        changes.run(caller, "AlterUser", user, existing == null ? null : "linked=" + existing.stored().linked(), "linked=" + linked, () -> {
             changes.checkAdministrator(caller);
             if (linked) {
                 changes.checkLevel("Linking a user to external logins");
@@ -335,8 +335,8 @@ final class UserDirectory implements Users {
 
     @Override
     public Instant passwordChangedAt(String user) {
-        Account known = accounts.get(user);
-        return known == null || known.user().role() == Role.NONE ? Instant.MAX : known.stored().passwordChangedAt();
+        Account existing = accounts.get(user);
+        return existing == null || existing.user().role() == Role.NONE ? Instant.MAX : existing.stored().passwordChangedAt();
     }
 
     // ---- tokens

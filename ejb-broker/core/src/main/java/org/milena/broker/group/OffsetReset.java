@@ -5,29 +5,35 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 
 /**
- * Where a group is to go on by an operator's will: in all these partitions, or in none.
+ * An operator's request to set the committed offsets of a group. It is applied atomically: to all partitions or to none.
  *
- * @param offsets by partition; at least one
+ * @param offsets the new offset of each partition; not empty
  */
 public record OffsetReset(String groupId, Members members, Map<TopicPartition, Place> offsets) {
 
-    /** What becomes of the group's members. */
+    /** How the reset treats the group's members. The ordinal is sent in the ResetGroupOffsets request. */
     public enum Members {
-        /** There must be no such group: it is made, and has none. */
+        /** The group must not exist. It is created without members. */
         NEW_GROUP,
-        /** It must have none. */
+        /** The group must exist and have no members. */
         NONE,
-        /** All are removed in the same step. They find out by their next request, and join again. */
+        /** All members are removed together with the reset. Each learns of it from its next request, and rejoins. */
         REJOIN
     }
 
-    /** @param offset of the next record to read */
+    /**
+     * The new position of the group in one partition.
+     *
+     * @param offset the offset of the next record to consume
+     */
     public record Place(Uuid topicId, long offset) {
     }
 
     /**
-     * @param removed how many members were
-     * @param before  where the group had been, as far as it had an offset
+     * The result of a successful reset.
+     *
+     * @param removedMembers  the number of members that were removed
+     * @param previousOffsets the previous committed offsets, for the partitions that had one
      */
     public record Done(int removed, Map<TopicPartition, Long> before) {
 

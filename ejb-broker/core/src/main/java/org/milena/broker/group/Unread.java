@@ -3,11 +3,11 @@ package org.milena.broker.group;
 import java.util.Map;
 
 /**
- * What a group has yet to read, and what it can't read any more.
+ * The records that a group has not consumed yet, and those that were deleted before it consumed them.
  *
- * @param byTopic    how many records there are to read in each topic that the group has offsets for
- * @param missed     how many records of a topic were deleted before the group had read them; without topics that it missed nothing of
- * @param standingMs how long ago the group committed in a partition that has records for it: the longest such time; -1 when it has read all
+ * @param lagByTopic    the lag in records for each topic in which the group has committed offsets
+ * @param missedByTopic the number of records that were deleted before the group consumed them; omits topics without such records
+ * @param sinceCommitMs the longest time since the last offset commit among the partitions that have lag; -1 if none has lag, and for a share group
  */
 public record Unread(Map<String, Long> byTopic, Map<String, Long> missed, long standingMs) {
 }

@@ -28,7 +28,7 @@ final class ControllerRouting<T extends ApiMessage> implements Routing<T> {
     public void dispatch(RequestContext context, T request, RequestHandler<T> handler) {
         if (controller.areHere()) {
             handler.handle(context, request);
-        } else if (context.member() >= 0) { // the sending broker retries, so a request never travels in a circle
+        } else if (context.member() >= 0) { // already forwarded by another broker, which retries; this prevents forwarding loops
             throw new NotControllerException("This broker is not the controller");
         } else {
             beforeForwarding.accept(request);
@@ -38,29 +38,30 @@ final class ControllerRouting<T extends ApiMessage> implements Routing<T> {
 
     private void forward(RequestContext context, T request, RequestHandler<T> handler) {
         int timeout = timeoutMs.applyAsInt(request);
-        CompletableFuture<ApiMessage> answer = controller.forward(context.authorization(), context.apiKey(), context.apiVersion(), request, timeout);
-        AtomicBoolean answered = new AtomicBoolean();
-        Timer.Task patience = timeout <= 0 ? () -> { } : context.schedule(timeout, () -> {
-            if (answered.compareAndSet(false, true)) {
+        CompletableFuture<ApiMessage> forwarded = controller.forward(context.authorization(), context.apiKey(), context.apiVersion(),
+                request, timeout);
+        AtomicBoolean responded = new AtomicBoolean();
+        Timer.Task timeoutTask = timeout <= 0 ? () -> { } : context.schedule(timeout, () -> {
+            if (responded.compareAndSet(false, true)) {
                 context.fail(new TimeoutException("The controller did not respond within the request timeout of " + timeout + " ms"));
             }
         });
-        answer.whenComplete((response, error) -> {
-            if (!answered.compareAndSet(false, true)) {
+        forwarded.whenComplete((response, error) -> {
+            if (!responded.compareAndSet(false, true)) {
                 return;
             }
-            patience.cancel();
+            timeoutTask.cancel();
             if (error == null) {
                 context.reply(response);
             } else if (Errors.maybeUnwrapException(error) instanceof NotControllerException && controller.areHere()) {
-                context.executor().execute(() -> serve(context, request, handler));
+                context.executor().execute(() -> handleLocally(context, request, handler));
             } else {
                 context.fail(Errors.maybeUnwrapException(error));
             }
         });
     }
 
-    private void serve(RequestContext context, T request, RequestHandler<T> handler) {
+    private void handleLocally(RequestContext context, T request, RequestHandler<T> handler) {
         try {
             handler.handle(context, request);
         } catch (RuntimeException | Error e) { // the client waits for a response

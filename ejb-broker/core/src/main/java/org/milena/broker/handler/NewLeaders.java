@@ -10,18 +10,18 @@ import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 
 /**
- * Who leads the partitions that this broker has just refused to a client, for the same response: the client goes there at once, where it would
- * otherwise wait and ask for metadata (KIP-951).
+ * Collects the current leaders of the partitions that this broker has rejected in one response (KIP-951). With them the client can retry at the new
+ * leader immediately, instead of backing off and refreshing its metadata.
  */
 public final class NewLeaders {
 
-    /** Takes one new leader into the response. */
+    /** Adds the current leader of one partition to the response. */
     @FunctionalInterface
     public interface Leader {
         void tell(int broker, int epoch);
     }
 
-    /** Takes the address of one of them. */
+    /** Adds the endpoint of one leader to the response. */
     @FunctionalInterface
     public interface Endpoint {
         void tell(int broker, String host, int port, String rack);
@@ -29,7 +29,7 @@ public final class NewLeaders {
 
     private final MetadataImage image;
     private final AdvertisedBrokers advertised;
-    private final Map<Integer, BrokerImage> told = new TreeMap<>();
+    private final Map<Integer, BrokerImage> reportedLeaders = new TreeMap<>();
 
     public NewLeaders(RequestContext context, MetadataImage image) {
         this.image = image;
@@ -37,31 +37,31 @@ public final class NewLeaders {
     }
 
     /**
-     * Nothing is told of a leader that can't be reached, which includes none.
+     * Passes the partition's leader to the callback. Does nothing if the partition has no leader, or the client cannot reach it.
      *
-     * @param name of the topic; null or empty where the request has its id
+     * @param topicName null or empty if the request identifies the topic by id
      */
-    public void find(String name, Uuid id, int partition, Leader leader) {
-        TopicImage topic = name == null || name.isEmpty() ? image.topic(id) : image.topic(name);
+    public void find(String topicName, Uuid topicId, int partition, Leader callback) {
+        TopicImage topic = topicName == null || topicName.isEmpty() ? image.topic(topicId) : image.topic(topicName);
         if (topic == null || partition >= topic.partitions().size()) {
             return;
         }
-        PartitionImage now = topic.partitions().get(partition);
-        advertised.live().stream().filter(broker -> broker.id() == now.leader()).findAny().ifPresent(broker -> {
-            told.put(broker.id(), broker);
-            leader.tell(broker.id(), now.leaderEpoch());
+        PartitionImage state = topic.partitions().get(partition);
+        advertised.live().stream().filter(broker -> broker.id() == state.leader()).findAny().ifPresent(broker -> {
+            reportedLeaders.put(broker.id(), broker);
+            callback.tell(broker.id(), state.leaderEpoch());
         });
     }
 
     public boolean isEmpty() {
-        return told.isEmpty();
+        return reportedLeaders.isEmpty();
     }
 
-    /** Call it last. */
-    public void endpoints(Endpoint endpoint) {
-        told.values().forEach(broker -> {
+    /** Passes the endpoint of each reported leader to the callback. Must be called after the last call of {@link #find}. */
+    public void endpoints(Endpoint callback) {
+        reportedLeaders.values().forEach(broker -> {
             Address address = advertised.addressOf(broker);
-            endpoint.tell(broker.id(), address.host(), address.port(), broker.rack());
+            callback.tell(broker.id(), address.host(), address.port(), broker.rack());
         });
     }
 }

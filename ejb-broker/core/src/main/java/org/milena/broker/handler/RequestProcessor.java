@@ -8,8 +8,8 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.milena.broker.time.BrokerClock;
 
 /**
- * Serves every request, whether it comes from a socket, from inside the server or from another broker, as its {@link Api} says: starts the audit,
- * authorizes, routes and calls the handler. Every failure becomes a response.
+ * Processes every request, whether it comes from a socket, from inside the application server or from another broker. As specified by the request's
+ * {@link Api}, it starts the audit, authorizes and routes the request, and calls the handler. Every failure becomes an error response.
  *
  * <p>Must be called on the context's event loop. If the API is not audited and the caller is allowed everything, as for every produce and fetch of an
  * unrestricted client, this costs one call of the authorizer and allocates nothing.
@@ -25,7 +25,7 @@ public final class RequestProcessor {
         this.registry = registry;
     }
 
-    /** @param request of a registered API */
+    /** @param request a request of a registered API */
     public void process(RequestContext context, ApiMessage request) {
         process(context, request, null);
     }

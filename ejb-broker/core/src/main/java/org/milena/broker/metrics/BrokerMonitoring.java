@@ -34,13 +34,13 @@ import org.milena.broker.resource.DiskSpaceGuard;
 import org.milena.broker.resource.JavaProcess;
 import org.milena.broker.time.BrokerClock;
 
-/** What the console shows of this broker. Thread-safe. */
+/** Provides this broker's metrics for the console. Thread-safe. */
 public final class BrokerMonitoring implements Monitoring {
 
-    private static final long TOTALS_COUNT_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long TOTALS_CACHE_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long MINUTE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    /** The broker's parts that are asked. */
+    /** The broker components that the metrics are read from. */
     public record Parts(MetadataCache metadata, LogManager logs, ReplicaManager replicas, DiskSpaceGuard space, DescriptorBudget descriptors,
                         LatestRequests requests, Server server, Supplier<List<Certificate>> certificates, LongSupplier listenerChanges) {
     }
@@ -49,7 +49,7 @@ public final class BrokerMonitoring implements Monitoring {
     private final BrokerClock clock;
     private final TrafficHistory history;
     private final DiskUsage disks;
-    private long minuteSinceNanos;
+    private long minuteStartNanos;
     private Totals totals;
     private long totalsNanos;
 
@@ -58,27 +58,27 @@ public final class BrokerMonitoring implements Monitoring {
         this.clock = clock;
         this.history = new TrafficHistory(parts.replicas::totalTraffic, JavaProcess::cpuNanos, () -> JavaProcess.heap().getUsed(), clock);
         this.disks = new DiskUsage(parts.logs, parts.space);
-        this.minuteSinceNanos = clock.nanoTime();
+        this.minuteStartNanos = clock.nanoTime();
     }
 
-    /** To be called about once a second, by one thread. */
+    /** Must be called about once a second, always by the same thread. */
     public void tick() {
         history.tick();
-        if (clock.nanoTime() - minuteSinceNanos >= MINUTE_NANOS) {
-            minuteSinceNanos = clock.nanoTime();
+        if (clock.nanoTime() - minuteStartNanos >= MINUTE_NANOS) {
+            minuteStartNanos = clock.nanoTime();
             parts.requests.nextMinute();
             disks.askForSizes();
         }
     }
 
-    /** Whatever is committed, to groups and transactions too, moves the end of a log. */
+    /** Changes to groups and transactions need no input of their own, because each of them appends to a log. */
     @Override
     public long changes() {
-        long ends = 0;
+        long offsetsHash = 0;
         for (Partition partition : parts.replicas.partitions()) {
-            ends += partition.log().logEndOffset() + partition.log().logStartOffset() * 31 + partition.highWatermark() * 17;
+            offsetsHash += partition.log().logEndOffset() + partition.log().logStartOffset() * 31 + partition.highWatermark() * 17;
         }
-        return Objects.hash(ends, parts.metadata.image().version(), history.changes(), parts.server.connectionsSoFar(),
+        return Objects.hash(offsetsHash, parts.metadata.image().version(), history.changes(), parts.server.connectionsSoFar(),
                 parts.server.connectionCount(), parts.space.states().stream().map(DiskSpaceGuard.State::clientsMayWrite).toList(),
                 parts.listenerChanges.getAsLong());
     }
@@ -91,8 +91,8 @@ public final class BrokerMonitoring implements Monitoring {
     @Override
     public synchronized Totals totals() {
         long now = clock.nanoTime();
-        if (totals == null || now - totalsNanos > TOTALS_COUNT_NANOS) {
-            totals = count(parts.metadata.image(), disks.disks());
+        if (totals == null || now - totalsNanos > TOTALS_CACHE_NANOS) {
+            totals = computeTotals(parts.metadata.image(), disks.disks());
             totalsNanos = now;
         }
         return totals;
@@ -113,28 +113,29 @@ public final class BrokerMonitoring implements Monitoring {
         return parts.certificates.get();
     }
 
-    private Totals count(MetadataImage image, List<Disk> found) {
+    private Totals computeTotals(MetadataImage image, List<Disk> diskStates) {
         int topics = 0;
         int partitions = 0;
         int offline = 0;
-        int single = 0;
+        int unreplicated = 0;
         for (TopicImage topic : image.topicsByName().values()) {
             for (PartitionImage partition : topic.partitions()) {
-                offline += offline(topic, partition) ? 1 : 0;
+                offline += isOffline(topic, partition) ? 1 : 0;
             }
             if (!topic.internal()) {
                 topics++;
                 partitions += topic.partitions().size();
-                single += topic.partitions().stream().anyMatch(partition -> partition.replicas().size() < 2) ? 1 : 0;
+                unreplicated += topic.partitions().stream().anyMatch(partition -> partition.replicas().size() < 2) ? 1 : 0;
             }
         }
-        return new Totals(topics, partitions, offline, single, image.brokers().size(), found.stream().mapToLong(Disk::bytes).sum(), found);
+        return new Totals(topics, partitions, offline, unreplicated, image.brokers().size(), diskStates.stream().mapToLong(Disk::bytes).sum(),
+                diskStates);
     }
 
-    /** A directory may have failed a moment ago: its partitions lose their leader with the next image. */
-    private boolean offline(TopicImage topic, PartitionImage partition) {
-        Partition here = parts.replicas.led(topic.name(), partition.index());
-        return partition.leader() < 0 || here != null && !here.online();
+    /** Also checks the local replica: after a log directory fails, its partitions lose their leader only in the next metadata image. */
+    private boolean isOffline(TopicImage topic, PartitionImage partition) {
+        Partition local = parts.replicas.led(topic.name(), partition.index());
+        return partition.leader() < 0 || local != null && !local.online();
     }
 
     @Override

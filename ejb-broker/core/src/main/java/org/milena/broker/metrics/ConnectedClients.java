@@ -16,20 +16,23 @@ import org.milena.broker.api.Monitoring.Clients;
 import org.milena.broker.api.Monitoring.Source;
 import org.milena.broker.network.ConnectedClient;
 
-/** Puts connections together by client library and version, so that old ones are seen at once. */
+/** Groups the connections by client library and version, and lists outdated libraries first. */
 final class ConnectedClients {
 
     private static final Pattern LIBRDKAFKA = Pattern.compile("(?:^|librdkafka-)v?(\\d{1,4})\\.");
     private static final Pattern MAJOR = Pattern.compile("^v?(\\d{1,4})\\.");
-    /** Their first releases are of 2021 and 2023; those before get no corrections any more. */
+    /** The oldest major versions that still get fixes: Kafka 3.0 dates from 2021, and librdkafka 2.0 from 2023. */
     private static final int MAINTAINED_JAVA = 3;
     private static final int MAINTAINED_LIBRDKAFKA = 2;
 
-    /** @param requests only of a client that nothing else is known of */
+    /** @param requests the API versions in use if the library is neither reported nor recognized; otherwise empty */
     private record Software(String name, String version, boolean guessed, String requests) {
     }
 
-    /** What tells a client that doesn't say who it is from others: it may open several connections, and use each for some requests only. */
+    /**
+     * Identifies the connections of one client. A client that does not report its software name may open several connections and use each for only
+     * some APIs, so its library is inferred from all of them.
+     */
     private record Origin(String clientId, String address, String user, String mechanism, String listener) {
 
         static Origin of(ConnectedClient client) {
@@ -45,19 +48,19 @@ final class ConnectedClients {
     }
 
     static Clients of(Collection<ConnectedClient> connected) {
-        Map<Software, Map<Origin, Long>> found = new HashMap<>();
+        Map<Software, Map<Origin, Long>> bySoftware = new HashMap<>();
         Map<Origin, List<ConnectedClient>> unnamed = new HashMap<>();
         for (ConnectedClient client : connected) {
             if (client.software().isEmpty()) {
                 unnamed.computeIfAbsent(Origin.of(client), origin -> new ArrayList<>()).add(client);
             } else {
-                found.computeIfAbsent(new Software(client.software(), client.version(), false, ""), software -> new HashMap<>())
+                bySoftware.computeIfAbsent(new Software(client.software(), client.version(), false, ""), software -> new HashMap<>())
                         .merge(Origin.of(client), 1L, Long::sum);
             }
         }
         unnamed.forEach((origin, clients) ->
-                found.computeIfAbsent(guess(clients), software -> new HashMap<>()).merge(origin, (long) clients.size(), Long::sum));
-        List<Client> all = found.entrySet().stream().map(each -> client(each.getKey(), each.getValue()))
+                bySoftware.computeIfAbsent(guess(clients), software -> new HashMap<>()).merge(origin, (long) clients.size(), Long::sum));
+        List<Client> all = bySoftware.entrySet().stream().map(each -> client(each.getKey(), each.getValue()))
                 .sorted(Comparator.comparing(Client::old).reversed().thenComparing(Comparator.comparingInt(Client::connections).reversed())
                         .thenComparing(Client::name).thenComparing(Client::version).thenComparing(Client::requests))
                 .limit(Clients.MAX_CLIENTS).toList();
@@ -65,36 +68,40 @@ final class ConnectedClients {
     }
 
     private static Software guess(List<ConnectedClient> clients) {
-        Map<ApiKeys, Integer> used = new EnumMap<>(ApiKeys.class);
+        Map<ApiKeys, Integer> usedVersions = new EnumMap<>(ApiKeys.class);
         for (ApiKeys key : ApiKeys.values()) {
             int highest = clients.stream().mapToInt(client -> client.version(key)).max().orElse(-1);
             if (highest >= 0) {
-                used.put(key, highest);
+                usedVersions.put(key, highest);
             }
         }
-        ClientGuess.Software guess = ClientGuess.of(used);
+        ClientGuess.Software guess = ClientGuess.of(usedVersions);
         return new Software(guess.name(), guess.version(), true, guess != ClientGuess.Software.UNKNOWN ? ""
-                : used.entrySet().stream().map(each -> each.getKey().name + " " + each.getValue()).collect(Collectors.joining(", ")));
+                : usedVersions.entrySet().stream().map(each -> each.getKey().name + " " + each.getValue()).collect(Collectors.joining(", ")));
     }
 
     private static Client client(Software software, Map<Origin, Long> origins) {
         List<Source> sources = origins.entrySet().stream().map(each -> each.getKey().source(each.getValue()))
                 .sorted(Comparator.comparingInt(Source::connections).reversed().thenComparing(Source::clientId).thenComparing(Source::address))
                 .limit(Client.MAX_SOURCES).toList();
-        boolean silent = software.guessed && software.name.isEmpty() && software.requests.isEmpty();
-        return new Client(software.name, software.version, software.guessed, !silent && (software.guessed || old(software.name, software.version)),
+        boolean noRequestsYet = software.guessed && software.name.isEmpty() && software.requests.isEmpty();
+        return new Client(software.name, software.version, software.guessed,
+                !noRequestsYet && (software.guessed || isOutdated(software.name, software.version)),
                 (int) origins.values().stream().mapToLong(Long::longValue).sum(), software.requests, sources, origins.size());
     }
 
-    /** Who can say its name is of 2020 or later. Libraries that use librdkafka tell its version behind their own. */
-    private static boolean old(String name, String version) {
+    /**
+     * Clients that report a software name (KIP-511) date from 2020 or later, so only the Java client and librdkafka are checked. Libraries built on
+     * librdkafka append its version to their own.
+     */
+    private static boolean isOutdated(String name, String version) {
         if (name.equals("apache-kafka-java")) {
             return major(MAJOR, version) < MAINTAINED_JAVA;
         }
         return (name.equals("librdkafka") || version.contains("librdkafka-")) && major(LIBRDKAFKA, version) < MAINTAINED_LIBRDKAFKA;
     }
 
-    /** Very large when the version says none. */
+    /** Returns the major version of the last match, or {@link Integer#MAX_VALUE} if there is none. */
     private static int major(Pattern pattern, String version) {
         Matcher matcher = pattern.matcher(version);
         int major = Integer.MAX_VALUE;

@@ -13,20 +13,23 @@ import org.milena.broker.log.LogManager;
 import org.milena.broker.log.PartitionLog;
 import org.milena.broker.resource.DiskSpaceGuard;
 
-/** What lies in the log directories, and what was free there at the last sample. Never waits for a disk: each is asked on its own threads. */
+/**
+ * Reports the size of the logs in each log directory, and its free space at the last sample. Never blocks on a disk: each file system is queried on
+ * the threads of its directory.
+ */
 final class DiskUsage {
 
     private static final TopicPartition PROBE = new TopicPartition("milena-disk-size", 0);
 
-    private static final class Stored {
+    private static final class Usage {
         private int partitions;
         private long bytes;
     }
 
     private final LogManager logs;
     private final DiskSpaceGuard space;
-    /** Of file systems, as far as they have answered. */
-    private final Map<LogDirectory, Long> sizes = new ConcurrentHashMap<>();
+    /** The total size of each directory's file system; absent until a query has succeeded. */
+    private final Map<LogDirectory, Long> capacities = new ConcurrentHashMap<>();
 
     DiskUsage(LogManager logs, DiskSpaceGuard space) {
         this.logs = logs;
@@ -34,15 +37,15 @@ final class DiskUsage {
         askForSizes();
     }
 
-    /** To be called now and then: a file system can grow. */
+    /** Must be called periodically, because a file system can be resized. */
     void askForSizes() {
         for (LogDirectory directory : logs.directories()) {
             if (directory.online()) {
                 directory.executor().forReads(PROBE).execute(() -> {
                     try {
-                        sizes.put(directory, Files.getFileStore(directory.path()).getTotalSpace());
+                        capacities.put(directory, Files.getFileStore(directory.path()).getTotalSpace());
                     } catch (IOException e) {
-                        sizes.remove(directory); // a write will find out what is wrong
+                        capacities.remove(directory); // a failure of the directory is detected by the next write
                     }
                 });
             }
@@ -50,17 +53,17 @@ final class DiskUsage {
     }
 
     List<Disk> disks() {
-        Map<LogDirectory, Stored> stored = new HashMap<>();
+        Map<LogDirectory, Usage> usageByDirectory = new HashMap<>();
         for (PartitionLog log : logs.logs()) {
-            Stored here = stored.computeIfAbsent(log.directory(), directory -> new Stored());
-            here.partitions++;
-            here.bytes += log.size();
+            Usage usage = usageByDirectory.computeIfAbsent(log.directory(), directory -> new Usage());
+            usage.partitions++;
+            usage.bytes += log.size();
         }
         List<DiskSpaceGuard.State> states = space.states();
         return logs.directories().stream().map(directory -> {
-            Stored here = stored.getOrDefault(directory, new Stored());
+            Usage usage = usageByDirectory.getOrDefault(directory, new Usage());
             DiskSpaceGuard.State state = states.stream().filter(each -> each.path().equals(directory.path())).findFirst().orElseThrow();
-            return new Disk(directory.path().toString(), here.partitions, here.bytes, sizes.getOrDefault(directory, -1L), state.usableBytes(),
+            return new Disk(directory.path().toString(), usage.partitions, usage.bytes, capacities.getOrDefault(directory, -1L), state.usableBytes(),
                     state.clientsMayWrite(), state.refusal() != null, directory.failure().orElse(state.refusal()));
         }).toList();
     }

@@ -9,11 +9,11 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.milena.broker.api.Monitoring.RequestTimes;
 
-/** How long requests took during the last minutes, by API. Recording makes no garbage and takes no lock. */
+/** The request latencies of the last few minutes, by API. Recording takes no lock, and allocates nothing after an API's first request. */
 public final class LatestRequests {
 
-    /** These wait for other members of their group. */
-    private static final Set<ApiKeys> WAITING = EnumSet.of(ApiKeys.JOIN_GROUP, ApiKeys.SYNC_GROUP);
+    /** The latency of these requests includes waiting for other members of the group. */
+    private static final Set<ApiKeys> WAITING_APIS = EnumSet.of(ApiKeys.JOIN_GROUP, ApiKeys.SYNC_GROUP);
 
     private final AtomicReferenceArray<LatestTimes> apis = new AtomicReferenceArray<>(ApiKeys.values().length);
 
@@ -27,7 +27,7 @@ public final class LatestRequests {
         times.record(nanos);
     }
 
-    /** A minute is over. */
+    /** Advances the window. Must be called once a minute. */
     public void nextMinute() {
         for (int i = 0; i < apis.length(); i++) {
             LatestTimes times = apis.get(i);
@@ -37,14 +37,15 @@ public final class LatestRequests {
         }
     }
 
-    /** The slowest first, those that wait for others last. */
+    /** Returns the APIs by descending 99th percentile, with those that wait for other group members last. */
     public List<RequestTimes> list() {
         List<RequestTimes> all = new ArrayList<>();
         for (ApiKeys key : ApiKeys.values()) {
             LatestTimes times = apis.get(key.ordinal());
             LatestTimes.Summary summary = times == null ? LatestTimes.Summary.NONE : times.summary();
             if (summary.count() > 0) {
-                all.add(new RequestTimes(key.name, summary.count(), summary.medianMs(), summary.p99Ms(), summary.maxMs(), WAITING.contains(key)));
+                all.add(new RequestTimes(key.name, summary.count(), summary.medianMs(), summary.p99Ms(), summary.maxMs(),
+                        WAITING_APIS.contains(key)));
             }
         }
         all.sort(Comparator.comparing(RequestTimes::waits).thenComparing(Comparator.comparingDouble(RequestTimes::p99Ms).reversed())

@@ -11,7 +11,7 @@ import org.milena.broker.api.Monitoring.Traffic;
 import org.milena.broker.replication.TopicCounters;
 import org.milena.broker.time.BrokerClock;
 
-/** What went through the broker during the last half hour: it reads now and then what is counted anyway, into rings of numbers. Thread-safe. */
+/** The broker's throughput, CPU and heap usage in the last half hour. It samples existing counters periodically into ring buffers. Thread-safe. */
 public final class TrafficHistory {
 
     static final int PERIOD_SECONDS = 5;
@@ -19,44 +19,44 @@ public final class TrafficHistory {
 
     /** Ticks come about once a second, and may come a little early. */
     private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(PERIOD_SECONDS) - TimeUnit.MILLISECONDS.toNanos(500);
-    private static final int MARKS = SAMPLES + 1;
+    private static final int MAX_SNAPSHOTS = SAMPLES + 1;
 
     private final Supplier<TopicCounters.Sums> counters;
     private final LongSupplier cpuNanos;
     private final LongSupplier heapBytes;
     private final BrokerClock clock;
 
-    /** Marks between which samples lie: the counters at that moment. The latest is at {@code latest}. */
-    private final long[] atMs = new long[MARKS];
-    private final long[] nanos = new long[MARKS];
-    private final long[] records = new long[MARKS];
-    private final long[] bytesIn = new long[MARKS];
-    private final long[] bytesOut = new long[MARKS];
-    private final long[] cpu = new long[MARKS];
-    private final long[] heap = new long[MARKS];
+    /** Ring buffers of counter snapshots, with the newest at index {@code latest}. A sample is the difference between two consecutive snapshots. */
+    private final long[] atMs = new long[MAX_SNAPSHOTS];
+    private final long[] nanos = new long[MAX_SNAPSHOTS];
+    private final long[] records = new long[MAX_SNAPSHOTS];
+    private final long[] bytesIn = new long[MAX_SNAPSHOTS];
+    private final long[] bytesOut = new long[MAX_SNAPSHOTS];
+    private final long[] cpu = new long[MAX_SNAPSHOTS];
+    private final long[] heap = new long[MAX_SNAPSHOTS];
     private int latest = -1;
-    private int marks;
+    private int snapshotCount;
 
-    /** @param cpuNanos processor time that the process has used so far; -1 when it isn't known */
+    /** @param cpuNanos returns the CPU time that the process has used so far, or -1 if it is unknown */
     public TrafficHistory(Supplier<TopicCounters.Sums> counters, LongSupplier cpuNanos, LongSupplier heapBytes, BrokerClock clock) {
         this.counters = counters;
         this.cpuNanos = cpuNanos;
         this.heapBytes = heapBytes;
         this.clock = clock;
-        mark();
+        takeSnapshot();
     }
 
-    /** To be called about once a second. */
+    /** Must be called about once a second. */
     public synchronized void tick() {
         if (clock.nanoTime() - nanos[latest] >= PERIOD_NANOS) {
-            mark();
+            takeSnapshot();
         }
     }
 
-    private synchronized void mark() {
+    private synchronized void takeSnapshot() {
         TopicCounters.Sums sums = counters.get();
-        latest = (latest + 1) % MARKS;
-        marks = Math.min(MARKS, marks + 1);
+        latest = (latest + 1) % MAX_SNAPSHOTS;
+        snapshotCount = Math.min(MAX_SNAPSHOTS, snapshotCount + 1);
         atMs[latest] = clock.millis();
         nanos[latest] = clock.nanoTime();
         records[latest] = sums.messagesIn();
@@ -67,29 +67,29 @@ public final class TrafficHistory {
     }
 
     public synchronized Traffic traffic() {
-        List<Sample> samples = new ArrayList<>(marks);
-        for (int back = marks - 2; back >= 0; back--) {
-            samples.add(sample((latest - back + MARKS) % MARKS));
+        List<Sample> samples = new ArrayList<>(snapshotCount);
+        for (int back = snapshotCount - 2; back >= 0; back--) {
+            samples.add(sample((latest - back + MAX_SNAPSHOTS) % MAX_SNAPSHOTS));
         }
         return new Traffic(samples.isEmpty() ? new Sample(Instant.ofEpochMilli(atMs[latest]), 0, 0, 0, -1, heap[latest])
                 : samples.get(samples.size() - 1), samples);
     }
 
-    /** That which ends at this mark. */
+    /** Returns the sample that ends at the snapshot with this index. */
     private Sample sample(int end) {
-        int begin = (end - 1 + MARKS) % MARKS;
+        int begin = (end - 1 + MAX_SNAPSHOTS) % MAX_SNAPSHOTS;
         double seconds = (nanos[end] - nanos[begin]) / 1e9;
-        double used = cpu[end] < 0 || cpu[begin] < 0 ? -1 : (cpu[end] - cpu[begin]) / 1e9 / seconds;
+        double cpuUsage = cpu[end] < 0 || cpu[begin] < 0 ? -1 : (cpu[end] - cpu[begin]) / 1e9 / seconds;
         return new Sample(Instant.ofEpochMilli(atMs[end]), (records[end] - records[begin]) / seconds, (bytesIn[end] - bytesIn[begin]) / seconds,
-                (bytesOut[end] - bytesOut[begin]) / seconds, used, heap[end]);
+                (bytesOut[end] - bytesOut[begin]) / seconds, cpuUsage, heap[end]);
     }
 
-    /** Another number when the latest sample shows other traffic than the one before it. */
+    /** Returns a hash of the latest sample's traffic, which changes when that traffic differs from the previous sample's. */
     public synchronized long changes() {
-        if (marks < 2) {
+        if (snapshotCount < 2) {
             return 0;
         }
-        int begin = (latest - 1 + MARKS) % MARKS;
+        int begin = (latest - 1 + MAX_SNAPSHOTS) % MAX_SNAPSHOTS;
         return (records[latest] - records[begin]) * 31 + (bytesIn[latest] - bytesIn[begin]) * 17 + bytesOut[latest] - bytesOut[begin];
     }
 }

@@ -1,5 +1,5 @@
 /**
- * Answers scrapes, and the console ({@link org.milena.broker.metrics.BrokerMonitoring}), by asking those who count. It must hold up nothing: a
- * coordinator that hangs, or a disk that stalls, costs an answer some numbers and nobody else any time.
+ * Collects metrics from the broker's components for scrapes and for the console ({@link org.milena.broker.metrics.BrokerMonitoring}). Collecting must
+ * never delay other work: if a coordinator hangs or a disk stalls, the only effect is that some values are missing from the result.
  */
 package org.milena.broker.metrics;

@@ -1,5 +1,5 @@
 /**
- * Who gets which partitions, in the consumer protocol. Pure functions of the members' wishes and the topics: they must know neither the group's
- * state nor its log.
+ * The server-side partition assignors of the consumer protocol. They are pure functions of the members' subscriptions and the topics, and must not
+ * depend on the group's state or its log.
  */
 package org.milena.broker.group.assignor;

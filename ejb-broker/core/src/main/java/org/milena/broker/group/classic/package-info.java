@@ -1,5 +1,5 @@
 /**
- * The classic protocol, in which the members assign partitions themselves: JoinGroup, SyncGroup, Heartbeat, LeaveGroup. It must not know offsets,
- * nor the consumer protocol beside it.
+ * The classic group protocol, in which the members compute the assignment themselves: JoinGroup, SyncGroup, Heartbeat and LeaveGroup. This package
+ * must not depend on committed offsets or on the consumer protocol.
  */
 package org.milena.broker.group.classic;

@@ -1,6 +1,6 @@
 /**
- * The consumer protocol (KIP-848), in which the broker assigns partitions and leads each member there by its heartbeats; also the way of a running
- * group from the classic protocol to this one and back. It must not know how partitions are shared out, which is the {@code assignor}'s part, nor
- * where records are kept.
+ * The consumer group protocol (KIP-848), in which the broker computes a target assignment and reconciles each member with it through heartbeats. It
+ * includes the online migration of a group from the classic protocol and back. This package leaves the assignment algorithms to {@code assignor}, and
+ * must not depend on how records are stored.
  */
 package org.milena.broker.group.consumer;

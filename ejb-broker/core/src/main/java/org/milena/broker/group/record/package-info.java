@@ -1,5 +1,5 @@
 /**
- * The records of {@code __consumer_offsets}, byte for byte as Apache Kafka writes them. It must not know what becomes of them: a later release, and
- * Kafka, have to read what is written here.
+ * The records of {@code __consumer_offsets}, byte for byte as Apache Kafka writes them. Later releases and Kafka must be able to read these formats,
+ * so this package must not depend on how the coordinator uses the records.
  */
 package org.milena.broker.group.record;

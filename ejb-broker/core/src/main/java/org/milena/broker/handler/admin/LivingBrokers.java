@@ -9,7 +9,14 @@ import org.milena.broker.handler.AdvertisedBrokers;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 
-/** The brokers that clients are told of, and what they are therefore told of partitions: a leader that they can't reach is none. */
+/**
+ * The live brokers that a client can reach through its listener, and the partition metadata that follows for that client. A leader that the client
+ * cannot reach is reported as no leader.
+ *
+ * @param ids             the reachable brokers
+ * @param withoutListener the live brokers that have no address for the client's listener
+ * @param version         the API version of the request
+ */
 record LivingBrokers(Set<Integer> ids, Set<Integer> withoutListener, short version) {
 
     private static final short LISTENER_NOT_FOUND_SINCE = 6;
@@ -29,12 +36,15 @@ record LivingBrokers(Set<Integer> ids, Set<Integer> withoutListener, short versi
                 : Errors.LEADER_NOT_AVAILABLE;
     }
 
-    /** -1 when nobody serves the partition. */
+    /** Returns the leader's id, or -1 if the partition has no reachable leader. */
     int leader(PartitionImage partition) {
         return ids.contains(partition.leader()) ? partition.leader() : -1;
     }
 
-    /** The replicas whose broker is gone, or, where nobody could be elected, whose log directory must have failed. */
+    /**
+     * Returns the offline replicas: those on unreachable brokers and, if the partition has no leader, the members of the ISR. A live ISR member that
+     * could not be elected must have a failed log directory.
+     */
     List<Integer> offline(PartitionImage partition) {
         if (partition.leader() >= 0 && ids.containsAll(partition.replicas())) {
             return List.of();

@@ -22,8 +22,8 @@ import org.milena.broker.handler.audit.Audit;
 import org.milena.broker.handler.audit.Intent;
 
 /**
- * UnregisterBroker (key 64): the last step of taking a broker out of the cluster. Unlike Apache Kafka, this refuses a broker that runs or still has
- * replicas, since its partitions would lack a copy for good.
+ * UnregisterBroker (key 64): the last step of removing a broker from the cluster. Unlike Apache Kafka, this handler rejects a broker that is running
+ * or still has replicas, because its partitions would stay under-replicated permanently.
  */
 public final class UnregisterBrokerHandler implements RequestHandler<UnregisterBrokerRequestData> {
 
@@ -37,16 +37,16 @@ public final class UnregisterBrokerHandler implements RequestHandler<UnregisterB
 
     private final Supplier<List<Seen>> members;
     private final Registrations registrations;
-    private final Executor database;
+    private final Executor databaseExecutor;
 
     /**
-     * @param members  this broker among them
-     * @param database may wait for the store
+     * @param members          the registered brokers, including this one
+     * @param databaseExecutor runs calls that block on the metadata store
      */
-    public UnregisterBrokerHandler(Supplier<List<Seen>> members, Registrations registrations, Executor database) {
+    public UnregisterBrokerHandler(Supplier<List<Seen>> members, Registrations registrations, Executor databaseExecutor) {
         this.members = members;
         this.registrations = registrations;
-        this.database = database;
+        this.databaseExecutor = databaseExecutor;
     }
 
     public Api<UnregisterBrokerRequestData, UnregisterBrokerResponseData> api() {
@@ -63,25 +63,26 @@ public final class UnregisterBrokerHandler implements RequestHandler<UnregisterB
     @Override
     public void handle(RequestContext context, UnregisterBrokerRequestData request) {
         int id = request.brokerId();
-        Seen seen = members.get().stream().filter(each -> each.member().id() == id).findAny().orElse(null);
-        if (seen == null) {
-            context.reply(refusal(Errors.BROKER_ID_NOT_REGISTERED, "Broker ID " + id + " is not currently registered"));
-        } else if (seen.beats()) {
-            context.reply(refusal(Errors.INVALID_REQUEST, "Broker " + id + " is running. Reassign its replicas to other brokers, then stop it"));
+        Seen broker = members.get().stream().filter(each -> each.member().id() == id).findAny().orElse(null);
+        if (broker == null) {
+            context.reply(errorResponse(Errors.BROKER_ID_NOT_REGISTERED, "Broker ID " + id + " is not currently registered"));
+        } else if (broker.beats()) {
+            context.reply(errorResponse(Errors.INVALID_REQUEST,
+                    "Broker " + id + " is running. Reassign its replicas to other brokers, then stop it"));
         } else {
-            Replies.reply(context, CompletableFuture.supplyAsync(() -> unregister(id, seen.member().incarnation()), database));
+            Replies.reply(context, CompletableFuture.supplyAsync(() -> unregister(id, broker.member().incarnation()), databaseExecutor));
         }
     }
 
     private UnregisterBrokerResponseData unregister(int id, long incarnation) {
         if (!registrations.unregister(id, incarnation)) {
-            return refusal(Errors.INVALID_REQUEST, "Broker " + id + " still has replicas, or has just been started or unregistered. "
+            return errorResponse(Errors.INVALID_REQUEST, "Broker " + id + " still has replicas, or has just been started or unregistered. "
                     + "Reassign its replicas to other brokers first");
         }
         return new UnregisterBrokerResponseData().setErrorMessage(null);
     }
 
-    private static UnregisterBrokerResponseData refusal(Errors error, String message) {
+    private static UnregisterBrokerResponseData errorResponse(Errors error, String message) {
         return new UnregisterBrokerResponseData().setErrorCode(error.code()).setErrorMessage(message);
     }
 }

@@ -3,9 +3,10 @@ package org.milena.broker.handler.audit;
 import org.milena.broker.api.access.AuditTrail.Entry;
 
 /**
- * An entry of the audit trail, with what decides who may see it.
+ * An entry of the audit trail, with the topic and the group that decide which users may see it.
  *
- * @param topic null when none was concerned; likewise {@code group}
+ * @param topic the affected topic, or null
+ * @param group the affected group, or null
  */
 public record AuditedChange(Entry entry, String topic, String group) {
 }

@@ -16,20 +16,21 @@ import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 
 /**
- * What held before a change, as far as the broker has it in memory. Asked when the request comes, so before its handler changes anything.
+ * Looks up the values that a request is about to replace, as far as the broker has them in memory. It is queried when the request arrives, before the
+ * handler changes anything.
  *
- * @param offsets     of a group; asks its coordinator, which serves the change after that
- * @param firstOffset of a partition; null when it can't be told
+ * @param offsetFetcher   fetches the committed offsets of a group from its coordinator, which processes this lookup before the change
+ * @param logStartOffsets returns the log start offset of a partition, or null if it is unknown
  */
 public record FormerState(Supplier<MetadataImage> metadata, Function<OffsetFetchRequestGroup, CompletableFuture<OffsetFetchResponseGroup>> offsets,
                           Function<TopicPartition, Long> firstOffset) {
 
     static final CompletableFuture<Map<String, String>> NOTHING = CompletableFuture.completedFuture(Map.of());
 
-    /** Knows nothing. */
+    /** An instance that has no previous values. */
     public static final FormerState UNKNOWN = new FormerState(() -> null, group -> null, partition -> null);
 
-    /** The partition count and the configs. Like the following lookups, it returns null for what does not exist. */
+    /** Returns the partition count and the configs of a topic. Like the following lookups, it returns null if the resource does not exist. */
     public String topic(String name, Uuid id) {
         TopicImage topic = name == null ? metadata.get().topic(id) : metadata.get().topic(name);
         return topic == null ? null : SettingsInWords.topic(topic.partitions().size(), topic.configs());
@@ -52,16 +53,16 @@ public record FormerState(Supplier<MetadataImage> metadata, Function<OffsetFetch
 
     String configs(ConfigResource.Type type, String name, Collection<String> keys) {
         MetadataImage image = metadata.get();
-        Map<String, String> own = switch (type) {
+        Map<String, String> overrides = switch (type) {
             case TOPIC -> image.topic(name) == null ? null : image.topic(name).configs();
             case BROKER -> image.brokerConfigs().getOrDefault(name, Map.of());
             case GROUP -> image.groupConfigs().getOrDefault(name, Map.of());
             default -> null;
         };
-        return own == null ? null : SettingsInWords.of(type, keys, own);
+        return overrides == null ? null : SettingsInWords.of(type, keys, overrides);
     }
 
-    /** By the names of the partitions. */
+    /** Returns the committed offsets, keyed by {@code topic-partition}. */
     CompletableFuture<Map<String, String>> committedOffsets(OffsetFetchRequestGroup request) {
         return offsets.apply(request).thenApply(response -> {
             Map<String, String> before = new HashMap<>();

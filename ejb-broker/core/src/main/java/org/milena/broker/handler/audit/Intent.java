@@ -1,29 +1,30 @@
 package org.milena.broker.handler.audit;
 
 /**
- * What is to become of a thing that a request names.
+ * The change that a request asks for on one resource.
  *
- * @param words follow its name in the log; "" when the operation says it all
- * @param owner follows its name in the audit trail, where the name alone says too little; or ""
- * @param after what is asked for, for the audit trail; null when there is nothing to tell. Never a secret
- * @param topic null when none is concerned; likewise {@code group}
+ * @param logSuffix     the text after the resource's name in the log line; empty if the operation's name is sufficient
+ * @param subjectSuffix the text after the resource's name in the audit trail, such as {@code " of group g"}; empty if the name is sufficient
+ * @param newValue      the requested value, for the audit trail; null if there is none. Must not contain a secret
+ * @param topic         the affected topic, or null
+ * @param group         the affected group, or null
  */
 public record Intent(String words, String owner, String after, String topic, String group) {
 
-    public static Intent other(String words) {
-        return new Intent(words, "", null, null, null);
+    public static Intent other(String logSuffix) {
+        return new Intent(logSuffix, "", null, null, null);
     }
 
-    public static Intent onTopic(String topic, String words, String after) {
-        return new Intent(words, "", after, topic, null);
+    public static Intent onTopic(String topic, String logSuffix, String newValue) {
+        return new Intent(logSuffix, "", newValue, topic, null);
     }
 
-    public static Intent onGroup(String group, String words, String after) {
-        return new Intent(words, "", after, null, group);
+    public static Intent onGroup(String group, String logSuffix, String newValue) {
+        return new Intent(logSuffix, "", newValue, null, group);
     }
 
-    /** @param topic null when it is a member of the group, for instance */
-    public static Intent withinGroup(String group, String topic, String words, String after) {
-        return new Intent(words, " of group " + group, after, topic, group);
+    /** For a resource that belongs to a group, such as an offset or a member. {@code topic} is null if no topic is affected. */
+    public static Intent withinGroup(String group, String topic, String logSuffix, String newValue) {
+        return new Intent(logSuffix, " of group " + group, newValue, topic, group);
     }
 }

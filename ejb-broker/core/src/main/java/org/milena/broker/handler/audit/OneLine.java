@@ -1,10 +1,10 @@
 package org.milena.broker.handler.audit;
 
-/** A user's text within a line of the log: nothing in it begins a line of its own, moves the cursor of a terminal, or is endless. */
+/** Escapes and truncates client-supplied text for a log line, so that it cannot start a new line, control a terminal or flood the log. */
 final class OneLine {
 
-    /** More than the longest name of a topic. */
-    private static final int LONGEST = 300;
+    /** Longer than the longest legal topic name. */
+    private static final int DEFAULT_MAX_LENGTH = 300;
 
     private OneLine() {
     }
@@ -14,25 +14,25 @@ final class OneLine {
     }
 
     static String of(String text) {
-        return of(text, LONGEST);
+        return of(text, DEFAULT_MAX_LENGTH);
     }
 
-    /** @param longest in characters; the rest is left out */
-    static String of(String text, int longest) {
+    /** @param maxLength the number of code points after which the text is truncated */
+    static String of(String text, int maxLength) {
         StringBuilder line = new StringBuilder();
-        text.codePoints().limit(longest).forEach(character -> {
+        text.codePoints().limit(maxLength).forEach(character -> {
             if (character == '\\') {
                 line.append("\\\\");
-            } else if (isHarmless(character)) {
+            } else if (isPrintable(character)) {
                 line.appendCodePoint(character);
             } else {
                 line.append(character == '\n' ? "\\n" : character == '\r' ? "\\r" : String.format("\\u%04x", character));
             }
         });
-        return line.append(text.codePointCount(0, text.length()) > longest ? "…" : "").toString();
+        return line.append(text.codePointCount(0, text.length()) > maxLength ? "…" : "").toString();
     }
 
-    private static boolean isHarmless(int character) {
+    private static boolean isPrintable(int character) {
         return switch (Character.getType(character)) {
             case Character.CONTROL, Character.FORMAT, Character.LINE_SEPARATOR, Character.PARAGRAPH_SEPARATOR, Character.SURROGATE -> false;
             default -> true;

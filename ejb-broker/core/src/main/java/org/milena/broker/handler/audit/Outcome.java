@@ -4,9 +4,9 @@ import java.util.Set;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * What became of one thing that a request was to change.
+ * The result of a requested change on one resource.
  *
- * @param name   as an operator calls it; may hold a user's text
+ * @param name   the resource's name as shown to operators; may contain client-supplied text
  * @param result "done", or the name of an error
  * @param before the previous value, if the response reports it; else null
  */
@@ -14,18 +14,18 @@ public record Outcome(String name, Intent intent, String result, String before) 
 
     public static final String DONE = "done";
 
-    /** While a coordinator is being elected nothing happens, and whoever asked asks again. */
-    private static final Set<String> TO_COME_AGAIN = Set.of(Errors.COORDINATOR_LOAD_IN_PROGRESS.name(), Errors.NOT_COORDINATOR.name());
+    /** These errors occur while the coordinator moves or loads. Nothing has changed, and the client retries the request. */
+    private static final Set<String> RETRIED_ERRORS = Set.of(Errors.COORDINATOR_LOAD_IN_PROGRESS.name(), Errors.NOT_COORDINATOR.name());
 
     public Outcome(String name, Intent intent, String result) {
         this(name, intent, result, null);
     }
 
     boolean comesAgain() {
-        return TO_COME_AGAIN.contains(result);
+        return RETRIED_ERRORS.contains(result);
     }
 
-    /** For a line of the log. */
+    /** Returns the resource's name and the requested change, for the log line. */
     String what() {
         return name + intent.words();
     }

@@ -11,7 +11,7 @@ import org.milena.broker.config.TopicKeys;
 import org.milena.broker.config.UrlCredentials;
 import org.milena.common.config.ConfigKey;
 
-/** Settings as the audit trail shows them: {@code retention.ms=1000, segment.ms=(default)}. */
+/** Formats configs for the audit trail: {@code retention.ms=1000, segment.ms=(default)}. */
 public final class SettingsInWords {
 
     static final String DEFAULT = "(default)";
@@ -20,17 +20,17 @@ public final class SettingsInWords {
     private SettingsInWords() {
     }
 
-    /** @param values by key; null stands for the default. What may be a secret is not shown: the value of an unknown key, too */
+    /** Formats the values, sorted by key. A null value stands for the default. Possible secrets are masked, including the values of unknown keys. */
     static String of(ConfigResource.Type type, Map<String, String> values) {
-        return new TreeMap<>(values).entrySet().stream().map(setting -> setting.getKey() + "="
-                + (setting.getValue() == null ? DEFAULT : masked(type, setting.getKey(), setting.getValue())))
+        return new TreeMap<>(values).entrySet().stream().map(config -> config.getKey() + "="
+                + (config.getValue() == null ? DEFAULT : masked(type, config.getKey(), config.getValue())))
                 .collect(Collectors.joining(", "));
     }
 
-    /** The same keys as they were before. */
-    static String of(ConfigResource.Type type, Collection<String> keys, Map<String, String> own) {
+    /** Formats the values that the given keys have in {@code overrides}. A key without an override is shown as the default. */
+    static String of(ConfigResource.Type type, Collection<String> keys, Map<String, String> overrides) {
         Map<String, String> values = new TreeMap<>();
-        keys.forEach(key -> values.put(key, own.get(key)));
+        keys.forEach(key -> values.put(key, overrides.get(key)));
         return of(type, values);
     }
 

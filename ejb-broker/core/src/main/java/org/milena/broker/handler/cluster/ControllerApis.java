@@ -17,24 +17,24 @@ import org.milena.broker.handler.Routing;
 import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.StructMessage;
 
-/** Serves what brokers tell their controller, and the controller them; see {@link ControllerMessages}. Nobody else may ask. */
+/** Handles the private requests between brokers and the controller; see {@link ControllerMessages}. Only brokers of this cluster may send them. */
 public final class ControllerApis {
 
     private static final System.Logger LOG = System.getLogger(ControllerApis.class.getName());
 
-    private static final long COMPLAIN_EVERY_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final long WARNING_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    /** Whoever hears this tries again, be it that another broker is the controller, or that this one can't reach the metadata store. */
-    private static final Struct NOTHING_DONE = ControllerMessages.answer(List.of(Errors.NOT_CONTROLLER));
+    /** Makes the sender retry. It is returned both if another broker is the controller and if this one cannot reach the metadata store. */
+    private static final Struct RETRY_RESPONSE = ControllerMessages.answer(List.of(Errors.NOT_CONTROLLER));
 
-    private final AtomicLong complainAgain = new AtomicLong(System.nanoTime());
+    private final AtomicLong nextWarningNanos = new AtomicLong(System.nanoTime());
     private final BiFunction<PrivateApiKey, Struct, CompletableFuture<Struct>> controller;
 
     private ControllerApis(BiFunction<PrivateApiKey, Struct, CompletableFuture<Struct>> controller) {
         this.controller = controller;
     }
 
-    /** @param controller answers a request by its key, as {@link org.milena.broker.controller.role.Controllership#answer} does */
+    /** @param controller returns the response to a request, as {@link org.milena.broker.controller.role.Controllership#answer} does */
     public static void register(ApiRegistry registry, BiFunction<PrivateApiKey, Struct, CompletableFuture<Struct>> controller) {
         ControllerApis apis = new ControllerApis(controller);
         registry.register(apis.api(PrivateApiKey.REPORT_REPLICAS))
@@ -46,24 +46,24 @@ public final class ControllerApis {
     }
 
     private Api<StructMessage, StructMessage> api(PrivateApiKey key) {
-        return Api.interBroker(key, Routing.addressed(), this::answer);
+        return Api.interBroker(key, Routing.addressed(), this::handle);
     }
 
-    private void answer(RequestContext context, StructMessage message) {
-        controller.apply(message.api(), message.struct()).whenComplete((answer, error) -> {
+    private void handle(RequestContext context, StructMessage message) {
+        controller.apply(message.api(), message.struct()).whenComplete((response, error) -> {
             if (error != null && !(Errors.maybeUnwrapException(error) instanceof NotControllerException)) {
-                complain(context.member(), error);
+                logFailure(context.member(), error);
             }
-            context.reply(new StructMessage(message.api(), error == null ? answer : NOTHING_DONE));
+            context.reply(new StructMessage(message.api(), error == null ? response : RETRY_RESPONSE));
         });
     }
 
-    /** At most once a minute: the other broker tries again at once. */
-    private void complain(int member, Throwable error) {
+    /** Logs at most once a minute, because the other broker retries immediately. */
+    private void logFailure(int brokerId, Throwable error) {
         long now = System.nanoTime();
-        long due = complainAgain.get();
-        if (now - due >= 0 && complainAgain.compareAndSet(due, now + COMPLAIN_EVERY_NANOS)) {
-            LOG.log(Level.WARNING, "The controller failed to process a request of broker " + member + "; the broker will retry it", error);
+        long due = nextWarningNanos.get();
+        if (now - due >= 0 && nextWarningNanos.compareAndSet(due, now + WARNING_INTERVAL_NANOS)) {
+            LOG.log(Level.WARNING, "The controller failed to process a request of broker " + brokerId + "; the broker will retry it", error);
         }
     }
 }

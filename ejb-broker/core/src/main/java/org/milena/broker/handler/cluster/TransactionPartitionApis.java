@@ -16,7 +16,8 @@ import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.StructMessage;
 
 /**
- * Serves what the brokers of a cluster ask each other so that a transaction spans them, beside Kafka's own requests for that. Nobody else may ask.
+ * Handles the private inter-broker requests that, in addition to Kafka's own, let a transaction span several brokers. Only brokers of this cluster
+ * may send them.
  */
 public final class TransactionPartitionApis {
 
@@ -24,21 +25,21 @@ public final class TransactionPartitionApis {
     }
 
     /**
-     * @param durability of the partitions that this broker leads
-     * @param server     the name of the server around this broker, or null
+     * @param durability makes transactions durable in the partitions that this broker leads
+     * @param serverName the XA node name of the application server that hosts this broker, or null
      */
     public static void register(ApiRegistry registry, ReplicaManager replicas, TransactionDurability durability,
-                                TransactionCoordinator coordinator, ResourceManagerNames names, String server) {
+                                TransactionCoordinator coordinator, ResourceManagerNames names, String serverName) {
         registry.register(api(PrivateApiKey.FLUSH_REPLICA, request -> PartitionRequests.flush(replicas, request)))
                 .register(api(PrivateApiKey.SECURE_TRANSACTION, request -> PartitionRequests.secure(durability, request)))
                 .register(api(PrivateApiKey.COORDINATE_TRANSACTIONS, coordinator::answer))
                 .register(api(PrivateApiKey.FIND_RESOURCE_MANAGER, request ->
-                        CompletableFuture.completedFuture(OtherNames.answer(names, server, request))));
+                        CompletableFuture.completedFuture(OtherNames.answer(names, serverName, request))));
     }
 
-    /** @param answer always completes normally */
-    private static Api<StructMessage, StructMessage> api(PrivateApiKey key, Function<Struct, CompletableFuture<Struct>> answer) {
+    /** @param handler returns a future that never completes exceptionally */
+    private static Api<StructMessage, StructMessage> api(PrivateApiKey key, Function<Struct, CompletableFuture<Struct>> handler) {
         return Api.interBroker(key, Routing.addressed(), (context, message) ->
-                answer.apply(message.struct()).thenAccept(struct -> context.reply(new StructMessage(key, struct))));
+                handler.apply(message.struct()).thenAccept(struct -> context.reply(new StructMessage(key, struct))));
     }
 }

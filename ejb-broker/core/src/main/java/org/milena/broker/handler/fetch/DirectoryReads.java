@@ -8,106 +8,110 @@ import org.milena.broker.replication.ReadableReplica;
 import org.milena.broker.time.Timer;
 
 /**
- * The part of a fetch that is copied: partitions of other directories, which those directories' threads read, and those of the
- * connection's own directory where files are scarce. A directory that does not answer in time is left out of the response, so that the
- * others' records are not held up by it.
+ * Reads the partitions of a fetch whose records must be copied to the heap. These are the partitions of other log directories, which are read by the
+ * threads of those directories, and the partitions of the connection's own directory while it is short of file descriptors. A directory that does not
+ * finish in time contributes no records to the response, so that it does not delay the records of the others.
  *
- * <p>Threading: runs on the connection's event loop, but for the reads themselves.
+ * <p>Threading: runs on the connection's event loop, except for the reads in other directories.
  */
 final class DirectoryReads {
 
-    /** The most that one response carries in copies: they are heap, held for as long as the client takes to read them. */
+    /** The limit of copied bytes in one response. They occupy the heap until the client has read them. */
     static final int MAX_COPIED_BYTES = 1 << 20;
     private static final Logger LOG = System.getLogger(DirectoryReads.class.getName());
-    /** What one partition of several may have of that, at least: larger batches come when it is the first. */
-    private static final int LEAST_SHARE_BYTES = 1 << 17;
-    /** A directory gets at least this long to answer, even if the client wants to wait for less. */
-    private static final long LEAST_PATIENCE_MS = 1000;
+    /** The minimum share of that limit for one of several partitions. A larger batch is returned when its partition is the first to be read. */
+    private static final int MIN_SHARE_BYTES = 1 << 17;
+    /** A directory has at least this long to finish its reads, even if the request's max wait time is shorter. */
+    private static final long MIN_TIMEOUT_MS = 1000;
 
     private final RequestContext context;
     private final PartitionReads reads;
     private final FetchWait wait;
     private final CopyBudget budget;
     private final Runnable retry;
-    private final long patienceMs;
-    private final Runnable done;
-    /** What the reads of other directories hold, by the partition's index. */
+    private final long timeoutMs;
+    private final Runnable onComplete;
+    /** The budget reserved for the reads in other directories, by the partition's index in {@code reads}. */
     private final CopyBudget.Share[] shares;
-    /** Parts of this read that have no result yet, and one for the read itself while it starts. */
+    /** The number of partition reads without a result, plus one while {@link #start} is running. */
     private int outstanding;
-    private Timer.Task patience;
+    private Timer.Task timeoutTask;
     private volatile boolean closed;
 
-    /** @param done called once for each {@link #start}, when all partitions have a result, unless this is closed before */
-    DirectoryReads(RequestContext context, PartitionReads reads, FetchWait wait, CopyBudget budget, int maxWaitMs, Runnable done) {
+    /** @param onComplete called once for each {@link #start} when all partitions have a result, unless this object is closed first */
+    DirectoryReads(RequestContext context, PartitionReads reads, FetchWait wait, CopyBudget budget, int maxWaitMs, Runnable onComplete) {
         this.context = context;
         this.reads = reads;
         this.wait = wait;
         this.budget = budget;
         this.retry = wait::signal;
-        this.patienceMs = Math.max(LEAST_PATIENCE_MS, maxWaitMs);
-        this.done = done;
+        this.timeoutMs = Math.max(MIN_TIMEOUT_MS, maxWaitMs);
+        this.onComplete = onComplete;
         this.shares = new CopyBudget.Share[reads.size()];
     }
 
-    /** Each gets its share of the room before it is known how much it has; the first one a batch of any size, if nothing was read in place. */
+    /**
+     * Starts the reads. Each partition is given a share of the remaining response size before its amount of data is known. If nothing was read in
+     * place, the first partition may return one batch of any size.
+     */
     void start(List<Integer> indexes) {
         outstanding = 1;
-        int room = Math.min(reads.room(), MAX_COPIED_BYTES);
+        int remaining = Math.min(reads.room(), MAX_COPIED_BYTES);
         boolean minOneBatch = reads.empty();
-        for (int n = 0; n < indexes.size() && !closed; n++) { // asking for room may close a connection, this one too
+        for (int n = 0; n < indexes.size() && !closed; n++) { // reserving budget may close a connection, including this one
             int i = indexes.get(n);
-            FetchPartition want = reads.wanted(i);
+            FetchPartition requested = reads.wanted(i);
             ReadableReplica partition = reads.partition(i);
-            int limit = Math.max(0, Math.min(Math.min(want.maxBytes(), room), Math.max(LEAST_SHARE_BYTES, room / (indexes.size() - n))));
+            int limit = Math.max(0, Math.min(Math.min(requested.maxBytes(), remaining), Math.max(MIN_SHARE_BYTES, remaining / (indexes.size() - n))));
             CopyBudget.Share share = (limit > 0 || minOneBatch) ? budget.take(context, limit, retry) : null;
             if (share == null) {
                 reads.leaveOut(i);
                 continue;
             }
-            if (partition.inContext()) { // where files are scarce an answer holds none of them
-                reads.setResult(i, PartitionReader.copied(reads.reader().read(partition, want, limit, minOneBatch), share));
+            if (partition.inContext()) { // file descriptors are scarce, so the response must not keep a file open
+                reads.setResult(i, PartitionReader.copied(reads.reader().read(partition, requested, limit, minOneBatch), share));
             } else {
-                readElsewhere(i, partition, want, limit, minOneBatch, share);
+                readOnDirectoryThread(i, partition, requested, limit, minOneBatch, share);
             }
             PartitionResult result = reads.result(i);
             int copied = result != null ? result.bytes() : limit;
-            room -= copied;
+            remaining -= copied;
             minOneBatch &= result != null && copied == 0;
         }
-        partDone();
+        completePart();
     }
 
-    private void readElsewhere(int i, ReadableReplica partition, FetchPartition want, int limit, boolean minOneBatch, CopyBudget.Share share) {
+    private void readOnDirectoryThread(int i, ReadableReplica partition, FetchPartition requested, int limit, boolean minOneBatch,
+                                       CopyBudget.Share share) {
         shares[i] = share;
         if (minOneBatch) {
             reads.favour(i);
         }
         outstanding++;
         partition.executeRead(() -> {
-            PartitionResult result = closed ? null : copy(partition, want, limit, minOneBatch, share);
+            PartitionResult result = closed ? null : readAndCopy(partition, requested, limit, minOneBatch, share);
             context.executor().execute(() -> {
                 if (!closed) {
                     reads.setResult(i, result);
-                    partDone();
+                    completePart();
                     return;
                 }
                 share.release();
-                if (want.late()) {
-                    want.setLate(false);
+                if (requested.late()) {
+                    requested.setLate(false);
                     partition.changed();
                 }
             });
         });
-        if (patience == null) {
-            patience = context.schedule(patienceMs, this::giveUp);
+        if (timeoutTask == null) {
+            timeoutTask = context.schedule(timeoutMs, this::onTimeout);
         }
     }
 
-    /** Whatever happens, there is an answer: else the session would wait for it for good. */
-    private PartitionResult copy(ReadableReplica partition, FetchPartition want, int limit, boolean minOneBatch, CopyBudget.Share share) {
+    /** Returns a result even after an {@link Error}; otherwise the fetch session would wait for this read forever. */
+    private PartitionResult readAndCopy(ReadableReplica partition, FetchPartition requested, int limit, boolean minOneBatch, CopyBudget.Share share) {
         try {
-            return PartitionReader.copied(reads.reader().read(partition, want, limit, minOneBatch), share);
+            return PartitionReader.copied(reads.reader().read(partition, requested, limit, minOneBatch), share);
         } catch (Error e) {
             LOG.log(Level.ERROR, "Fetch from " + partition.topicPartition() + " failed", e);
             share.release();
@@ -115,15 +119,15 @@ final class DirectoryReads {
         }
     }
 
-    private void partDone() {
+    private void completePart() {
         if (--outstanding == 0 && !closed) {
-            done.run();
+            onComplete.run();
         }
     }
 
-    /** Has the fetch answered without the directories that have not. */
-    private void giveUp() {
-        patience = null;
+    /** Completes the fetch without the records of the directories that have not finished. */
+    private void onTimeout() {
+        timeoutTask = null;
         if (closed || outstanding == 0) {
             return;
         }
@@ -135,16 +139,16 @@ final class DirectoryReads {
             }
         }
         outstanding = 0;
-        wait.expire(); // which it did: the patience is no shorter
-        done.run();
+        wait.expire(); // the max wait time has passed too, because the timeout is at least as long
+        onComplete.run();
     }
 
-    /** What is still being read is no longer wanted. */
+    /** Abandons the reads that are still in progress, and releases their budget. */
     void close() {
         closed = true;
         budget.forget(retry);
-        if (patience != null) {
-            patience.cancel();
+        if (timeoutTask != null) {
+            timeoutTask.cancel();
         }
         for (int i = 0; i < shares.length; i++) {
             if (shares[i] != null && reads.result(i) == null) {

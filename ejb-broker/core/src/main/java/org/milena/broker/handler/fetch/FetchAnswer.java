@@ -11,49 +11,48 @@ import org.milena.broker.replication.ReadableReplica;
 import org.milena.broker.replication.TopicMetrics;
 
 /**
- * Makes the response of a fetch from what was read, and counts what it gives.
+ * Builds a fetch response from the results of a read, and records the fetch metrics.
  *
- * @param session null when the client is served without one
- * @param full    every partition is told, not only those with news
- * @param context of the request
- * @param metadata to find new leaders by
+ * @param session  null for a sessionless fetch
+ * @param full     whether the response includes every partition, rather than only those that have changed
+ * @param metadata used to look up the current leaders (KIP-951)
  */
 record FetchAnswer(FetchSessionCache sessions, FetchSession session, boolean full, RequestContext context, TopicMetrics metrics,
                    Supplier<MetadataImage> metadata) {
 
     private static final short NEW_LEADERS_SINCE = 16;
 
-    /** Takes the results: they belong to the response, or are released. */
+    /** Builds the response. Takes ownership of the results: each is either added to the response or released. */
     FetchResponseData of(PartitionReads reads) {
         FetchResponseData response = new FetchResponseData().setSessionId(session == null ? 0 : session.id());
         FetchResponseData.FetchableTopicResponse topic = null;
         NewLeaders leaders = null;
         for (int i = 0; i < reads.size(); i++) {
-            FetchPartition want = reads.wanted(i);
+            FetchPartition requested = reads.wanted(i);
             PartitionResult result = reads.take(i);
-            boolean tell = session == null || session.remember(want, result, reads.favoured(i)) | full;
-            if (!tell) {
-                if (reads.partition(i) instanceof Partition led && result.highWatermark() == want.fetchOffset()) {
-                    session.maybeIdle(want, led, reads.reader().follower(), result);
+            boolean include = session == null || session.remember(requested, result, reads.favoured(i)) | full;
+            if (!include) {
+                if (reads.partition(i) instanceof Partition leader && result.highWatermark() == requested.fetchOffset()) {
+                    session.maybeIdle(requested, leader, reads.reader().follower(), result);
                 }
                 result.release();
                 continue;
             }
-            FetchPartition.Key key = want.key();
+            FetchPartition.Key key = requested.key();
             if (topic == null || !topic.topicId().equals(key.topicId()) || !topic.topic().equals(key.topic())) {
                 topic = new FetchResponseData.FetchableTopicResponse().setTopic(key.topic()).setTopicId(key.topicId());
                 response.responses().add(topic);
             }
             FetchResponseData.PartitionData data = result.toResponse(key.index(), context.apiVersion());
             topic.partitions().add(data);
-            if (isLedElsewhere(result.error())) {
+            if (shouldReportNewLeader(result.error())) {
                 leaders = leaders == null ? new NewLeaders(context, metadata.get()) : leaders;
                 leaders.find(key.topic(), key.topicId(), key.index(),
                         (broker, epoch) -> data.currentLeader().setLeaderId(broker).setLeaderEpoch(epoch));
             }
-            count(reads.partition(i), result, reads.reader().follows());
-            if (reads.reader().follows() && result.bytes() > 0 && reads.partition(i) instanceof Partition led) {
-                led.copied(want.fetchOffset(), result.bytes());
+            recordMetrics(reads.partition(i), result, reads.reader().follows());
+            if (reads.reader().follows() && result.bytes() > 0 && reads.partition(i) instanceof Partition leader) {
+                leader.copied(requested.fetchOffset(), result.bytes());
             }
         }
         if (leaders != null) {
@@ -64,8 +63,8 @@ record FetchAnswer(FetchSessionCache sessions, FetchSession session, boolean ful
     }
 
     /**
-     * Releases the results, and returns an empty response. The session counts nothing as sent. A session that this request has opened is closed,
-     * because the client starts over with a full request.
+     * Releases the results and returns an empty response, for a throttled fetch. The session records nothing as sent. A session that this request has
+     * opened is closed, because the client starts over with a full request.
      */
     FetchResponseData throttled(PartitionReads reads) {
         reads.release();
@@ -75,11 +74,11 @@ record FetchAnswer(FetchSessionCache sessions, FetchSession session, boolean ful
         return new FetchResponseData().setSessionId(session == null || full ? 0 : session.id());
     }
 
-    private boolean isLedElsewhere(Errors error) {
+    private boolean shouldReportNewLeader(Errors error) {
         return context.apiVersion() >= NEW_LEADERS_SINCE && (error == Errors.NOT_LEADER_OR_FOLLOWER || error == Errors.FENCED_LEADER_EPOCH);
     }
 
-    private void count(ReadableReplica partition, PartitionResult result, boolean byFollower) {
+    private void recordMetrics(ReadableReplica partition, PartitionResult result, boolean byFollower) {
         if (partition != null) {
             if (result.failed()) {
                 metrics.fetchFailed(partition.counters(), result.error().code());

@@ -10,47 +10,50 @@ import org.milena.broker.time.BrokerClock;
 import org.milena.broker.time.Timer;
 
 /**
- * When a fetch reads again: once partitions that it waits for have grown, and for the last time when the client's time is over.
+ * Decides when a delayed fetch reads again: whenever one of its partitions has new data, and a last time when the max wait time has passed.
  *
- * <p>Threading: {@link #signal} may come from any thread and only hands over; all else runs on the connection's event loop.
+ * <p>Threading: {@link #signal} may be called from any thread, and only schedules a read. Everything else runs on the connection's event loop.
  */
 final class FetchWait implements ReadableReplica.Waiter {
 
-    /** At most one read is under way, and at most one is to come: that a partition grows starts one only when there is neither. */
-    private enum Reading {
-        NONE, DUE, UNDER_WAY, OVERTAKEN;
+    /**
+     * At most one read is running, and at most one more is pending. New data schedules a read only in state {@code NONE}. {@code RUNNING_STALE} means
+     * that new data arrived during the running read, which must therefore be repeated.
+     */
+    private enum ReadState {
+        NONE, SCHEDULED, RUNNING, RUNNING_STALE;
 
-        Reading grown() {
-            return this == NONE ? DUE : this == UNDER_WAY ? OVERTAKEN : this;
+        ReadState onNewData() {
+            return this == NONE ? SCHEDULED : this == RUNNING ? RUNNING_STALE : this;
         }
     }
 
     private final RequestContext context;
     private final TopicMetrics metrics;
     private final BrokerClock clock;
-    private final boolean follows;
+    private final boolean fromFollower;
     private final Runnable read;
     private final long deadlineNanos;
-    private final AtomicReference<Reading> reading = new AtomicReference<>(Reading.NONE);
+    private final AtomicReference<ReadState> readState = new AtomicReference<>(ReadState.NONE);
     private boolean expired;
-    /** Null until this waits for partitions. */
-    private Timer.Task timeout;
-    private long waitsSinceNanos;
-    /** When the read began that comes after the wait. */
-    private long readSinceNanos;
-    /** The first read that is overtaken is repeated at once: the client may wait for just that record. */
-    private long repeatAfterMs;
+    /** Null until this object is registered with the partitions. */
+    private Timer.Task timeoutTask;
+    private long waitStartNanos;
+    /** When the latest read began, which is the end of the waiting time. */
+    private long lastReadStartNanos;
+    /** 0 at first: the first stale read is repeated immediately, because the client may be waiting for exactly that record. */
+    private long rereadDelayMs;
 
     /**
-     * @param deadlineNanos until when the client waits
-     * @param follows       waits for what is appended, not for what is committed
-     * @param read          calls {@link #beginRead} first
+     * @param deadlineNanos when the request's max wait time ends
+     * @param fromFollower  whether the fetch is from a follower, which waits for appended records rather than committed ones
+     * @param read          performs a read; it must call {@link #beginRead} first
      */
-    FetchWait(RequestContext context, TopicMetrics metrics, BrokerClock clock, long deadlineNanos, boolean follows, Runnable read) {
+    FetchWait(RequestContext context, TopicMetrics metrics, BrokerClock clock, long deadlineNanos, boolean fromFollower, Runnable read) {
         this.context = context;
         this.metrics = metrics;
         this.clock = clock;
-        this.follows = follows;
+        this.fromFollower = fromFollower;
         this.read = read;
         this.deadlineNanos = deadlineNanos;
         this.expired = deadlineNanos - clock.nanoTime() <= 0;
@@ -61,26 +64,26 @@ final class FetchWait implements ReadableReplica.Waiter {
         signal();
     }
 
-    /** There may be more to read than there was. */
+    /** Signals that there may be new data to read. */
     void signal() {
-        if (reading.getAndUpdate(Reading::grown) == Reading.NONE) {
+        if (readState.getAndUpdate(ReadState::onNewData) == ReadState.NONE) {
             context.executor().execute(read);
         }
     }
 
-    /** False while another read is under way. */
+    /** Marks a read as running. Returns false if another read is already running. */
     boolean beginRead() {
-        if (reading.get().compareTo(Reading.UNDER_WAY) >= 0) {
+        if (readState.get().compareTo(ReadState.RUNNING) >= 0) {
             return false;
         }
-        reading.set(Reading.UNDER_WAY);
+        readState.set(ReadState.RUNNING);
         if (registered()) {
-            readSinceNanos = clock.nanoTime();
+            lastReadStartNanos = clock.nanoTime();
         }
         return true;
     }
 
-    /** True when the client waits no longer: it gets what there is. */
+    /** Returns whether the max wait time has passed, so that the response must be sent with the data that is available. */
     boolean expired() {
         return expired;
     }
@@ -89,71 +92,74 @@ final class FetchWait implements ReadableReplica.Waiter {
         expired = true;
     }
 
-    /** True once this has been registered with partitions. */
+    /** Returns whether {@link #register} has been called. */
     boolean registered() {
-        return timeout != null;
+        return timeoutTask != null;
     }
 
-    /** After the first read. Something may have come before the registration, so {@link #readAgain} must follow. */
+    /**
+     * Starts to watch the partitions, after the first read. Data may have arrived before the registration, so the caller must call {@link #readAgain}
+     * next.
+     */
     void register(ReadableReplica[] partitions) {
         metrics.fetchWaits();
         for (ReadableReplica partition : partitions) {
-            join(partition);
+            watch(partition);
         }
-        waitsSinceNanos = clock.nanoTime();
-        readSinceNanos = waitsSinceNanos;
-        long left = TimeUnit.NANOSECONDS.toMillis(deadlineNanos - waitsSinceNanos) + 1;
-        timeout = context.schedule(Math.max(0, left), () -> {
+        waitStartNanos = clock.nanoTime();
+        lastReadStartNanos = waitStartNanos;
+        long remainingMs = TimeUnit.NANOSECONDS.toMillis(deadlineNanos - waitStartNanos) + 1;
+        timeoutTask = context.schedule(Math.max(0, remainingMs), () -> {
             expired = true;
             read.run();
         });
     }
 
     void readAgain() {
-        reading.set(Reading.DUE);
+        readState.set(ReadState.SCHEDULED);
         read.run();
     }
 
-    /** Waits for another partition than before: a topic may have been created again under the name. */
-    void follow(ReadableReplica before, ReadableReplica now) {
-        if (registered() && before != now) {
-            leave(before);
-            join(now);
+    /** Watches {@code current} instead of {@code previous}. They differ if, for example, the topic was recreated under the same name. */
+    void follow(ReadableReplica previous, ReadableReplica current) {
+        if (registered() && previous != current) {
+            unwatch(previous);
+            watch(current);
         }
     }
 
-    private void join(ReadableReplica partition) {
-        if (follows && partition instanceof Partition led) {
-            led.addFollower(this);
+    private void watch(ReadableReplica partition) {
+        if (fromFollower && partition instanceof Partition leader) {
+            leader.addFollower(this);
         } else {
             partition.addWaiter(this);
         }
     }
 
-    private void leave(ReadableReplica partition) {
-        if (follows && partition instanceof Partition led) {
-            led.removeFollower(this);
+    private void unwatch(ReadableReplica partition) {
+        if (fromFollower && partition instanceof Partition leader) {
+            leader.removeFollower(this);
         } else {
             partition.removeWaiter(this);
         }
     }
 
-    /** After a read that gave too little: reads when there is more, at once if that came during the read. */
+    /** Ends a read that returned too few bytes. The next read follows the next signal, or is scheduled now if a signal arrived during this read. */
     void endRead() {
-        if (!reading.compareAndSet(Reading.UNDER_WAY, Reading.NONE)) {
-            reading.set(Reading.DUE);
-            context.schedule(repeatAfterMs, read); // not in place: others of the loop have their turn, however fast records come
-            repeatAfterMs = 1;
+        if (!readState.compareAndSet(ReadState.RUNNING, ReadState.NONE)) {
+            readState.set(ReadState.SCHEDULED);
+            context.schedule(rereadDelayMs, read); // not run inline, so that a fast producer cannot starve the event loop's other tasks
+            rereadDelayMs = 1;
         }
     }
 
     void close(ReadableReplica[] partitions) {
         if (registered()) {
             metrics.fetchWaitEnded();
-            context.waited(readSinceNanos - waitsSinceNanos);
-            timeout.cancel();
+            context.waited(lastReadStartNanos - waitStartNanos);
+            timeoutTask.cancel();
             for (ReadableReplica partition : partitions) {
-                leave(partition);
+                unwatch(partition);
             }
         }
     }

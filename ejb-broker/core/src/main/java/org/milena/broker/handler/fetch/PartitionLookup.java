@@ -16,69 +16,68 @@ import org.milena.broker.replication.ReadableReplica;
 import org.milena.broker.replication.ReplicaManager;
 
 /**
- * Authorizes and finds the partitions of a fetch, by the rules of its version.
+ * Authorizes and looks up the partitions of a fetch request, according to the request's version.
  *
- * @param context   of the request
- * @param rack      of a consumer that has one, and may therefore read from followers (KIP-392); else empty
- * @param redirects whether leaders send such consumers to followers in their racks
+ * @param rack      the rack of a consumer, which may then fetch from followers (KIP-392); empty if the request has none
+ * @param redirects whether a leader redirects such a consumer to a follower in the consumer's rack
  */
 record PartitionLookup(ReplicaManager replicas, RequestContext context, String rack, boolean redirects, TopicAuthorization authorization) {
 
     private static final int ZSTD_SINCE = 10;
 
-    /** @throws ApiException what the client is to be told of this partition */
-    ReadableReplica find(FetchPartition want) {
+    /** @throws ApiException the error to return for this partition */
+    ReadableReplica find(FetchPartition requested) {
         boolean byName = context.apiVersion() < FetchHandler.TOPIC_IDS_SINCE;
         if (authorization.isRestricted()) {
-            authorize(want, byName);
+            authorize(requested, byName);
         }
-        FetchPartition.Key key = want.key();
+        FetchPartition.Key key = requested.key();
         ReadableReplica partition = rack.isEmpty() ? null : replicas.readableFollower(
-                byName ? replicas.metadata().topic(key.topic()) : replicas.metadata().topic(key.topicId()), key.index(), want.fetchOffset());
+                byName ? replicas.metadata().topic(key.topic()) : replicas.metadata().topic(key.topicId()), key.index(), requested.fetchOffset());
         if (partition == null) {
-            partition = byName ? replicas.partition(key.topic(), key.index()) : findById(want);
+            partition = byName ? replicas.partition(key.topic(), key.index()) : findById(requested);
         }
         ensureReadable(partition);
         return partition;
     }
 
-    private void authorize(FetchPartition want, boolean byName) {
+    private void authorize(FetchPartition requested, boolean byName) {
         if (byName) {
-            authorization.requireByName(want.key().topic());
+            authorization.requireByName(requested.key().topic());
         } else {
-            TopicImage topic = replicas.metadata().topic(want.key().topicId());
-            authorization.requireById(topic == null ? want.name() : topic.name()); // the session remembers the name of a deleted topic
+            TopicImage topic = replicas.metadata().topic(requested.key().topicId());
+            authorization.requireById(topic == null ? requested.name() : topic.name()); // the session remembers the name of a deleted topic
         }
     }
 
-    /** The follower in the consumer's rack that it is to read from; -1 where it stays here, as when this broker is in that rack. */
-    int nearer(ReadableReplica partition, FetchPartition want) {
-        if (!redirects || rack.isEmpty() || !(partition instanceof Partition led) || want.fetchOffset() < led.log().logStartOffset()
-                || want.leaderEpoch() >= 0 && want.leaderEpoch() != led.leaderEpoch()) {
+    /** Returns the follower in the consumer's rack that it should fetch from, or -1 if it should stay, for example if this broker is in that rack. */
+    int nearer(ReadableReplica partition, FetchPartition requested) {
+        if (!redirects || rack.isEmpty() || !(partition instanceof Partition leader) || requested.fetchOffset() < leader.log().logStartOffset()
+                || requested.leaderEpoch() >= 0 && requested.leaderEpoch() != leader.leaderEpoch()) {
             return -1;
         }
-        List<Integer> near = new AdvertisedBrokers(context, replicas.metadata()).live().stream()
+        List<Integer> brokersInRack = new AdvertisedBrokers(context, replicas.metadata()).live().stream()
                 .filter(broker -> rack.equals(broker.rack())).map(BrokerImage::id).toList();
-        return near.isEmpty() || near.contains(replicas.broker()) ? -1
-                : led.followersAt(want.fetchOffset()).stream().filter(near::contains).findFirst().orElse(-1);
+        return brokersInRack.isEmpty() || brokersInRack.contains(replicas.broker()) ? -1
+                : leader.followersAt(requested.fetchOffset()).stream().filter(brokersInRack::contains).findFirst().orElse(-1);
     }
 
-    private ReadableReplica findById(FetchPartition want) {
-        FetchPartition.Key key = want.key();
+    private ReadableReplica findById(FetchPartition requested) {
+        FetchPartition.Key key = requested.key();
         try {
             ReadableReplica partition = replicas.partition(key.topicId(), key.index());
-            want.found(partition.topicPartition().topic());
+            requested.found(partition.topicPartition().topic());
             return partition;
         } catch (UnknownTopicIdException e) {
-            if (want.name() == null) {
+            if (requested.name() == null) {
                 throw e;
             }
-            replicas.partition(want.name(), key.index()); // throws when there is none of that name any more
-            throw new InconsistentTopicIdException("Topic " + want.name() + " no longer has the id " + key.topicId());
+            replicas.partition(requested.name(), key.index()); // throws if the partition no longer exists under this topic name
+            throw new InconsistentTopicIdException("Topic " + requested.name() + " no longer has the id " + key.topicId());
         }
     }
 
-    /** As Kafka: a client that does not know zstd (KIP-110) is told so by the topic's setting, whatever the records are compressed with. */
+    /** As in Kafka, a client too old for zstd (KIP-110) is rejected based on the topic's compression.type, whatever codec the records use. */
     private void ensureReadable(ReadableReplica partition) {
         if (context.apiVersion() < ZSTD_SINCE && partition.log().config().compressionType().equals(CompressionType.ZSTD.name)) {
             throw Errors.UNSUPPORTED_COMPRESSION_TYPE.exception();

@@ -6,67 +6,67 @@ import org.apache.kafka.common.errors.ApiException;
 import org.milena.broker.replication.ReadableReplica;
 
 /**
- * The partitions that a fetch wants, and what the read under way gave of each. Between two reads it holds no results.
+ * The partitions of a fetch request, and the result of the current read for each of them. It holds no results between two reads.
  *
- * <p>Threading: belongs to the connection's event loop.
+ * <p>Threading: confined to the connection's event loop.
  */
 final class PartitionReads {
 
-    private final List<FetchPartition> wanted;
+    private final List<FetchPartition> requested;
     private final int maxBytes;
     private final PartitionLookup lookup;
     private final PartitionReader reader;
     private final FetchWait wait;
-    /** Who is read first. A session keeps its partitions in the order of their turns; without one chance is as fair. */
-    private final int first;
+    /** The index of the partition that is read first. For fairness, a session rotates its partitions; a sessionless fetch starts at a random one. */
+    private final int firstIndex;
     private final ReadableReplica[] partitions;
-    /** Null where a directory still reads. */
+    /** An element is null while the partition's directory is still reading. */
     private final PartitionResult[] results;
-    private int favoured;
-    private boolean leftOut;
+    private int favouredIndex;
+    private boolean anySkipped;
 
-    /** @param first the index in {@code wanted} of the partition that is served first */
-    PartitionReads(List<FetchPartition> wanted, int first, int maxBytes, PartitionLookup lookup, PartitionReader reader, FetchWait wait) {
-        this.wanted = wanted;
+    /** @param firstIndex the index in {@code requested} of the partition that is read first */
+    PartitionReads(List<FetchPartition> requested, int firstIndex, int maxBytes, PartitionLookup lookup, PartitionReader reader, FetchWait wait) {
+        this.requested = requested;
         this.maxBytes = maxBytes;
         this.lookup = lookup;
         this.reader = reader;
         this.wait = wait;
-        this.first = first;
-        this.partitions = new ReadableReplica[wanted.size()];
-        this.results = new PartitionResult[wanted.size()];
+        this.firstIndex = firstIndex;
+        this.partitions = new ReadableReplica[requested.size()];
+        this.results = new PartitionResult[requested.size()];
     }
 
     /**
-     * Begins a read of all partitions: takes what this thread may read itself.
+     * Begins a read of all partitions, and reads those that this thread can serve without copying.
      *
-     * @return the indexes of those that have to be copied, in their order; null when there are none
+     * @return the indexes of the partitions that must be copied by {@link DirectoryReads}, in read order; null if there are none
      */
     List<Integer> readInPlace() {
-        favoured = -1;
-        leftOut = false;
+        favouredIndex = -1;
+        anySkipped = false;
         int remaining = maxBytes;
         boolean minOneBatch = true;
         List<Integer> toCopy = null;
         for (int turn = 0; turn < results.length; turn++) {
-            int i = (first + turn) % results.length;
-            FetchPartition want = wanted.get(i);
+            int i = (firstIndex + turn) % results.length;
+            FetchPartition fetchPartition = requested.get(i);
             ReadableReplica partition;
             try {
-                partition = lookup.find(want);
+                partition = lookup.find(fetchPartition);
             } catch (ApiException e) {
                 results[i] = PartitionResult.failed(e);
                 continue;
             }
             wait.follow(partitions[i], partition);
             partitions[i] = partition;
-            int nearer = lookup.nearer(partition, want);
-            if (nearer >= 0) {
-                results[i] = PartitionReader.elsewhere(partition, nearer);
-            } else if (want.late()) {
+            int preferredReplica = lookup.nearer(partition, fetchPartition);
+            if (preferredReplica >= 0) {
+                results[i] = PartitionReader.elsewhere(partition, preferredReplica);
+            } else if (fetchPartition.late()) {
                 results[i] = PartitionReader.nothing(partition);
-            } else if (!reader.touchesDisk(partition, want) || partition.inContext() && !partition.log().directory().filesScarce()) {
-                results[i] = reader.read(partition, want, Math.max(0, Math.min(want.maxBytes(), remaining)), minOneBatch);
+            } else if (!reader.touchesDisk(partition, fetchPartition) || partition.inContext() && !partition.log().directory().filesScarce()) {
+                results[i] = reader.read(partition, fetchPartition, Math.max(0, Math.min(fetchPartition.maxBytes(), remaining)), minOneBatch);
                 remaining -= results[i].bytes();
                 minOneBatch &= results[i].bytes() == 0;
             } else {
@@ -82,10 +82,10 @@ final class PartitionReads {
     }
 
     FetchPartition wanted(int i) {
-        return wanted.get(i);
+        return requested.get(i);
     }
 
-    /** As found by the last read; null where there was none yet. */
+    /** Returns the replica that the latest successful lookup found, or null if there has been none. */
     ReadableReplica partition(int i) {
         return partitions[i];
     }
@@ -106,22 +106,25 @@ final class PartitionReads {
         results[i] = result;
     }
 
-    /** Answers without this partition, which has something to read: its turn comes, as those that had theirs go to the end of the queue. */
+    /**
+     * Returns no records for this partition although it has some. A later fetch serves it, because a session moves the partitions that were served to
+     * the end of its order.
+     */
     void leaveOut(int i) {
         results[i] = PartitionReader.nothing(partitions[i]);
-        leftOut = true;
+        anySkipped = true;
     }
 
-    /** The partition that may have a batch of any size from another directory, while the others get what it leaves. */
+    /** Marks the partition in another directory that may return one batch of any size. The other partitions share the bytes that remain. */
     void favour(int i) {
-        favoured = i;
+        favouredIndex = i;
     }
 
     boolean favoured(int i) {
-        return i == favoured;
+        return i == favouredIndex;
     }
 
-    /** Bytes that there is room for beside the results so far. */
+    /** Returns how many more bytes the response may hold in addition to the results so far. */
     int room() {
         return maxBytes - bytes();
     }
@@ -138,29 +141,29 @@ final class PartitionReads {
         return bytes;
     }
 
-    /** True when the client should have the results now: they are enough, or to wait brings no more. */
+    /** Returns whether the response should be sent now, because the results are large enough or waiting would not add to them. */
     boolean suffice(int minBytes) {
         long bytes = 0;
-        boolean more = leftOut;
+        boolean truncated = anySkipped;
         for (PartitionResult result : results) {
             if (result.isUrgent()) {
                 return true;
             }
             bytes += result.bytes();
-            more |= result.more();
+            truncated |= result.more();
         }
-        // Where a limit holds something back, to wait brings no more, even if the client wants more at least.
-        return wanted.isEmpty() || bytes >= Math.min(minBytes, maxBytes) || more && bytes > 0;
+        // If a size limit has cut the results short, waiting would not add to them, even if they are smaller than minBytes.
+        return requested.isEmpty() || bytes >= Math.min(minBytes, maxBytes) || truncated && bytes > 0;
     }
 
-    /** The result belongs to the caller: a read that hangs keeps this object, but not what the client is sent. */
+    /** Transfers the result to the caller. A hung read keeps this object reachable, and must not also retain the response's records. */
     PartitionResult take(int i) {
         PartitionResult result = results[i];
         results[i] = null;
         return result;
     }
 
-    /** Ends a read without an answer. */
+    /** Releases the results of a read that produces no response. */
     void release() {
         for (int i = 0; i < results.length; i++) {
             if (results[i] != null) {

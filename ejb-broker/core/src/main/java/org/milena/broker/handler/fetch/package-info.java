@@ -1,5 +1,5 @@
 /**
- * Fetch: incremental sessions, and requests that wait for records without occupying a thread. It hands ranges of files on to the network and must
- * not look into the records.
+ * The Fetch API, with incremental fetch sessions and delayed fetches that wait without occupying a thread. This package passes file ranges to the
+ * network layer and must not parse records.
  */
 package org.milena.broker.handler.fetch;

@@ -32,7 +32,10 @@ import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.StructMessage;
 
-/** The private request of operators that sets offsets of a group, all or none, and if wanted moves members that are at work. */
+/**
+ * ResetGroupOffsets: a private request with which an operator sets the committed offsets of a group atomically. It can also remove the group's active
+ * members, so that they rejoin at the new offsets.
+ */
 public final class OffsetResetHandler implements RequestHandler<StructMessage> {
 
     private static final System.Logger LOG = System.getLogger(OffsetResetHandler.class.getName());
@@ -50,12 +53,12 @@ public final class OffsetResetHandler implements RequestHandler<StructMessage> {
                 Routing.groupCoordinator(request -> OffsetResetMessages.group(request.struct())),
                 AccessRule.of(OffsetResetHandler::authorize, OffsetResetHandler::affectedGroups),
                 ResponseFilter.none(),
-                Audit.always(OffsetResetHandler::audited),
+                Audit.always(OffsetResetHandler::auditedRequest),
                 Throttling.REQUEST,
                 this);
     }
 
-    /** Refused as a whole, because the offsets are set atomically. */
+    /** One denied resource fails the whole request, because the offsets are set atomically. */
     private static void authorize(StructMessage request, AccessCheck<StructMessage> check) {
         check.refuseWith(e -> new StructMessage(request.api(), OffsetResetMessages.response(Errors.forException(e), e.getMessage())));
         check.require(Operation.READ, Resource.group(OffsetResetMessages.group(request.struct())));
@@ -69,7 +72,7 @@ public final class OffsetResetHandler implements RequestHandler<StructMessage> {
                 ? List.of(Resource.group(OffsetResetMessages.group(request.struct()))) : List.of();
     }
 
-    private static AuditedRequest<StructMessage> audited(StructMessage request) {
+    private static AuditedRequest<StructMessage> auditedRequest(StructMessage request) {
         return new AuditedRequest<>(request.api().apiName(), response -> outcomes(request.struct(), response.struct()),
                 error -> outcomes(request.struct(), OffsetResetMessages.response(error, null)));
     }
@@ -87,9 +90,9 @@ public final class OffsetResetHandler implements RequestHandler<StructMessage> {
         for (OffsetResetMessages.Entry entry : OffsetResetMessages.offsets(request)) {
             long offset = previous.getOrDefault(entry.partition(), OffsetResetMessages.NONE);
             String before = offset == OffsetResetMessages.NONE ? null : String.valueOf(offset);
-            String words = (before == null ? "" : " from " + before) + " to " + entry.offset() + " of group " + group;
+            String logSuffix = (before == null ? "" : " from " + before) + " to " + entry.offset() + " of group " + group;
             outcomes.add(new Outcome(entry.partition().toString(),
-                    Intent.withinGroup(group, entry.partition().topic(), words, String.valueOf(entry.offset())), result, before));
+                    Intent.withinGroup(group, entry.partition().topic(), logSuffix, String.valueOf(entry.offset())), result, before));
         }
         return outcomes;
     }
@@ -97,19 +100,19 @@ public final class OffsetResetHandler implements RequestHandler<StructMessage> {
     @Override
     public void handle(RequestContext context, StructMessage message) {
         Struct request = message.struct();
-        List<OffsetResetMessages.Entry> asked = OffsetResetMessages.offsets(request);
+        List<OffsetResetMessages.Entry> requested = OffsetResetMessages.offsets(request);
         OffsetReset reset;
         try {
-            reset = new OffsetReset(group(request), OffsetResetMessages.members(request), places(asked));
+            reset = new OffsetReset(group(request), OffsetResetMessages.members(request), targetOffsets(requested));
         } catch (ApiException e) {
             reply(context, OffsetResetMessages.response(Errors.forException(e), e.getMessage()));
             return;
         }
-        coordinator.resetOffsets(reset).handle((done, error) -> error == null ? OffsetResetMessages.response(done, asked)
-                : failed(reset, Errors.maybeUnwrapException(error))).thenAccept(response -> reply(context, response));
+        coordinator.resetOffsets(reset).handle((result, error) -> error == null ? OffsetResetMessages.response(result, requested)
+                : errorResponse(reset, Errors.maybeUnwrapException(error))).thenAccept(response -> reply(context, response));
     }
 
-    private static Struct failed(OffsetReset reset, Throwable error) {
+    private static Struct errorResponse(OffsetReset reset, Throwable error) {
         Errors code = Errors.forException(error);
         if (!(error instanceof ApiException)) {
             LOG.log(Level.ERROR, "The offsets of group " + reset.groupId() + " could not be reset", error);
@@ -129,10 +132,10 @@ public final class OffsetResetHandler implements RequestHandler<StructMessage> {
         return group;
     }
 
-    private Map<TopicPartition, OffsetReset.Place> places(List<OffsetResetMessages.Entry> asked) {
-        Map<TopicPartition, OffsetReset.Place> places = new HashMap<>();
+    private Map<TopicPartition, OffsetReset.Place> targetOffsets(List<OffsetResetMessages.Entry> requested) {
+        Map<TopicPartition, OffsetReset.Place> targets = new HashMap<>();
         MetadataImage image = metadata.get();
-        for (OffsetResetMessages.Entry entry : asked) {
+        for (OffsetResetMessages.Entry entry : requested) {
             TopicPartition tp = entry.partition();
             TopicImage topic = image.topic(tp.topic());
             if (topic == null || tp.partition() < 0 || tp.partition() >= topic.partitions().size()) {
@@ -141,13 +144,13 @@ public final class OffsetResetHandler implements RequestHandler<StructMessage> {
             if (entry.offset() < 0) {
                 throw Errors.INVALID_REQUEST.exception("The offset must not be negative, but is " + entry.offset() + " for partition " + tp);
             }
-            if (places.put(tp, new OffsetReset.Place(topic.id(), entry.offset())) != null) {
+            if (targets.put(tp, new OffsetReset.Place(topic.id(), entry.offset())) != null) {
                 throw Errors.INVALID_REQUEST.exception("Partition " + tp + " is listed more than once");
             }
         }
-        if (places.isEmpty()) {
+        if (targets.isEmpty()) {
             throw Errors.INVALID_REQUEST.exception("At least one partition is required");
         }
-        return places;
+        return targets;
     }
 }

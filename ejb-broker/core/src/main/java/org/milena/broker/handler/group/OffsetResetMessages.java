@@ -24,7 +24,7 @@ import org.milena.broker.group.OffsetReset;
 /** Reads and writes the messages of ResetGroupOffsets. */
 public final class OffsetResetMessages {
 
-    /** An offset that a group doesn't have. */
+    /** The previous offset of a partition in which the group had no committed offset. */
     public static final long NONE = -1;
 
     private OffsetResetMessages() {
@@ -45,16 +45,16 @@ public final class OffsetResetMessages {
         return request.getString(GROUP.name);
     }
 
-    /** @throws org.apache.kafka.common.errors.InvalidRequestException the number means nothing */
+    /** @throws org.apache.kafka.common.errors.InvalidRequestException if the request has an unknown mode */
     public static OffsetReset.Members members(Struct request) {
-        int number = (Byte) request.get(MEMBERS.name);
-        if (number < 0 || number >= OffsetReset.Members.values().length) {
-            throw Errors.INVALID_REQUEST.exception("Unknown member handling mode " + number);
+        int ordinal = (Byte) request.get(MEMBERS.name);
+        if (ordinal < 0 || ordinal >= OffsetReset.Members.values().length) {
+            throw Errors.INVALID_REQUEST.exception("Unknown member handling mode " + ordinal);
         }
-        return OffsetReset.Members.values()[number];
+        return OffsetReset.Members.values()[ordinal];
     }
 
-    /** Those of a request, or, in a response, those of before; in their order. */
+    /** Returns the new offsets of a request, or the previous offsets of a response, in message order. */
     public static List<Entry> offsets(Struct message) {
         List<Entry> offsets = new ArrayList<>();
         for (Object each : message.getArray(OFFSETS.name)) {
@@ -75,18 +75,18 @@ public final class OffsetResetMessages {
         return write(new Struct(RESPONSE).set(ERROR.name, error.code()).set(MESSAGE.name, message).set(REMOVED.name, 0), List.of());
     }
 
-    /** @param asked the request's, whose order the response has */
-    static Struct response(OffsetReset.Done done, List<Entry> asked) {
-        Struct response = new Struct(RESPONSE).set(ERROR.name, Errors.NONE.code()).set(MESSAGE.name, null).set(REMOVED.name, done.removed());
-        return write(response, asked.stream()
-                .map(each -> new Entry(each.partition(), done.before().getOrDefault(each.partition(), NONE))).toList());
+    /** @param requested the entries of the request; the response lists the previous offsets in the same order */
+    static Struct response(OffsetReset.Done result, List<Entry> requested) {
+        Struct response = new Struct(RESPONSE).set(ERROR.name, Errors.NONE.code()).set(MESSAGE.name, null).set(REMOVED.name, result.removed());
+        return write(response, requested.stream()
+                .map(each -> new Entry(each.partition(), result.before().getOrDefault(each.partition(), NONE))).toList());
     }
 
     public static Errors error(Struct response) {
         return Errors.forCode(response.getShort(ERROR.name));
     }
 
-    /** Null when there is none. */
+    /** Returns the error message, or null if there is none. */
     public static String message(Struct response) {
         return response.getString(MESSAGE.name);
     }
@@ -95,7 +95,7 @@ public final class OffsetResetMessages {
         return response.getInt(REMOVED.name);
     }
 
-    /** Offsets of before, by partition. */
+    /** Returns the committed offsets before the reset; {@link #NONE} for a partition that had none. */
     public static Map<TopicPartition, Long> before(Struct response) {
         Map<TopicPartition, Long> before = new LinkedHashMap<>();
         offsets(response).forEach(each -> before.put(each.partition(), each.offset()));

@@ -1,5 +1,5 @@
 /**
- * Consumer groups and committed offsets: a class for each API key, over {@link org.milena.broker.group.GroupCoordinator}. They refuse what names no
- * topic or partition, and must not know how a group works.
+ * Handlers for consumer groups and committed offsets: one class for each API key, delegating to {@link org.milena.broker.group.GroupCoordinator}.
+ * They reject unknown topics and partitions, and must not depend on the internals of a group.
  */
 package org.milena.broker.handler.group;

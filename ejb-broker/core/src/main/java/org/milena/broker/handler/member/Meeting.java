@@ -9,30 +9,32 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Two brokers at the ends of a new connection, and the fresh random numbers with which they challenge each other. Each proves to know the cluster's
- * secret by a code over all of this, so that a code is of no use in any other meeting, nor in the other direction.
+ * The parameters of the mutual challenge-response authentication between two brokers on a new connection. Each side proves that it knows the cluster
+ * secret with an HMAC over all parameters and its own {@link Side}, so a proof cannot be replayed in another handshake or in the other direction.
  *
- * @param clusterId       of the cluster that both say they belong to
- * @param caller          who has opened the connection
- * @param called          who has accepted it
- * @param callerChallenge {@value #CHALLENGE_BYTES} bytes that the caller has made for this meeting
- * @param calledChallenge likewise
- * @param calledKey       the fingerprint of the called broker's certificate if the connection is encrypted, else null. It binds the proofs to the
- *                        TLS connection: one that was intercepted on a plaintext connection is not valid on it
+ * @param clusterId           the cluster that both brokers claim to belong to
+ * @param caller              the id of the broker that opened the connection
+ * @param acceptor            the id of the broker that accepted the connection
+ * @param callerChallenge     {@value #CHALLENGE_BYTES} random bytes that the caller generated for this handshake
+ * @param acceptorChallenge   {@value #CHALLENGE_BYTES} random bytes that the acceptor generated for this handshake
+ * @param acceptorFingerprint the fingerprint of the acceptor's certificate if the connection is encrypted, else null. It binds the proofs to the TLS
+ *                            connection, so that a proof intercepted on a plaintext connection is not valid on it
  */
 public record Meeting(String clusterId, int caller, int called, byte[] callerChallenge, byte[] calledChallenge, String calledKey) {
 
-    /** So many that none is ever made twice. */
+    /** Long enough that a challenge never repeats. */
     public static final int CHALLENGE_BYTES = 32;
 
     private static final String ALGORITHM = "HmacSHA256";
     private static final SecureRandom RANDOM = new SecureRandom();
 
-    /** Who proves. */
+    /** The party that gives a proof. The constant's name is part of the HMAC input, so it must not change. */
     public enum Side {
+        /** The broker that opened the connection. */
         CALLER,
+        /** The broker that accepted the connection. */
         CALLED,
-        /** A caller that hands the connection to an application in its server, and so does not claim a broker's rights for it. */
+        /** A caller that passes the connection on to an application in its application server, and so does not claim a broker's rights for it. */
         RELAY
     }
 
@@ -42,15 +44,15 @@ public record Meeting(String clusterId, int caller, int called, byte[] callerCha
         return challenge;
     }
 
-    /** The code by which a side proves to know the secret. */
+    /** Computes the HMAC with which a side proves that it knows the secret. */
     public byte[] proof(Side side, byte[] secret) {
         byte[] cluster = clusterId.getBytes(StandardCharsets.UTF_8);
-        byte[] word = side.name().getBytes(StandardCharsets.US_ASCII);
+        byte[] sideName = side.name().getBytes(StandardCharsets.US_ASCII);
         try {
             Mac mac = Mac.getInstance(ALGORITHM);
             mac.init(new SecretKeySpec(secret, ALGORITHM));
-            for (byte[] part : new byte[][] {word, cluster, number(caller), number(called), callerChallenge, calledChallenge}) {
-                mac.update(number(part.length)); // so that no two meetings give the same bytes
+            for (byte[] part : new byte[][] {sideName, cluster, intBytes(caller), intBytes(called), callerChallenge, calledChallenge}) {
+                mac.update(intBytes(part.length)); // the length prefix keeps different handshakes from having the same input
                 mac.update(part);
             }
             if (calledKey != null) {
@@ -62,12 +64,12 @@ public record Meeting(String clusterId, int caller, int called, byte[] callerCha
         }
     }
 
-    /** Takes the same time wherever the first wrong byte is. */
+    /** Verifies a proof in constant time. */
     public boolean isProved(Side side, byte[] secret, byte[] proof) {
         return MessageDigest.isEqual(proof(side, secret), proof);
     }
 
-    private static byte[] number(int value) {
+    private static byte[] intBytes(int value) {
         return ByteBuffer.allocate(Integer.BYTES).putInt(value).array();
     }
 }

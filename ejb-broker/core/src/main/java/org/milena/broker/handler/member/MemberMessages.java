@@ -14,17 +14,17 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.types.Field;
 import org.apache.kafka.common.protocol.types.Struct;
 
-/** Reads and writes the messages of ProveMembership, with which a connection between two brokers begins. */
+/** Reads and writes the messages of ProveMembership, the handshake that authenticates a new connection between two brokers. */
 public final class MemberMessages {
 
     private MemberMessages() {
     }
 
-    /** One of challenge and proof is null. */
+    /** The caller's first request carries only its challenge, and its second request only its proof. The other field is null. */
     record Request(int caller, byte[] challenge, byte[] proof) {
     }
 
-    /** Challenge and proof are null in the answer to the caller's proof, and with an error. */
+    /** The accepting broker's response. Challenge and proof are null in the response to the caller's proof, and in an error response. */
     public record Response(Errors error, String clusterId, int called, byte[] challenge, byte[] proof) {
     }
 

@@ -24,32 +24,35 @@ import org.milena.broker.time.BrokerClock;
 import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.StructMessage;
 
-/** Admits the connections of this cluster's other brokers when they have proved to know its secret, and those that they relay. */
+/**
+ * The accepting side of the ProveMembership handshake. It admits a connection once the peer has proved that it knows the cluster secret: as another
+ * broker of this cluster, or as an application whose connection that broker relays.
+ */
 public final class Members {
 
     private static final Logger LOG = System.getLogger(Members.class.getName());
 
-    private final int self;
+    private final int brokerId;
     private final Supplier<String> clusterId;
     private final byte[] secret;
     private final String fingerprint;
     private final IntPredicate acceptsPlaintext;
-    /** By connection, for as long as it is open. */
-    private final Map<String, Meeting> meetings = new ConcurrentHashMap<>();
+    /** The handshake of each open connection, by connection id. */
+    private final Map<String, Meeting> handshakes = new ConcurrentHashMap<>();
     private final ImpostorLog impostors;
 
     /** For a broker without TLS. */
-    public Members(int self, Supplier<String> clusterId, byte[] secret, BrokerClock clock) {
-        this(self, clusterId, secret, null, caller -> true, clock);
+    public Members(int brokerId, Supplier<String> clusterId, byte[] secret, BrokerClock clock) {
+        this(brokerId, clusterId, secret, null, caller -> true, clock);
     }
 
     /**
      * @param secret           see {@link org.milena.broker.cluster.MemberStore#secret}
-     * @param fingerprint      of the certificate that this broker presents to other brokers
+     * @param fingerprint      the fingerprint of the certificate that this broker presents to other brokers
      * @param acceptsPlaintext whether the broker with this id may connect without TLS
      */
-    public Members(int self, Supplier<String> clusterId, byte[] secret, String fingerprint, IntPredicate acceptsPlaintext, BrokerClock clock) {
-        this.self = self;
+    public Members(int brokerId, Supplier<String> clusterId, byte[] secret, String fingerprint, IntPredicate acceptsPlaintext, BrokerClock clock) {
+        this.brokerId = brokerId;
         this.clusterId = clusterId;
         this.secret = secret.clone();
         this.fingerprint = fingerprint;
@@ -57,7 +60,7 @@ public final class Members {
         this.impostors = new ImpostorLog(LOG, clock);
     }
 
-    /** The request by which members prove who they are. */
+    /** Returns the descriptor of the ProveMembership API. */
     public Api<StructMessage, StructMessage> api() {
         return new Api<>(ApiSpec.of(PrivateApiKey.PROVE_MEMBERSHIP),
                 Routing.addressed(),
@@ -65,48 +68,48 @@ public final class Members {
                 ResponseFilter.none(),
                 Audit.none(),
                 Throttling.EXEMPT,
-                this::greet);
+                this::handle);
     }
 
-    private void greet(RequestContext context, StructMessage message) {
+    private void handle(RequestContext context, StructMessage message) {
         Request request = MemberMessages.request(message.struct());
         Response response;
         if (request.proof() == null && request.challenge() != null && request.challenge().length == Meeting.CHALLENGE_BYTES) {
-            response = begin(context, request);
+            response = beginHandshake(context, request);
         } else {
-            boolean proved = admit(context, request);
-            response = new Response(proved ? Errors.NONE : Errors.CLUSTER_AUTHORIZATION_FAILED, clusterId.get(), self, null, null);
+            boolean authenticated = verifyAndAdmit(context, request);
+            response = new Response(authenticated ? Errors.NONE : Errors.CLUSTER_AUTHORIZATION_FAILED, clusterId.get(), brokerId, null, null);
         }
         context.reply(new StructMessage(PrivateApiKey.PROVE_MEMBERSHIP, MemberMessages.response(response)));
     }
 
-    private boolean admit(RequestContext context, Request request) {
-        Meeting meeting = meetings.get(context.connectionId());
-        Side side = meeting == null || request.proof() == null ? null
-                : Stream.of(Side.CALLER, Side.RELAY).filter(each -> meeting.isProved(each, secret, request.proof())).findAny().orElse(null);
+    private boolean verifyAndAdmit(RequestContext context, Request request) {
+        Meeting handshake = handshakes.get(context.connectionId());
+        Side side = handshake == null || request.proof() == null ? null
+                : Stream.of(Side.CALLER, Side.RELAY).filter(each -> handshake.isProved(each, secret, request.proof())).findAny().orElse(null);
         if (side == null) {
             impostors.warn(context, "claims to be broker " + request.caller() + " of this cluster, but failed to authenticate");
             return false;
         }
-        if (!context.isEncrypted() && !acceptsPlaintext.test(meeting.caller())) {
-            impostors.warn(context, "connects as broker " + meeting.caller() + " without TLS, which this broker has registered as required");
+        if (!context.isEncrypted() && !acceptsPlaintext.test(handshake.caller())) {
+            impostors.warn(context, "connects as broker " + handshake.caller() + " without TLS, which this broker has registered as required");
             return false;
         }
         if (side == Side.RELAY) {
             context.admitApplication();
         } else {
-            context.admitMember(meeting.caller());
+            context.admitMember(handshake.caller());
         }
         return true;
     }
 
-    private Response begin(RequestContext context, Request request) {
-        Meeting meeting = new Meeting(clusterId.get(), request.caller(), self, request.challenge(), Meeting.newChallenge(),
+    private Response beginHandshake(RequestContext context, Request request) {
+        Meeting handshake = new Meeting(clusterId.get(), request.caller(), brokerId, request.challenge(), Meeting.newChallenge(),
                 context.isEncrypted() ? fingerprint : null);
         String connection = context.connectionId();
-        if (meetings.put(connection, meeting) == null) {
-            context.onDisconnect(() -> meetings.remove(connection));
+        if (handshakes.put(connection, handshake) == null) {
+            context.onDisconnect(() -> handshakes.remove(connection));
         }
-        return new Response(Errors.NONE, meeting.clusterId(), self, meeting.calledChallenge(), meeting.proof(Side.CALLED, secret));
+        return new Response(Errors.NONE, handshake.clusterId(), brokerId, handshake.calledChallenge(), handshake.proof(Side.CALLED, secret));
     }
 }

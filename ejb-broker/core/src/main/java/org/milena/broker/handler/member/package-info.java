@@ -1,5 +1,5 @@
 /**
- * How brokers of a cluster prove to each other that they belong to it, and the door behind which requests are that only they may send. It knows the
- * cluster's secret, and nothing of sockets. Start with {@link org.milena.broker.handler.member.Members}.
+ * Inter-broker authentication: how brokers prove to each other that they belong to the cluster, which permits them to send broker-only requests. This
+ * package uses the cluster secret and must not depend on sockets. Start with {@link org.milena.broker.handler.member.Members}.
  */
 package org.milena.broker.handler.member;

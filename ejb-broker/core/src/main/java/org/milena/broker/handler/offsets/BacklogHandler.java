@@ -27,7 +27,10 @@ import org.milena.broker.time.BrokerClock;
 import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.StructMessage;
 
-/** How much there is to read from an offset on, and since when it has been there. */
+/**
+ * DescribeBacklogs: a private request that returns the offset range of each partition, and the age of the first record at or after a given offset.
+ * Together they give a consumer's lag in records and in time.
+ */
 public final class BacklogHandler implements RequestHandler<StructMessage> {
 
     private static final System.Logger LOG = System.getLogger(BacklogHandler.class.getName());
@@ -56,14 +59,14 @@ public final class BacklogHandler implements RequestHandler<StructMessage> {
         List<Position> positions = BacklogMessages.positions(message.struct());
         Backlog[] backlogs = new Backlog[positions.size()];
         AtomicInteger pending = new AtomicInteger(1);
-        Runnable done = () -> {
+        Runnable completeOne = () -> {
             if (pending.decrementAndGet() == 0) {
                 context.reply(new StructMessage(PrivateApiKey.DESCRIBE_BACKLOGS, BacklogMessages.response(backlogs)));
             }
         };
         Predicate<String> denied = AccessCheck.deniedTopics(context, Operation.DESCRIBE);
         for (int i = 0; i < backlogs.length; i++) {
-            int number = i;
+            int index = i;
             Position position = positions.get(i);
             if (denied.test(position.partition().topic())) {
                 backlogs[i] = Backlog.failed(Errors.TOPIC_AUTHORIZATION_FAILED);
@@ -71,40 +74,40 @@ public final class BacklogHandler implements RequestHandler<StructMessage> {
             }
             try {
                 Partition partition = replicas.partition(position.partition().topic(), position.partition().partition());
-                Backlog known = ends(partition);
-                backlogs[i] = known;
-                if (position.offset() != BacklogMessages.NO_OFFSET && position.offset() < known.end()) {
+                Backlog bounds = readBounds(partition);
+                backlogs[i] = bounds;
+                if (position.offset() != BacklogMessages.NO_OFFSET && position.offset() < bounds.end()) {
                     pending.incrementAndGet();
                     partition.executeRead(() -> {
-                        backlogs[number] = aged(partition, position.offset(), known, clock);
-                        done.run();
+                        backlogs[index] = withAge(partition, position.offset(), bounds, clock);
+                        completeOne.run();
                     });
                 }
             } catch (ApiException e) {
                 backlogs[i] = Backlog.failed(Errors.forException(e));
             }
         }
-        done.run();
+        completeOne.run();
     }
 
     /** Returns the backlog of a partition that this broker leads, without a request. Does not block. */
     public static CompletableFuture<Backlog> read(Partition partition, long offset, BrokerClock clock) {
-        return CompletableFuture.supplyAsync(() -> aged(partition, offset, ends(partition), clock), partition::executeRead);
+        return CompletableFuture.supplyAsync(() -> withAge(partition, offset, readBounds(partition), clock), partition::executeRead);
     }
 
-    private static Backlog ends(Partition partition) {
+    private static Backlog readBounds(Partition partition) {
         return new Backlog(Errors.NONE, partition.log().logStartOffset(), partition.highWatermark(), partition.lastStableOffset(), 0);
     }
 
-    private static Backlog aged(Partition partition, long offset, Backlog known, BrokerClock clock) {
+    private static Backlog withAge(Partition partition, long offset, Backlog bounds, BrokerClock clock) {
         try {
-            OptionalLong committed = partition.log().timestampFrom(offset, known.stable());
+            OptionalLong committed = partition.log().timestampFrom(offset, bounds.stable());
             if (committed.isPresent()) {
-                return new Backlog(Errors.NONE, known.start(), known.end(), known.stable(), age(committed.getAsLong(), clock));
+                return new Backlog(Errors.NONE, bounds.start(), bounds.end(), bounds.stable(), age(committed.getAsLong(), clock));
             }
-            OptionalLong undecided = partition.log().timestampFrom(Math.max(offset, known.stable()), known.end());
-            return new Backlog(Errors.NONE, known.start(), known.end(), Math.min(offset, known.stable()),
-                    undecided.isEmpty() ? 0 : age(undecided.getAsLong(), clock));
+            OptionalLong unstable = partition.log().timestampFrom(Math.max(offset, bounds.stable()), bounds.end());
+            return new Backlog(Errors.NONE, bounds.start(), bounds.end(), Math.min(offset, bounds.stable()),
+                    unstable.isEmpty() ? 0 : age(unstable.getAsLong(), clock));
         } catch (ApiException e) {
             return Backlog.failed(Errors.forException(e));
         } catch (RuntimeException | Error e) { // e.g. a codec whose native library can't be loaded
@@ -114,7 +117,7 @@ public final class BacklogHandler implements RequestHandler<StructMessage> {
         }
     }
 
-    /** At least 1, even for a timestamp in the future: 0 means that there is no record. */
+    /** Returns at least 1 even for a timestamp in the future, because 0 means that there is no record. */
     private static long age(long timestamp, BrokerClock clock) {
         return timestamp < 0 ? BacklogMessages.UNKNOWN : Math.max(1, clock.millis() - timestamp);
     }

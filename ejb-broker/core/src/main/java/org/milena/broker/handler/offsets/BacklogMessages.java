@@ -23,21 +23,23 @@ import org.apache.kafka.common.protocol.types.Struct;
 /** Reads and writes the messages of DescribeBacklogs. */
 public final class BacklogMessages {
 
-    /** For {@link Position#offset}: only where the partition begins and ends is wanted, which reads no disk. */
+    /** A {@link Position#offset} that requests only the partition's offset range, which needs no disk read. */
     public static final long NO_OFFSET = -1;
-    /** For {@link Backlog#ageMs}: it can't be said. */
+    /** The value of {@link Backlog#ageMs} if the age cannot be determined. */
     public static final long UNKNOWN = -1;
 
     private BacklogMessages() {
     }
 
-    /** Where somebody is about to read. */
+    /** A partition and the offset of the next record that a consumer will read. */
     public record Position(TopicPartition partition, long offset) {
     }
 
     /**
-     * @param stable the last stable offset, or the requested offset if only markers and aborted records lie between the two
-     * @param ageMs  of the first record that is left to read; 0 when there is none
+     * The backlog of one partition from the requested offset on.
+     *
+     * @param stableOffset the last stable offset, or the requested offset if only transaction markers and aborted records lie between the two
+     * @param ageMs        the age of the first record that is left to read; 0 if there is none
      */
     public record Backlog(Errors error, long start, long end, long stable, long ageMs) {
 

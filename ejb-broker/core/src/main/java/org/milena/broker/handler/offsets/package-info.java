@@ -1,5 +1,5 @@
 /**
- * ListOffsets and OffsetForLeaderEpoch: where in a partition a time, or a leader epoch, lies; for operators also how far a reader is behind. It asks
- * the partition and must not know segments or indexes.
+ * ListOffsets and OffsetForLeaderEpoch, which look up an offset by timestamp or leader epoch, and the private DescribeBacklogs, which gives operators
+ * a consumer's lag. The handlers query the partition and must not depend on segments or indexes.
  */
 package org.milena.broker.handler.offsets;

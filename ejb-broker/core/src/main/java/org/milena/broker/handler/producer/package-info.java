@@ -1,2 +1,2 @@
-/** DescribeProducers: who writes to a partition, as far as its log knows. It must change nothing. */
+/** The DescribeProducers API, which reports the producer state of a partition's log. This package must not modify any state. */
 package org.milena.broker.handler.producer;

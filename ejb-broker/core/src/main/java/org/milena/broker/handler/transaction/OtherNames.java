@@ -15,45 +15,46 @@ import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
 import org.milena.protocol.PrivateApiKey;
 
-/** Finds out which process uses a resource manager's name at the other brokers of the cluster. */
+/** Queries the other brokers of the cluster for an XA name: which process holds it as a resource manager name, or which servers are named so. */
 public final class OtherNames {
 
-    private final int self;
+    private final int brokerId;
     private final Supplier<MetadataImage> metadata;
     private final Peers peers;
 
-    public OtherNames(int self, Supplier<MetadataImage> metadata, Peers peers) {
-        this.self = self;
+    public OtherNames(int brokerId, Supplier<MetadataImage> metadata, Peers peers) {
+        this.brokerId = brokerId;
         this.metadata = metadata;
         this.peers = peers;
     }
 
-    /** Whether another process has the name at any other broker. One that can't be asked has no connections either, as far as can be told. */
+    /** Returns whether a different process holds the name on any other broker. An unreachable broker is assumed to have no such connection. */
     CompletableFuture<Boolean> areTaken(String name, String process) {
-        List<CompletableFuture<Boolean>> answers = metadata.get().brokers().stream().filter(broker -> broker.id() != self)
+        List<CompletableFuture<Boolean>> responses = metadata.get().brokers().stream().filter(broker -> broker.id() != brokerId)
                 .map(broker -> peers.send(broker.id(), PrivateApiKey.FIND_RESOURCE_MANAGER, new Struct(REQUEST).set(NAME.name, name))
-                        .thenApply(answer -> answer.getString(PROCESS.name) != null && !answer.getString(PROCESS.name).equals(process))
+                        .thenApply(response -> response.getString(PROCESS.name) != null && !response.getString(PROCESS.name).equals(process))
                         .exceptionally(unreachable -> false)).toList();
-        return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
-                .thenApply(done -> answers.stream().anyMatch(CompletableFuture::join));
+        return CompletableFuture.allOf(responses.toArray(CompletableFuture[]::new))
+                .thenApply(done -> responses.stream().anyMatch(CompletableFuture::join));
     }
 
-    /** Which other brokers are in a server of that name. */
+    /** Returns the ids of the other brokers whose application server has this XA node name. Unreachable brokers are left out. */
     CompletableFuture<List<Integer>> inServersCalled(String name) {
-        List<CompletableFuture<Integer>> answers = metadata.get().brokers().stream().map(BrokerImage::id).filter(broker -> broker != self)
+        List<CompletableFuture<Integer>> responses = metadata.get().brokers().stream().map(BrokerImage::id).filter(broker -> broker != brokerId)
                 .map(broker -> peers.send(broker, PrivateApiKey.FIND_RESOURCE_MANAGER, new Struct(REQUEST).set(NAME.name, name))
-                        .thenApply(answer -> (boolean) answer.get(SERVER.name) ? broker : self).exceptionally(unreachable -> self)).toList();
-        return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
-                .thenApply(done -> answers.stream().map(CompletableFuture::join).filter(broker -> broker != self).toList());
+                        .thenApply(response -> (boolean) response.get(SERVER.name) ? broker : brokerId)
+                        .exceptionally(unreachable -> brokerId)).toList();
+        return CompletableFuture.allOf(responses.toArray(CompletableFuture[]::new))
+                .thenApply(done -> responses.stream().map(CompletableFuture::join).filter(broker -> broker != brokerId).toList());
     }
 
     /**
-     * Answers another broker.
+     * Builds the response to another broker's FindResourceManager request.
      *
-     * @param server the name of the server around this one, or null
+     * @param serverName the XA node name of the application server that hosts this broker, or null
      */
-    public static Struct answer(ResourceManagerNames names, String server, Struct request) {
+    public static Struct answer(ResourceManagerNames names, String serverName, Struct request) {
         String name = request.getString(NAME.name);
-        return new Struct(RESPONSE).set(PROCESS.name, names.holder(name)).set(SERVER.name, name.equals(server));
+        return new Struct(RESPONSE).set(PROCESS.name, names.holder(name)).set(SERVER.name, name.equals(serverName));
     }
 }

@@ -7,29 +7,29 @@ import org.milena.broker.metadata.MetadataCache;
 import org.milena.broker.metadata.MetadataImage;
 
 /**
- * Warns the operator of a server that joins a cluster under a name that another server of it has in XA transactions. Servers as they come all have
- * the same.
+ * Logs a warning if this broker joins a cluster in which another application server has the same XA node name. This is a likely mistake, because
+ * application servers share the same default name.
  */
 public final class ServerNameCheck implements MetadataCache.Listener {
 
     private static final System.Logger LOG = System.getLogger(ServerNameCheck.class.getName());
 
-    private final int self;
-    private final String name;
-    private final OtherNames others;
-    private final AtomicBoolean isDone = new AtomicBoolean();
+    private final int brokerId;
+    private final String serverName;
+    private final OtherNames lookup;
+    private final AtomicBoolean checked = new AtomicBoolean();
 
-    public ServerNameCheck(int self, String name, OtherNames others) {
-        this.self = self;
-        this.name = name;
-        this.others = others;
+    public ServerNameCheck(int brokerId, String serverName, OtherNames lookup) {
+        this.brokerId = brokerId;
+        this.serverName = serverName;
+        this.lookup = lookup;
     }
 
-    /** Asks when this broker has joined; who joins later asks by itself. */
+    /** Checks once, when this broker first appears in the metadata. A broker that joins later runs its own check. */
     @Override
     public void changed(MetadataImage before, MetadataImage after) {
-        if (after.brokers().stream().anyMatch(broker -> broker.id() == self) && !isDone.getAndSet(true)) {
-            others.inServersCalled(name).thenAccept(this::warn);
+        if (after.brokers().stream().anyMatch(broker -> broker.id() == brokerId) && !checked.getAndSet(true)) {
+            lookup.inServersCalled(serverName).thenAccept(this::warn);
         }
     }
 
@@ -38,7 +38,8 @@ public final class ServerNameCheck implements MetadataCache.Listener {
             LOG.log(Level.WARNING, "This application server has the same XA node name, {0}, as that of broker {1}. Enterprise beans of one server "
                     + "cannot send records in transactions while the other runs, and after a crash each may roll back the other''s prepared database "
                     + "transactions. Give each server a unique name: -Djboss.tx.node.id=NAME on WildFly, "
-                    + "-Dmilena.connector.server.name=NAME on Payara", name, String.join(", ", brokers.stream().map(String::valueOf).toList()));
+                    + "-Dmilena.connector.server.name=NAME on Payara",
+                    serverName, String.join(", ", brokers.stream().map(String::valueOf).toList()));
         }
     }
 }

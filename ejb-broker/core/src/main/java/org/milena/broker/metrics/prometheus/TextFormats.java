@@ -8,24 +8,23 @@ import java.util.Locale;
 import java.util.OptionalDouble;
 
 /**
- * The text formats that metrics are served in, OpenMetrics and Prometheus' own, and which of them a request's {@code Accept} header
- * prefers (RFC 9110). Protobuf, the first choice of a Prometheus that looks for native histograms, is not among them: such a
- * Prometheus names the texts as well.
+ * Chooses between OpenMetrics and the Prometheus text format by a request's {@code Accept} header (RFC 9110). Protobuf is not supported. A Prometheus
+ * server that scrapes native histograms prefers Protobuf, but accepts the text formats as well.
  */
 final class TextFormats {
 
     private final ExpositionFormatWriter openMetrics = OpenMetricsTextFormatWriter.create();
     private final ExpositionFormatWriter prometheus = PrometheusTextFormatWriter.create();
 
-    /** Never null: who accepts neither format gets Prometheus' text, as whoever names none. */
+    /** Returns the Prometheus text format if the header is missing or accepts neither format. */
     ExpositionFormatWriter accepted(String acceptHeader) {
-        double wished = weight(acceptHeader, "application/openmetrics-text");
-        return wished > 0 && wished >= weight(acceptHeader, "text/plain", "text/*", "*/*") ? openMetrics : prometheus;
+        double openMetricsWeight = weight(acceptHeader, "application/openmetrics-text");
+        return openMetricsWeight > 0 && openMetricsWeight >= weight(acceptHeader, "text/plain", "text/*", "*/*") ? openMetrics : prometheus;
     }
 
     /**
-     * The weight of the first of these media ranges that the header names, 0 when it names none. The versions of a format are all alike
-     * to it: the largest weight counts.
+     * Returns the weight of the first of these media ranges that the header lists, or 0 if it lists none. If a range is listed with several format
+     * versions, the largest weight counts.
      */
     private static double weight(String acceptHeader, String... ranges) {
         String[] accepted = acceptHeader == null ? new String[0] : acceptHeader.toLowerCase(Locale.ROOT).split(",");
@@ -46,7 +45,7 @@ final class TextFormats {
                 try {
                     return Double.parseDouble(parameter.substring(2));
                 } catch (NumberFormatException e) {
-                    return 0; // what can't be read is no wish
+                    return 0; // an unparsable weight counts as not acceptable
                 }
             }
         }

@@ -1,5 +1,5 @@
 /**
- * The metrics as Prometheus reads them, under the names that Apache Kafka's usual exporters give them. It counts on the hot path without a lock or
- * garbage, and must not be known to those who are counted: they tell listeners of their own.
+ * The broker's metrics in Prometheus format, under the names that Apache Kafka's usual exporters use. Counting on the hot path takes no lock and
+ * allocates nothing. The measured components must not depend on this package; they report through listener interfaces of their own.
  */
 package org.milena.broker.metrics.prometheus;

@@ -4,13 +4,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 
-/** Data that comes in blocks, of which only the one that is being read is in memory. */
+/** An input stream over data that is decompressed block by block. Only the block that is being read is held in memory. */
 final class BlockStream extends InputStream {
 
-    /** Decompresses one block after the other. */
+    /** Supplies the decompressed blocks in order. */
     @FunctionalInterface
     interface Blocks {
-        /** @return null after the last one */
+        /** Returns the next block, or null after the last one. */
         ByteBuffer next() throws IOException;
     }
 
@@ -27,7 +27,7 @@ final class BlockStream extends InputStream {
     }
 
     @Override
-    public int read(byte[] into, int from, int length) throws IOException {
+    public int read(byte[] buffer, int offset, int length) throws IOException {
         if (length == 0) {
             return 0;
         }
@@ -35,7 +35,7 @@ final class BlockStream extends InputStream {
             return -1;
         }
         int count = Math.min(length, block.remaining());
-        block.get(into, from, count);
+        block.get(buffer, offset, count);
         return count;
     }
 

@@ -29,7 +29,7 @@ import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopi
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Makes topics as they are defined, and compares those that are there. */
+/** Creates a topic from its definition, or reports how an existing topic differs from the definition. An existing topic is never altered. */
 final class TopicCreation {
 
     private final Cluster cluster;
@@ -40,10 +40,10 @@ final class TopicCreation {
 
     /** See {@link Cluster#define}. */
     TopicDifferences define(TopicDefinition definition, Deadline deadline) throws ClientException {
-        MetadataResponseData answer = cluster.metadata(new MetadataRequestData().setAllowAutoTopicCreation(false)
+        MetadataResponseData response = cluster.metadata(new MetadataRequestData().setAllowAutoTopicCreation(false)
                 .setTopics(List.of(new MetadataRequestTopic().setName(definition.name()))), deadline);
-        MetadataResponseTopic there = answer.topics().find(definition.name());
-        Errors error = there == null ? Errors.UNKNOWN_TOPIC_OR_PARTITION : Errors.forCode(there.errorCode());
+        MetadataResponseTopic existing = response.topics().find(definition.name());
+        Errors error = existing == null ? Errors.UNKNOWN_TOPIC_OR_PARTITION : Errors.forCode(existing.errorCode());
         if (error == Errors.UNKNOWN_TOPIC_OR_PARTITION) {
             create(definition, deadline);
             return TopicDifferences.NONE;
@@ -51,10 +51,10 @@ final class TopicCreation {
         if (error != Errors.NONE) {
             throw refused(definition, error.message(), error);
         }
-        return differences(definition, there, answer.brokers().iterator().next(), deadline);
+        return differences(definition, existing, response.brokers().iterator().next(), deadline);
     }
 
-    /** Whoever else made it at the same moment, as another server with the same application does, was as right. */
+    /** Creates the topic. Also succeeds if another client, such as another server with the same application, has created it concurrently. */
     void create(TopicDefinition definition, Deadline deadline) throws ClientException {
         CreatableTopicConfigCollection configs = new CreatableTopicConfigCollection();
         definition.configs().forEach((name, value) -> configs.add(new CreatableTopicConfig().setName(name).setValue(value)));
@@ -75,48 +75,51 @@ final class TopicCreation {
                 Needs.toCreate(definition.name()));
     }
 
-    private TopicDifferences differences(TopicDefinition definition, MetadataResponseTopic there, MetadataResponseBroker broker, Deadline deadline)
+    private TopicDifferences differences(TopicDefinition definition, MetadataResponseTopic existing, MetadataResponseBroker broker, Deadline deadline)
             throws ClientException {
         List<String> descriptions = new ArrayList<>();
         List<String> commands = new ArrayList<>();
-        String server = " --bootstrap-server " + broker.host() + ":" + broker.port() + " --alter";
-        int partitions = there.partitions().size();
+        String commonOptions = " --bootstrap-server " + broker.host() + ":" + broker.port() + " --alter";
+        int partitions = existing.partitions().size();
         if (definition.partitions() != TopicDefinition.BROKERS_DEFAULT && definition.partitions() != partitions) {
             descriptions.add("it has " + partitions + (partitions == 1 ? " partition" : " partitions") + ", not " + definition.partitions()
                     + (definition.partitions() < partitions ? ", and the partition count cannot be reduced" : ""));
             if (definition.partitions() > partitions) {
-                commands.add("kafka-topics.sh" + server + " --topic " + definition.name() + " --partitions " + definition.partitions());
+                commands.add("kafka-topics.sh" + commonOptions + " --topic " + definition.name() + " --partitions " + definition.partitions());
             }
         }
-        int copies = partitions == 0 ? 0 : there.partitions().get(0).replicaNodes().size();
-        if (definition.replicationFactor() != TopicDefinition.BROKERS_DEFAULT && definition.replicationFactor() != copies) {
-            descriptions.add("its replication factor is " + copies + ", not " + definition.replicationFactor()
+        int replicationFactor = partitions == 0 ? 0 : existing.partitions().get(0).replicaNodes().size();
+        if (definition.replicationFactor() != TopicDefinition.BROKERS_DEFAULT && definition.replicationFactor() != replicationFactor) {
+            descriptions.add("its replication factor is " + replicationFactor + ", not " + definition.replicationFactor()
                     + " (kafka-reassign-partitions.sh can change it)");
         }
         List<String> configs = new ArrayList<>();
-        Map<String, String> present = configs(definition, deadline);
-        new TreeMap<>(definition.configs()).forEach((name, wanted) -> {
-            String value = present.get(name);
+        Map<String, String> actualConfigs = configs(definition, deadline);
+        new TreeMap<>(definition.configs()).forEach((name, declared) -> {
+            String value = actualConfigs.get(name);
             if (value == null) {
                 descriptions.add("there is no topic config named " + name);
-            } else if (!items(value).equals(items(wanted))) {
-                descriptions.add(name + " is " + value + ", not " + wanted);
-                configs.add(name + "=" + (wanted.contains(",") ? "[" + wanted + "]" : wanted));
+            } else if (!items(value).equals(items(declared))) {
+                descriptions.add(name + " is " + value + ", not " + declared);
+                configs.add(name + "=" + (declared.contains(",") ? "[" + declared + "]" : declared));
             }
         });
         if (!configs.isEmpty()) {
-            commands.add("kafka-configs.sh" + server + " --entity-type topics --entity-name " + definition.name() + " --add-config "
+            commands.add("kafka-configs.sh" + commonOptions + " --entity-type topics --entity-name " + definition.name() + " --add-config "
                     + String.join(",", configs));
         }
         return descriptions.isEmpty() ? TopicDifferences.NONE : new TopicDifferences(descriptions, commands);
     }
 
-    /** Of a list the order doesn't matter. */
+    /** Splits a config value into its list items, so that a comparison ignores their order, case and surrounding whitespace. */
     private static Set<String> items(String value) {
-        return Arrays.stream(value.split(",")).map(each -> each.strip().toLowerCase(Locale.ROOT)).collect(Collectors.toSet());
+        return Arrays.stream(value.split(",")).map(item -> item.strip().toLowerCase(Locale.ROOT)).collect(Collectors.toSet());
     }
 
-    /** The topic's values of what is defined. To a client that may not see them they count as alike. */
+    /**
+     * Returns the topic's current values of the configs in the definition. If the broker returns an error, for example because the client may not
+     * describe configs, the defined values are returned, so that no difference is reported.
+     */
     private Map<String, String> configs(TopicDefinition definition, Deadline deadline) throws ClientException {
         if (definition.configs().isEmpty()) {
             return Map.of();
@@ -127,7 +130,7 @@ final class TopicCreation {
         BrokerConnection broker = cluster.any(deadline);
         DescribeConfigsResult result = ((DescribeConfigsResponseData) broker.send(ApiKeys.DESCRIBE_CONFIGS,
                 broker.version(ApiKeys.DESCRIBE_CONFIGS, 1, 4), request).await(deadline)).results().get(0);
-        return result.errorCode() != Errors.NONE.code() ? definition.configs() : result.configs().stream().filter(each -> each.value() != null)
+        return result.errorCode() != Errors.NONE.code() ? definition.configs() : result.configs().stream().filter(config -> config.value() != null)
                 .collect(Collectors.toMap(DescribeConfigsResourceResult::name, DescribeConfigsResourceResult::value));
     }
 }

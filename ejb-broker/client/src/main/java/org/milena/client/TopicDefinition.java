@@ -3,11 +3,11 @@ package org.milena.client;
 import java.util.Map;
 
 /**
- * A topic as somebody wants it.
+ * The desired partition count, replication factor and configs of a topic.
  *
- * @param partitions        how many; {@link #BROKERS_DEFAULT}: {@code num.partitions} of the broker
- * @param replicationFactor how many copies each has; {@link #BROKERS_DEFAULT}: {@code default.replication.factor} of the broker
- * @param configs           by Kafka's names, such as {@code retention.ms}; all others are the broker's
+ * @param partitions        the partition count, or {@link #BROKERS_DEFAULT} for the broker's {@code num.partitions}
+ * @param replicationFactor the replication factor, or {@link #BROKERS_DEFAULT} for the broker's {@code default.replication.factor}
+ * @param configs           the topic config overrides by name, such as {@code retention.ms}
  */
 public record TopicDefinition(String name, int partitions, short replicationFactor, Map<String, String> configs) {
 

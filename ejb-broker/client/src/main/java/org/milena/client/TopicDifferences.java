@@ -3,10 +3,11 @@ package org.milena.client;
 import java.util.List;
 
 /**
- * How a topic that is there differs from its definition.
+ * The differences between an existing topic and its definition.
  *
- * @param descriptions one for each difference, such as "it has 1 partition, not 6"
- * @param commands     of Kafka's tools, which would give the topic what is defined; there is none for what can't be changed
+ * @param descriptions one description per difference, such as "it has 1 partition, not 6"
+ * @param commands     the command lines for Kafka's tools that would align the topic with its definition. A difference in the replication factor,
+ *                     an excess of partitions and an unknown config have no command
  */
 public record TopicDifferences(List<String> descriptions, List<String> commands) {
 

@@ -9,40 +9,40 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * An XA branch that is prepared, and that only its transaction manager or an operator can end.
+ * A prepared XA branch that is in doubt: only its transaction manager or an operator can commit it or roll it back.
  *
- * @param transactionalId begins with the name of the server whose transaction manager that is
- * @param description     the broker's words for an operator: Xid, resource manager and since when it is prepared
+ * @param transactionalId the branch's transactional id, which begins with the name of the application server whose transaction manager owns it
+ * @param description     the broker's description for an operator, with the Xid, the resource manager and the time at which the branch was prepared
  */
 public record UndecidedBranch(String transactionalId, String description) {
 
-    /** The tagged field in which a Milena describes a transaction that is an XA branch. */
+    /** The tag of the field that a Milena broker adds to a ListTransactions entry if the transaction is an XA branch. */
     private static final int DESCRIPTION = 10_000;
 
-    /** Whether it belongs to the server of this name. */
-    public boolean isOf(String server) {
-        return server != null && transactionalId.startsWith(server + ResourceManager.SEPARATOR);
+    /** Returns whether the branch belongs to the application server with this name. */
+    public boolean isOf(String serverName) {
+        return serverName != null && transactionalId.startsWith(serverName + ResourceManager.SEPARATOR);
     }
 
     /**
-     * The one that a producer has open.
+     * Queries the brokers for the ongoing transaction of a producer.
      *
-     * @return null: its transaction is an ordinary one, or has ended
-     * @throws ClientException not all brokers could be asked
+     * @return the branch, or null if the transaction is not an XA branch or has ended
+     * @throws ClientException if a broker cannot list its transactions
      */
     static UndecidedBranch of(long producerId, Cluster cluster, Deadline deadline) throws ClientException {
         ListTransactionsRequestData request = new ListTransactionsRequestData().setProducerIdFilters(List.of(producerId))
                 .setStateFilters(List.of("Ongoing"));
-        for (int node : cluster.nodeIds(deadline)) {
-            BrokerConnection broker = cluster.node(node, deadline);
-            ListTransactionsResponseData answer = (ListTransactionsResponseData) broker.send(ApiKeys.LIST_TRANSACTIONS,
+        for (int brokerId : cluster.nodeIds(deadline)) {
+            BrokerConnection broker = cluster.node(brokerId, deadline);
+            ListTransactionsResponseData response = (ListTransactionsResponseData) broker.send(ApiKeys.LIST_TRANSACTIONS,
                     broker.version(ApiKeys.LIST_TRANSACTIONS, 0, 2), request).await(deadline);
-            Errors error = Errors.forCode(answer.errorCode());
+            Errors error = Errors.forCode(response.errorCode());
             if (error != Errors.NONE) {
-                throw ClientException.of("Transactions can't be listed: " + error.message(), error);
+                throw ClientException.of("Transactions cannot be listed: " + error.message(), error);
             }
-            for (TransactionState open : answer.transactionStates()) {
-                UndecidedBranch branch = of(open);
+            for (TransactionState transaction : response.transactionStates()) {
+                UndecidedBranch branch = of(transaction);
                 if (branch != null) {
                     return branch;
                 }
@@ -51,8 +51,8 @@ public record UndecidedBranch(String transactionalId, String description) {
         return null;
     }
 
-    private static UndecidedBranch of(TransactionState open) {
-        return open.unknownTaggedFields().stream().filter(field -> field.tag() == DESCRIPTION).findFirst()
-                .map(field -> new UndecidedBranch(open.transactionalId(), new String(field.data(), StandardCharsets.UTF_8))).orElse(null);
+    private static UndecidedBranch of(TransactionState transaction) {
+        return transaction.unknownTaggedFields().stream().filter(field -> field.tag() == DESCRIPTION).findFirst()
+                .map(field -> new UndecidedBranch(transaction.transactionalId(), new String(field.data(), StandardCharsets.UTF_8))).orElse(null);
     }
 }

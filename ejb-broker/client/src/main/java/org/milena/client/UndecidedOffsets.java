@@ -4,20 +4,21 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Finds out which XA branches a group's offsets wait for, once for each partition and branch. Used by the thread that keeps the membership.
+ * Identifies the in-doubt XA branches that block the committed offsets of a group, once for each partition and branch. Not thread-safe: only the
+ * thread that maintains the group membership calls it.
  */
 final class UndecidedOffsets {
 
     private static final System.Logger LOG = System.getLogger(UndecidedOffsets.class.getName());
 
     private final Cluster cluster;
-    private final Map<PartitionId, Sighting> seen = new HashMap<>();
+    private final Map<PartitionId, Sighting> blockers = new HashMap<>();
 
     /**
-     * Whose transaction a partition waited for the last time.
+     * The transaction that most recently blocked the committed offset of a partition.
      *
-     * @param over nothing more is to be found out about it
-     * @param told it is an XA branch
+     * @param over whether no further lookup is needed, because one has succeeded or the producer id is unknown
+     * @param told whether the transaction is an XA branch, which {@link UndecidedOffsets#holder} has then returned
      */
     private record Sighting(long producerId, boolean over, boolean told) {
     }
@@ -26,29 +27,30 @@ final class UndecidedOffsets {
         this.cluster = cluster;
     }
 
-    /** Whether {@link #holder} has told of the branch that the partition waits for. */
+    /** Returns whether {@link #holder} has already returned the branch that blocks the partition. Must be called after that method. */
     boolean isTold(PartitionId partition) {
-        return seen.get(partition).told;
+        return blockers.get(partition).told;
     }
 
     /**
-     * To be called each time the broker does not tell an offset because a transaction holds it.
+     * Must be called each time an offset fetch fails with {@code UNSTABLE_OFFSET_COMMIT}. A transaction is looked up only when it blocks the
+     * partition for the second time, because at the first time it may be about to end.
      *
-     * @param producerId of that transaction; -1: the broker did not say
-     * @return the first time that it is known; else null. The first time that a transaction is met it may just be ending, and is not asked about
+     * @param producerId the producer id of the blocking transaction; -1 if the broker did not report it
+     * @return the blocking branch if this call has identified it; otherwise null
      */
     UndecidedBranch holder(PartitionId partition, long producerId, Deadline deadline) {
-        Sighting before = seen.get(partition);
-        if (before == null || before.producerId != producerId) {
-            seen.put(partition, new Sighting(producerId, producerId < 0, false));
+        Sighting previous = blockers.get(partition);
+        if (previous == null || previous.producerId != producerId) {
+            blockers.put(partition, new Sighting(producerId, producerId < 0, false));
             return null;
         }
-        if (before.over) {
+        if (previous.over) {
             return null;
         }
         try {
             UndecidedBranch branch = UndecidedBranch.of(producerId, cluster, deadline);
-            seen.put(partition, new Sighting(producerId, true, branch != null));
+            blockers.put(partition, new Sighting(producerId, true, branch != null));
             return branch;
         } catch (ClientException e) {
             LOG.log(System.Logger.Level.DEBUG, "The open transaction of producer " + producerId + " has not been identified yet", e);

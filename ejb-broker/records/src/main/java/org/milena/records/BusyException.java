@@ -1,6 +1,6 @@
 package org.milena.records;
 
-/** Too much is being searched. The message can be shown to a user. */
+/** Thrown when a search cannot start because too many searches are running or queued. The message can be shown to a user. */
 public final class BusyException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

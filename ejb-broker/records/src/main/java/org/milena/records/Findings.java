@@ -9,8 +9,9 @@ import java.util.TreeSet;
 /**
  * One page of matching records, limited by count and by memory. Thread-safe.
  *
- * <p>Of each partition it keeps an unbroken run of matches from the offset at which the scan began. When the page overflows, the run that reaches
- * furthest in time is shortened. One offset per partition therefore describes where the page ends, even if timestamps are out of order.
+ * <p>For each partition, the page holds a <em>run</em>: all matches from the offset at which the scan began, without gaps. When the page overflows,
+ * the run whose last record is furthest in time, in scan direction, is shortened. One offset per partition therefore describes where the page ends,
+ * even if timestamps are out of order.
  */
 final class Findings {
 
@@ -24,10 +25,10 @@ final class Findings {
     /** The last record of each run. */
     private final TreeSet<Message> runEnds;
     /** By partition, the first offset in scan direction that belongs to a later page. */
-    private final Map<Integer, Long> excluded = new HashMap<>();
+    private final Map<Integer, Long> firstExcluded = new HashMap<>();
     private int size;
     private int bytes;
-    private boolean shortened;
+    private boolean hitMemoryLimit;
 
     Findings(boolean backward, int limit) {
         this.backward = backward;
@@ -55,14 +56,14 @@ final class Findings {
             exclude(partition, message.stored().offset());
         }
         while (size > limit || bytes > MAX_BYTES && size > 1) {
-            shortened |= size <= limit;
+            hitMemoryLimit |= size <= limit;
             exclude(runEnds.last().partition(), runEnds.last().stored().offset());
         }
     }
 
-    /** Leaves the records of a partition from this offset on, in scan direction, to a later page. */
+    /** Removes a partition's records from this offset on, in scan direction, and rejects them from now on. They belong to a later page. */
     synchronized void exclude(int partition, long offset) {
-        excluded.merge(partition, offset, backward ? Math::max : Math::min);
+        firstExcluded.merge(partition, offset, backward ? Math::max : Math::min);
         TreeSet<Message> run = runs.get(partition);
         while (run != null && !run.isEmpty() && isExcluded(partition, run.last().stored().offset())) {
             Message dropped = run.pollLast();
@@ -76,15 +77,15 @@ final class Findings {
     }
 
     private boolean isExcluded(int partition, long offset) {
-        Long first = excluded.get(partition);
+        Long first = firstExcluded.get(partition);
         return first != null && (backward ? offset <= first : offset >= first);
     }
 
     private boolean isFull() {
-        return size == limit || shortened && size > 0;
+        return size == limit || hitMemoryLimit && size > 0;
     }
 
-    /** Whether the cursor must read on, because its next records may belong to this page. */
+    /** Returns whether the cursor must continue reading, because its next records may belong to this page. */
     synchronized boolean needs(PartitionCursor cursor) {
         if (cursor.isDone() || !cursor.isBetweenWindows()) {
             return !cursor.isDone();
@@ -101,20 +102,23 @@ final class Findings {
         return backward ? order > 0 : order < 0;
     }
 
-    /** Where this page ends in the cursor's partition: offsets below the result are on its older side, the others on its newer side. */
+    /**
+     * Returns the offset at which this page ends in the cursor's partition. Lower offsets are on the older side of the boundary, all others on the
+     * newer side.
+     */
     synchronized long boundary(PartitionCursor cursor) {
-        long first = excluded.getOrDefault(cursor.partition(), cursor.reachedOffset());
+        long first = firstExcluded.getOrDefault(cursor.partition(), cursor.reachedOffset());
         return backward ? Math.max(first, cursor.reachedOffset()) + 1 : Math.min(first, cursor.reachedOffset());
     }
 
-    /** Whether the cursor's partition has offsets beyond this page. */
+    /** Returns whether the cursor's partition has offsets beyond this page. */
     synchronized boolean hasMore(PartitionCursor cursor) {
-        return !cursor.isDone() || excluded.containsKey(cursor.partition());
+        return !cursor.isDone() || firstExcluded.containsKey(cursor.partition());
     }
 
-    /** Whether the memory limit ended the page before it had the requested number of records. */
+    /** Returns whether the memory limit ended the page before it had the requested number of records. */
     synchronized boolean isShortened() {
-        return shortened && size < limit;
+        return hitMemoryLimit && size < limit;
     }
 
     synchronized int size() {
@@ -125,7 +129,7 @@ final class Findings {
         return bytes;
     }
 
-    /** By offset if all records are from one partition, else by timestamp. */
+    /** Returns the records, sorted by offset if all are from one partition, otherwise by timestamp. */
     synchronized List<Message> list(boolean newestFirst) {
         Comparator<Message> order = runEnds.size() == 1 ? Message.BY_OFFSET : Message.BY_TIME;
         return runs.values().stream().flatMap(TreeSet::stream).sorted(newestFirst ? order.reversed() : order).toList();

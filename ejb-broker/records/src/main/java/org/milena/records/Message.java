@@ -10,17 +10,17 @@ public record Message(int partition, StoredRecord stored) {
     static final Comparator<Message> BY_OFFSET = Comparator.comparingInt(Message::partition).thenComparingLong(message -> message.stored.offset());
     static final Comparator<Message> BY_TIME = Comparator.comparing((Message message) -> message.stored.timestamp()).thenComparing(BY_OFFSET);
 
-    /** The partition and offset, as in {@code 3:17}. */
+    /** Returns the partition and offset, as in {@code 3:17}. */
     public String id() {
         return partition + ":" + stored.offset();
     }
 
-    /** The size of the key, the value and the header values, as a page counts it. */
+    /** Returns the total size of the key, the value and the header values, which counts towards the size limit of a page. */
     int payloadBytes() {
         return length(stored.key()) + length(stored.value()) + stored.headers().stream().mapToInt(header -> length(header.value())).sum();
     }
 
-    /** An estimate of its size on the heap. */
+    /** Returns an estimate of the record's size on the heap. */
     int bytes() {
         int bytes = 200 + length(stored.key()) + length(stored.value());
         for (Header header : stored.headers()) {

@@ -2,13 +2,13 @@ package org.milena.records;
 
 import java.util.concurrent.TimeUnit;
 
-/** Keeps those who read much from taking a whole processor core, or all of the disk. */
+/** Pauses a search between fetches, so that a long scan does not use a whole processor core or all of the disk's bandwidth. */
 @FunctionalInterface
 interface Pace {
 
-    /** After each page a search rests three times as long as the page took: it works a quarter of the time. */
-    Pace QUARTER = worked -> TimeUnit.NANOSECONDS.sleep(Math.min(3 * worked, TimeUnit.SECONDS.toNanos(1)));
+    /** Sleeps three times as long as the last fetch took, up to one second, so that a search is active for about a quarter of the time. */
+    Pace QUARTER = workedNanos -> TimeUnit.NANOSECONDS.sleep(Math.min(3 * workedNanos, TimeUnit.SECONDS.toNanos(1)));
 
-    /** @param worked nanoseconds */
-    void rest(long worked) throws InterruptedException;
+    /** @param workedNanos the time spent fetching and filtering the last page */
+    void rest(long workedNanos) throws InterruptedException;
 }

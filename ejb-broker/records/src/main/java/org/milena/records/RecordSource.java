@@ -18,12 +18,12 @@ import org.milena.broker.api.operation.RecordOperations.RecordPage;
 import org.milena.broker.api.operation.RecordOperations.StoredRecord;
 import org.milena.broker.api.operation.TopicOperations;
 
-/** A blocking {@link TopicReader} of committed records, for callers with a thread of their own. All methods throw {@link OperationException}. */
+/** A blocking wrapper around a {@link TopicReader} that reads committed records. All methods report failures as {@link OperationException}. */
 final class RecordSource {
 
-    /** The broker responds within 40 seconds. */
-    private static final int MAX_SECONDS = 45;
-    private static final int QUICK_SECONDS = 5;
+    /** Longer than the broker's own request timeout of 40 seconds. */
+    private static final int TIMEOUT_SECONDS = 45;
+    private static final int OFFSETS_TIMEOUT_SECONDS = 5;
     private static final String OUT_OF_RANGE = "OFFSET_OUT_OF_RANGE";
 
     private final TopicReader reader;
@@ -40,20 +40,20 @@ final class RecordSource {
         return await(reader.offsets(partition));
     }
 
-    /** Requests all partitions at once, and leaves out those that fail or take more than a few seconds. */
+    /** Requests the offsets of all partitions concurrently. Partitions whose request fails or takes more than a few seconds are omitted. */
     Map<Integer, Offsets> offsets(Collection<Integer> partitions) throws InterruptedException {
-        Map<Integer, CompletionStage<Offsets>> asked = new LinkedHashMap<>();
-        partitions.forEach(partition -> asked.put(partition, reader.offsets(partition)));
-        Map<Integer, Offsets> known = new LinkedHashMap<>();
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(QUICK_SECONDS);
-        for (Map.Entry<Integer, CompletionStage<Offsets>> answer : asked.entrySet()) {
+        Map<Integer, CompletionStage<Offsets>> requests = new LinkedHashMap<>();
+        partitions.forEach(partition -> requests.put(partition, reader.offsets(partition)));
+        Map<Integer, Offsets> offsetsByPartition = new LinkedHashMap<>();
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(OFFSETS_TIMEOUT_SECONDS);
+        for (Map.Entry<Integer, CompletionStage<Offsets>> request : requests.entrySet()) {
             try {
-                known.put(answer.getKey(), await(answer.getValue(), end - System.nanoTime()));
+                offsetsByPartition.put(request.getKey(), await(request.getValue(), deadline - System.nanoTime()));
             } catch (OperationException e) {
-                known.remove(answer.getKey());
+                offsetsByPartition.remove(request.getKey());
             }
         }
-        return known;
+        return offsetsByPartition;
     }
 
     long offsetAt(int partition, Instant time) throws InterruptedException {
@@ -77,13 +77,13 @@ final class RecordSource {
         }
     }
 
-    private static <T> T await(CompletionStage<T> answer) throws InterruptedException {
-        return await(answer, TimeUnit.SECONDS.toNanos(MAX_SECONDS));
+    private static <T> T await(CompletionStage<T> stage) throws InterruptedException {
+        return await(stage, TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS));
     }
 
-    private static <T> T await(CompletionStage<T> answer, long nanos) throws InterruptedException {
+    private static <T> T await(CompletionStage<T> stage, long timeoutNanos) throws InterruptedException {
         try {
-            return answer.toCompletableFuture().get(nanos, TimeUnit.NANOSECONDS);
+            return stage.toCompletableFuture().get(timeoutNanos, TimeUnit.NANOSECONDS);
         } catch (ExecutionException e) {
             Throwable cause = e.getCause() instanceof CompletionException && e.getCause().getCause() != null ? e.getCause().getCause() : e.getCause();
             throw cause instanceof OperationException failure ? failure : new OperationException(-1, "UNKNOWN_SERVER_ERROR", false, cause.toString());

@@ -8,10 +8,13 @@ import java.util.concurrent.Executor;
 import org.milena.broker.api.operation.RecordOperations.RecordPage;
 import org.milena.broker.api.operation.RecordOperations.RecordQuery;
 
-/** Reads partitions forwards without blocking, one after the other, until it has enough records or reaches their ends. Used once. */
+/**
+ * Reads partitions forwards, one after the other, until it has enough records or has reached the end of every partition. It does not block. An
+ * instance is used for one read only.
+ */
 public final class RecordWalk {
 
-    /** Bounds the time where pages hold few visible records. The caller can continue from {@link #positions}. */
+    /** Limits the duration of a read if pages contain few visible records. The caller can continue from {@link #positions}. */
     private static final int MAX_PAGES = 50;
 
     private final TopicReader reader;
@@ -23,32 +26,32 @@ public final class RecordWalk {
     private int pages;
 
     /** @param limit the maximum number of records */
-    public RecordWalk(TopicReader reader, Executor executor, List<Position> from, int limit) {
+    public RecordWalk(TopicReader reader, Executor executor, List<Position> startPositions, int limit) {
         this.reader = reader;
         this.executor = executor;
-        this.positions = new ArrayList<>(from);
+        this.positions = new ArrayList<>(startPositions);
         this.limit = limit;
     }
 
     public CompletionStage<RecordWalk> read() {
         for (int i = 0; i < positions.size(); i++) {
             if (!positions.get(i).end() && found.size() < limit && bytes < RecordQuery.MAX_SHOWN_BYTES && pages < MAX_PAGES) {
-                int at = i;
+                int index = i;
                 return reader.read(positions.get(i).partition(), positions.get(i).offset(), limit - found.size())
-                        .thenComposeAsync(page -> add(at, page), executor);
+                        .thenComposeAsync(page -> add(index, page), executor);
             }
         }
         return CompletableFuture.completedStage(this);
     }
 
-    private CompletionStage<RecordWalk> add(int at, RecordPage page) {
-        int partition = positions.get(at).partition();
+    private CompletionStage<RecordWalk> add(int index, RecordPage page) {
+        int partition = positions.get(index).partition();
         page.records().stream().map(record -> new Message(partition, record)).forEach(record -> {
             found.add(record);
             bytes += record.payloadBytes();
         });
         pages++;
-        positions.set(at, new Position(partition, page.next(), page.next() >= page.end()));
+        positions.set(index, new Position(partition, page.next(), page.next() >= page.end()));
         return read();
     }
 
@@ -56,7 +59,7 @@ public final class RecordWalk {
         return found;
     }
 
-    /** Where the next read continues. */
+    /** Returns the position in each partition from which a later read continues. */
     public List<Position> positions() {
         return positions;
     }

@@ -22,23 +22,23 @@ import org.milena.records.filter.RecordMatcher;
 import org.milena.records.filter.Skipped;
 
 /**
- * The search for one page of records. It always reads the partition that is least far in time, so that early results are close to final, and ends
- * when no partition can contribute to the page. One thread at a time calls {@link #advance}; any thread may read the results.
+ * A search for one page of records. It always reads the partition whose scan has advanced least in time, so that early results are close to the final
+ * ones, and ends when no partition can contribute to the page. One thread at a time calls {@link #advance}; any thread may read the results.
  */
 public final class Search {
 
-    private static final int MAX_ATTEMPTS = 5;
+    private static final int MAX_RETRIES = 5;
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final int MAX_PROBLEMS = 10;
 
-    /** What a search is doing. */
+    /** The state of a search. */
     public enum State {
         /** Queued behind other searches. */
         WAITING,
         RUNNING,
         DONE,
         CANCELLED,
-        /** Nothing could be read. */
+        /** No partition could be read, or the search ended with an unexpected error. */
         FAILED;
 
         public boolean isEnd() {
@@ -49,20 +49,20 @@ public final class Search {
     /**
      * The progress of a search.
      *
-     * @param passed    offsets scanned
-     * @param total     offsets in the searched range; the search ends earlier if its page is full
-     * @param records   records examined
-     * @param bytes     the size of their keys and values
-     * @param found     records in the page
-     * @param shortened the memory limit ended the page early
-     * @param heldBack  offsets beyond the last stable offset, which an open transaction keeps from being read
-     * @param skipped   records that the filter could not fully examine
-     * @param problems  why partitions could not be read
+     * @param passed    the number of offsets scanned so far
+     * @param total     the number of offsets in the searched range; the search ends earlier if its page is full
+     * @param records   the number of records examined
+     * @param bytes     the size of the keys and values of those records
+     * @param found     the number of records in the page
+     * @param shortened whether the memory limit ended the page early
+     * @param heldBack  the number of offsets beyond the last stable offset, which cannot be read while a transaction is open
+     * @param skipped   the records that the filter could not fully examine
+     * @param problems  the reasons why partitions could not be read
      */
     public record Progress(State state, long passed, long total, long records, long bytes, int found, boolean shortened, long heldBack,
             List<Skipped> skipped, List<String> problems) {
 
-        /** 0 to 100. */
+        /** Returns the progress from 0 to 100. */
         public int percent() {
             return state == State.DONE ? 100 : total == 0 ? 0 : (int) Math.min(99, passed * 100 / total);
         }
@@ -74,22 +74,23 @@ public final class Search {
     private final RecordSource source;
     private final RecordMatcher matcher;
     private final Instant started;
-    private final CountDownLatch end = new CountDownLatch(1);
+    private final CountDownLatch endLatch = new CountDownLatch(1);
     private final List<PartitionCursor> cursors = new ArrayList<>();
-    private final List<PartitionCursor> abandoned = new ArrayList<>();
-    private final Findings findings;
-    /** By searched partition, in ascending order: the offset at which this page begins. */
-    private final Map<Integer, Long> origins = new TreeMap<>();
-    private boolean hasRecordsBehind;
+    private final List<PartitionCursor> failedCursors = new ArrayList<>();
+    private final Findings results;
+    /** The offset at which this page begins in each searched partition, in ascending order of partitions. */
+    private final Map<Integer, Long> pageStartOffsets = new TreeMap<>();
+    /** "Previous" and "next" refer to the scan direction: the next page of a backward scan has lower offsets. */
+    private boolean hasPreviousPage;
     private boolean prepared;
-    private int attempts;
+    private int retries;
 
     private volatile State state = State.WAITING;
     private volatile Instant ended;
-    private volatile PageStart ahead;
-    private volatile PageStart behind;
-    /** Written by the thread that searches, always as a whole. */
-    private volatile Progress counted = new Progress(State.WAITING, 0, 0, 0, 0, 0, false, 0, List.of(), List.of());
+    private volatile PageStart nextPage;
+    private volatile PageStart previousPage;
+    /** Replaced as a whole by the thread that runs the search, so that other threads see consistent counters. */
+    private volatile Progress lastProgress = new Progress(State.WAITING, 0, 0, 0, 0, 0, false, 0, List.of(), List.of());
 
     Search(String user, SearchQuery query, RecordSource source, ContentReader reader, Instant started) throws ExpressionException {
         this.user = user;
@@ -97,7 +98,7 @@ public final class Search {
         this.source = source;
         this.started = started;
         this.matcher = new RecordMatcher(query.filter(), reader.forTopic(query.topic()), () -> state == State.CANCELLED);
-        this.findings = new Findings(query.isBackward(), query.limit());
+        this.results = new Findings(query.isBackward(), query.limit());
     }
 
     public String id() {
@@ -120,75 +121,75 @@ public final class Search {
         return state;
     }
 
-    /** The time from its start to its end, or until now. */
+    /** Returns the time from the start of the search to its end, or until now if it has not ended. */
     public Duration duration() {
         return Duration.between(started, ended == null ? Instant.now() : ended);
     }
 
     /** Waits for the search to end, at most for the given time. */
     public void await(long millis) throws InterruptedException {
-        end.await(millis, TimeUnit.MILLISECONDS);
+        endLatch.await(millis, TimeUnit.MILLISECONDS);
     }
 
-    /** What was found so far, in the order of the search. */
+    /** Returns the records found so far, in the order that the query requests. */
     public List<Message> messages() {
-        return findings.list(query.isNewestFirst());
+        return results.list(query.isNewestFirst());
     }
 
-    /** The adjacent page with lower offsets. Empty if there is none, or until the search is done. */
+    /** Returns the start of the adjacent page with lower offsets. Empty if there is no such page or the search is not done. */
     public Optional<PageStart> older() {
-        return Optional.ofNullable(query.isBackward() ? ahead : behind);
+        return Optional.ofNullable(query.isBackward() ? nextPage : previousPage);
     }
 
-    /** The adjacent page with higher offsets. Empty if there is none, or until the search is done. */
+    /** Returns the start of the adjacent page with higher offsets. Empty if there is no such page or the search is not done. */
     public Optional<PageStart> newer() {
-        return Optional.ofNullable(query.isBackward() ? behind : ahead);
+        return Optional.ofNullable(query.isBackward() ? previousPage : nextPage);
     }
 
     public Progress progress() {
         State current = state;
-        Progress now = counted;
-        return new Progress(current, now.passed, now.total, now.records, now.bytes, findings.size(), findings.isShortened(), now.heldBack,
-                now.skipped, now.problems);
+        Progress snapshot = lastProgress;
+        return new Progress(current, snapshot.passed, snapshot.total, snapshot.records, snapshot.bytes, results.size(), results.isShortened(),
+                snapshot.heldBack, snapshot.skipped, snapshot.problems);
     }
 
-    /** An estimate of the heap that its results take. */
+    /** Returns an estimate of the size of the results on the heap. */
     int memory() {
-        return findings.bytes();
+        return results.bytes();
     }
 
     /** Stops the search and keeps its results. */
     public void cancel() {
-        change(State.CANCELLED);
+        transitionTo(State.CANCELLED);
     }
 
-    /** Ends it with the reason. */
+    /** Ends the search as failed, and adds the reason to its problems. */
     void fail(String reason) {
-        count(0, List.of(), reason);
-        change(State.FAILED);
+        updateProgress(0, List.of(), reason);
+        transitionTo(State.FAILED);
     }
 
-    /** False when it had ended before. */
-    private synchronized boolean change(State next) {
+    /** Returns false, without changing the state, if the search has already ended. */
+    private synchronized boolean transitionTo(State next) {
         if (state.isEnd()) {
             return false;
         }
         ended = next.isEnd() ? Instant.now() : null;
         state = next;
         if (next.isEnd()) {
-            end.countDown();
+            endLatch.countDown();
         }
         return true;
     }
 
     /**
-     * Continues the search.
+     * Runs the search until it ends or yields its thread.
      *
-     * @param hadItsTurn checked after each fetch: whether to yield to a waiting search
-     * @return whether it must be continued later
+     * @param shouldYield checked after each fetch: whether to yield to a waiting search
+     * @return true if the search has yielded and must be continued later
      */
-    boolean advance(BooleanSupplier hadItsTurn, Pace pace, LongSupplier nanoTime) throws InterruptedException {
-        if (!change(State.RUNNING)) {
+    boolean advance(BooleanSupplier shouldYield, Pace throttle, LongSupplier nanoTime) throws InterruptedException {
+        if (!transitionTo(State.RUNNING)) {
             return false;
         }
         try {
@@ -197,14 +198,14 @@ public final class Search {
                 prepared = true;
             }
             for (PartitionCursor next = next(); next != null; next = next()) {
-                long begun = nanoTime.getAsLong();
+                long startNanos = nanoTime.getAsLong();
                 read(next);
-                pace.rest(attempts > 0 ? RETRY_NANOS : nanoTime.getAsLong() - begun);
+                throttle.rest(retries > 0 ? RETRY_NANOS : nanoTime.getAsLong() - startNanos);
                 if (state == State.CANCELLED) {
                     return false;
                 }
-                if (hadItsTurn.getAsBoolean()) {
-                    return change(State.WAITING);
+                if (shouldYield.getAsBoolean()) {
+                    return transitionTo(State.WAITING);
                 }
             }
             finish();
@@ -216,65 +217,65 @@ public final class Search {
 
     private void prepare() throws InterruptedException {
         List<Integer> existing = source.partitions();
-        List<Integer> wanted = query.partitions().isEmpty() ? existing.stream().sorted().toList() : List.copyOf(query.partitions());
+        List<Integer> selected = query.partitions().isEmpty() ? existing.stream().sorted().toList() : List.copyOf(query.partitions());
         long heldBack = 0;
-        for (int partition : wanted) {
+        for (int partition : selected) {
             if (state == State.CANCELLED) {
                 return;
             }
-            origins.put(partition, requestedOrigin(origins.size()));
+            pageStartOffsets.put(partition, requestedPageStart(pageStartOffsets.size()));
             if (!existing.contains(partition)) {
-                count(0, List.of(), "Topic " + query.topic() + " has no partition " + partition);
+                updateProgress(0, List.of(), "Topic " + query.topic() + " has no partition " + partition);
                 continue;
             }
             try {
                 Offsets offsets = source.offsets(partition);
-                open(partition, offsets);
+                openCursor(partition, offsets);
                 heldBack += offsets.end() - offsets.stableEnd();
             } catch (OperationException e) {
-                count(0, List.of(), e.getMessage());
+                updateProgress(0, List.of(), e.getMessage());
             }
         }
         long total = cursors.stream().mapToLong(PartitionCursor::total).sum();
-        counted = new Progress(state, 0, total, 0, 0, 0, false, heldBack, List.of(), counted.problems);
+        lastProgress = new Progress(state, 0, total, 0, 0, 0, false, heldBack, List.of(), lastProgress.problems);
     }
 
-    private long requestedOrigin(int index) {
+    private long requestedPageStart(int index) {
         if (query.page() != null) {
             return query.page().offset(index);
         }
         return query.isBackward() ? Long.MAX_VALUE : query.start() == SearchQuery.Start.OFFSET ? query.offset() : 0;
     }
 
-    private void open(int partition, Offsets offsets) throws InterruptedException {
+    private void openCursor(int partition, Offsets offsets) throws InterruptedException {
         long end = query.until() == null ? offsets.stableEnd() : Math.min(offsets.stableEnd(), source.offsetAt(partition, query.until()));
         long since = query.start() == SearchQuery.Start.TIME ? source.offsetAt(partition, query.since()) : 0;
         long start = Math.min(end, Math.max(offsets.first(), since));
-        long origin = Math.max(start, Math.min(end, origins.get(partition)));
+        long pageStart = Math.max(start, Math.min(end, pageStartOffsets.get(partition)));
         int pageSize = query.filter().isEmpty() ? Math.min(query.limit(), RecordQuery.MAX_RECORDS) : RecordQuery.MAX_RECORDS;
         boolean backward = query.isBackward();
-        origins.put(partition, origin);
-        hasRecordsBehind |= backward ? origin < end : origin > start;
-        cursors.add(new PartitionCursor(partition, backward ? start : origin, backward ? origin : end, backward, pageSize));
+        pageStartOffsets.put(partition, pageStart);
+        hasPreviousPage |= backward ? pageStart < end : pageStart > start;
+        cursors.add(new PartitionCursor(partition, backward ? start : pageStart, backward ? pageStart : end, backward, pageSize));
     }
 
     private void finish() {
-        if (cursors.size() == abandoned.size() && !counted.problems.isEmpty()) {
-            change(State.FAILED);
+        if (cursors.size() == failedCursors.size() && !lastProgress.problems.isEmpty()) {
+            transitionTo(State.FAILED);
             return;
         }
-        Map<Integer, Long> boundaries = new TreeMap<>(origins);
-        cursors.forEach(cursor -> boundaries.put(cursor.partition(), findings.boundary(cursor)));
-        ahead = cursors.stream().anyMatch(findings::hasMore) ? new PageStart(query.isBackward(), List.copyOf(boundaries.values())) : null;
-        behind = hasRecordsBehind ? new PageStart(!query.isBackward(), List.copyOf(origins.values())) : null;
-        change(State.DONE);
+        Map<Integer, Long> boundaries = new TreeMap<>(pageStartOffsets);
+        cursors.forEach(cursor -> boundaries.put(cursor.partition(), results.boundary(cursor)));
+        nextPage = cursors.stream().anyMatch(results::hasMore) ? new PageStart(query.isBackward(), List.copyOf(boundaries.values())) : null;
+        previousPage = hasPreviousPage ? new PageStart(!query.isBackward(), List.copyOf(pageStartOffsets.values())) : null;
+        transitionTo(State.DONE);
     }
 
-    /** The partition to read next; null when the page is complete. */
+    /** Returns the cursor of the partition to read next, or null if the page is complete. */
     private PartitionCursor next() {
         PartitionCursor next = null;
         for (PartitionCursor cursor : cursors) {
-            if (!abandoned.contains(cursor) && findings.needs(cursor)) {
+            if (!failedCursors.contains(cursor) && results.needs(cursor)) {
                 if (cursor.isNew()) {
                     return cursor;
                 }
@@ -291,51 +292,51 @@ public final class Search {
     }
 
     private void read(PartitionCursor cursor) throws InterruptedException {
-        long passed = cursor.passed();
+        long scannedBefore = cursor.passed();
         List<StoredRecord> page = List.of();
         String problem = null;
         try {
             page = source.read(cursor);
-            attempts = 0;
+            retries = 0;
         } catch (OperationException e) {
-            attempts = e.retriable() && attempts < MAX_ATTEMPTS ? attempts + 1 : 0;
-            if (attempts == 0) {
+            retries = e.retriable() && retries < MAX_RETRIES ? retries + 1 : 0;
+            if (retries == 0) {
                 problem = e.getMessage();
                 abandon(cursor);
             }
         }
         for (StoredRecord stored : page) {
-            if (isInTime(stored) && matcher.matches(cursor.partition(), stored)) {
-                findings.add(new Message(cursor.partition(), stored));
+            if (isInTimeRange(stored) && matcher.matches(cursor.partition(), stored)) {
+                results.add(new Message(cursor.partition(), stored));
             }
         }
-        count(cursor.passed() - passed, page, problem);
+        updateProgress(cursor.passed() - scannedBefore, page, problem);
     }
 
-    /** Leaves the unread part of a failed partition to the next page, with the window that was only partly read. */
+    /** Stops reading a partition that has failed. Its unread offsets, including a partly read window, are left to the next page. */
     private void abandon(PartitionCursor cursor) {
-        abandoned.add(cursor);
-        findings.exclude(cursor.partition(), cursor.reachedOffset());
+        failedCursors.add(cursor);
+        results.exclude(cursor.partition(), cursor.reachedOffset());
     }
 
-    /** Timestamps need not rise with the offsets. */
-    private boolean isInTime(StoredRecord stored) {
+    /** Checks the timestamp of each record, because timestamps do not necessarily increase with offsets. */
+    private boolean isInTimeRange(StoredRecord stored) {
         return (query.start() != SearchQuery.Start.TIME || !stored.timestamp().isBefore(query.since()))
                 && (query.until() == null || stored.timestamp().isBefore(query.until()));
     }
 
-    private void count(long passed, List<StoredRecord> page, String problem) {
-        Progress before = counted;
+    private void updateProgress(long scanned, List<StoredRecord> page, String problem) {
+        Progress previous = lastProgress;
         long bytes = 0;
         for (StoredRecord stored : page) {
             bytes += Math.max(0, stored.keyBytes()) + Math.max(0, stored.valueBytes());
         }
-        List<String> problems = before.problems;
+        List<String> problems = previous.problems;
         if (problem != null && problems.size() <= MAX_PROBLEMS) {
             problems = new ArrayList<>(problems);
             problems.add(problems.size() < MAX_PROBLEMS ? problem : "Further partitions could not be read either");
         }
-        counted = new Progress(state, before.passed + passed, before.total, before.records + page.size(), before.bytes + bytes, 0, false,
-                before.heldBack, matcher.skipped(), List.copyOf(problems));
+        lastProgress = new Progress(state, previous.passed + scanned, previous.total, previous.records + page.size(), previous.bytes + bytes, 0,
+                false, previous.heldBack, matcher.skipped(), List.copyOf(problems));
     }
 }

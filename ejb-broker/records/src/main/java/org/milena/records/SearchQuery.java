@@ -7,15 +7,15 @@ import java.util.TreeSet;
 import org.milena.records.filter.Filter;
 
 /**
- * What to search for.
+ * The topic, range, filter and page of a search.
  *
- * @param partitions empty for all
+ * @param partitions the partitions to search; empty for all
  * @param start      where the first page begins, and in which order records are listed
- * @param offset     for {@link Start#OFFSET}
- * @param since      for {@link Start#TIME}; older records are left out
+ * @param offset     the first offset in each partition; used only with {@link Start#OFFSET}
+ * @param since      the earliest timestamp, before which records are omitted; used only with {@link Start#TIME}
  * @param until      each partition is searched up to its first record with this timestamp or a later one; null for no limit
  * @param limit      the number of records in a page, 1 to {@value #MAX_RECORDS}
- * @param page       null for the first page
+ * @param page       the start of the requested page; null for the first page
  */
 public record SearchQuery(String topic, Set<Integer> partitions, Start start, long offset, Instant since, Instant until, int limit, Filter filter,
                           PageStart page) {
@@ -24,7 +24,7 @@ public record SearchQuery(String topic, Set<Integer> partitions, Start start, lo
 
     /** Where a search begins. */
     public enum Start {
-        /** At the end, going back: the newest record comes first. */
+        /** The search starts at the end of each partition and scans backwards. The newest record is listed first. */
         NEWEST,
         OLDEST,
         OFFSET,
@@ -51,14 +51,14 @@ public record SearchQuery(String topic, Set<Integer> partitions, Start start, lo
         }
     }
 
-    /** The first page of a search. */
+    /** Creates the query for the first page of a search. */
     public SearchQuery(String topic, Set<Integer> partitions, Start start, long offset, Instant since, Instant until, int limit, Filter filter) {
         this(topic, partitions, start, offset, since, until, limit, filter, null);
     }
 
-    /** Another page of this search. */
-    public SearchQuery at(PageStart other) {
-        return new SearchQuery(topic, partitions, start, offset, since, until, limit, filter, other);
+    /** Returns the query for another page of the same search. */
+    public SearchQuery at(PageStart pageStart) {
+        return new SearchQuery(topic, partitions, start, offset, since, until, limit, filter, pageStart);
     }
 
     /** Whether records are listed from newest to oldest. */

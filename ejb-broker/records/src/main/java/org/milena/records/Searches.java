@@ -17,54 +17,57 @@ import org.milena.records.content.ContentReader;
 import org.milena.records.filter.ExpressionException;
 
 /**
- * All searches of this server. {@value #AT_A_TIME} are done at a time, on threads of their own; when others wait, each has a turn of some seconds, so
- * that a look at a few records never waits for one through a terabyte. A search goes on without its user, who finds it again for some minutes.
+ * Runs and retains the searches of this application server. Thread-safe.
+ *
+ * <p>{@value #AT_A_TIME} searches run at a time, on dedicated threads. While other searches are queued, a running search yields its thread after a
+ * time slice of a few seconds, so that a short search never waits for a scan of a terabyte. A search continues if its user leaves the page. Once it
+ * has ended, it is removed ten minutes after the last access, or earlier if the limits on memory or on searches per user require it.
  */
 public final class Searches implements AutoCloseable {
 
     static final int AT_A_TIME = 2;
     static final int MAX_UNFINISHED = 20;
-    private static final int MAX_OF_USER = 5;
+    private static final int MAX_PER_USER = 5;
     private static final int MAX_BYTES = 128 << 20;
-    private static final long KEPT_NANOS = TimeUnit.MINUTES.toNanos(10);
-    private static final long TURN_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final long RETENTION_NANOS = TimeUnit.MINUTES.toNanos(10);
+    private static final long TIME_SLICE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    private static final long CHECK_SECONDS = 60;
+    private static final long CLEANUP_INTERVAL_SECONDS = 60;
     private static final System.Logger LOG = System.getLogger(Searches.class.getName());
 
     private final RecordOperations records;
     private final TopicOperations topics;
     private final ContentReader reader;
-    private final Pace pace;
+    private final Pace throttle;
     private final LongSupplier nanoTime;
     private final ScheduledThreadPoolExecutor threads;
-    /** By id, the oldest first. */
-    private final Map<String, Kept> searches = new LinkedHashMap<>();
-    /** Those that wait, in their order. */
+    /** The retained searches by id, oldest first. */
+    private final Map<String, Entry> searches = new LinkedHashMap<>();
+    /** The searches that are waiting for a thread, in queue order. */
     private final List<Search> waiting = new ArrayList<>();
-    private boolean checks;
+    private boolean cleanupScheduled;
 
-    /** A search, and when its user asked for it last. */
-    private static final class Kept {
+    /** A search and the time at which its user last accessed it. */
+    private static final class Entry {
         private final Search search;
-        private long seen;
+        private long lastAccessNanos;
 
-        Kept(Search search, long seen) {
+        Entry(Search search, long lastAccessNanos) {
             this.search = search;
-            this.seen = seen;
+            this.lastAccessNanos = lastAccessNanos;
         }
     }
 
-    /** @param threads the server's, so that they may call the broker */
+    /** @param threads the application server's thread factory, whose threads may call the broker */
     public Searches(RecordOperations records, TopicOperations topics, ContentReader reader, ThreadFactory threads) {
         this(records, topics, reader, threads, Pace.QUARTER, System::nanoTime);
     }
 
-    Searches(RecordOperations records, TopicOperations topics, ContentReader reader, ThreadFactory threads, Pace pace, LongSupplier nanoTime) {
+    Searches(RecordOperations records, TopicOperations topics, ContentReader reader, ThreadFactory threads, Pace throttle, LongSupplier nanoTime) {
         this.records = records;
         this.topics = topics;
         this.reader = reader;
-        this.pace = pace;
+        this.throttle = throttle;
         this.nanoTime = nanoTime;
         this.threads = new ScheduledThreadPoolExecutor(AT_A_TIME, threads);
         this.threads.setKeepAliveTime(10, TimeUnit.SECONDS);
@@ -72,63 +75,64 @@ public final class Searches implements AutoCloseable {
     }
 
     /**
-     * Begins a search, now or when it is its turn.
+     * Starts a search, or queues it if all threads are busy. If the user already has {@value #MAX_PER_USER} searches, the oldest one is cancelled and
+     * removed.
      *
-     * @throws ExpressionException the filter's expression is wrong
-     * @throws BusyException       too many searches are not done yet
+     * @throws ExpressionException if the filter's expression is invalid
+     * @throws BusyException       if too many searches are running or queued
      */
     public Search start(Caller caller, SearchQuery query) throws ExpressionException {
         Search search = new Search(caller.name(), query, new RecordSource(records, topics, caller, query.topic()), reader, Instant.now());
         synchronized (this) {
             makeRoom(caller.name());
-            searches.put(search.id(), new Kept(search, nanoTime.getAsLong()));
+            searches.put(search.id(), new Entry(search, nanoTime.getAsLong()));
             waiting.add(search);
             threads.execute(() -> advance(search));
-            if (!checks) {
-                checks = true;
-                threads.schedule(this::check, CHECK_SECONDS, TimeUnit.SECONDS);
+            if (!cleanupScheduled) {
+                cleanupScheduled = true;
+                threads.schedule(this::cleanUp, CLEANUP_INTERVAL_SECONDS, TimeUnit.SECONDS);
             }
         }
         return search;
     }
 
-    /** One of the user's own searches; it is kept for some minutes from now on. */
+    /** Returns the search with this id if it belongs to the user, and restarts its retention period. */
     public synchronized Optional<Search> find(String user, String id) {
-        return Optional.ofNullable(searches.get(id)).filter(kept -> kept.search.user().equals(user)).map(this::see);
+        return Optional.ofNullable(searches.get(id)).filter(entry -> entry.search.user().equals(user)).map(this::touch);
     }
 
-    /** The user's last search for the same, if it is still kept. */
+    /** Returns the user's latest retained search with an equal query, and restarts its retention period. */
     public synchronized Optional<Search> find(String user, SearchQuery query) {
-        return searches.values().stream().filter(kept -> kept.search.user().equals(user) && kept.search.query().equals(query))
-                .reduce((earlier, later) -> later).map(this::see);
+        return searches.values().stream().filter(entry -> entry.search.user().equals(user) && entry.search.query().equals(query))
+                .reduce((earlier, later) -> later).map(this::touch);
     }
 
-    private Search see(Kept kept) {
-        kept.seen = nanoTime.getAsLong();
-        return kept.search;
+    private Search touch(Entry entry) {
+        entry.lastAccessNanos = nanoTime.getAsLong();
+        return entry.search;
     }
 
-    /** How many searches come before this one, itself included; 0 when it does not wait. */
+    /** Returns the position of a search in the queue, starting at 1; 0 if the search is not queued. */
     public synchronized int place(Search search) {
         return waiting.indexOf(search) + 1;
     }
 
     private void makeRoom(String user) {
-        List<Search> own = searches.values().stream().map(kept -> kept.search).filter(search -> search.user().equals(user)).toList();
-        if (own.size() >= MAX_OF_USER) {
-            forget(own.get(0));
+        List<Search> userSearches = searches.values().stream().map(entry -> entry.search).filter(search -> search.user().equals(user)).toList();
+        if (userSearches.size() >= MAX_PER_USER) {
+            remove(userSearches.get(0));
         }
-        if (searches.values().stream().filter(kept -> !kept.search.state().isEnd()).count() >= MAX_UNFINISHED) {
+        if (searches.values().stream().filter(entry -> !entry.search.state().isEnd()).count() >= MAX_UNFINISHED) {
             throw new BusyException(MAX_UNFINISHED + " searches are already running or queued. Wait for one to finish, or cancel one");
         }
         List<Search> finished =
-                new ArrayList<>(searches.values().stream().map(kept -> kept.search).filter(search -> search.state().isEnd()).toList());
-        while (!finished.isEmpty() && searches.values().stream().mapToLong(kept -> kept.search.memory()).sum() > MAX_BYTES) {
-            forget(finished.remove(0));
+                new ArrayList<>(searches.values().stream().map(entry -> entry.search).filter(search -> search.state().isEnd()).toList());
+        while (!finished.isEmpty() && searches.values().stream().mapToLong(entry -> entry.search.memory()).sum() > MAX_BYTES) {
+            remove(finished.remove(0));
         }
     }
 
-    private void forget(Search search) {
+    private void remove(Search search) {
         search.cancel();
         searches.remove(search.id());
     }
@@ -137,10 +141,10 @@ public final class Searches implements AutoCloseable {
         synchronized (this) {
             waiting.remove(search);
         }
-        long begun = nanoTime.getAsLong();
+        long startNanos = nanoTime.getAsLong();
         try {
-            if (search.advance(() -> isAnyWaiting() && nanoTime.getAsLong() - begun > TURN_NANOS, pace, nanoTime)) {
-                queue(search);
+            if (search.advance(() -> isAnyWaiting() && nanoTime.getAsLong() - startNanos > TIME_SLICE_NANOS, throttle, nanoTime)) {
+                requeue(search);
             }
         } catch (InterruptedException e) {
             search.cancel();
@@ -155,32 +159,32 @@ public final class Searches implements AutoCloseable {
         return !waiting.isEmpty();
     }
 
-    private synchronized void queue(Search search) {
+    private synchronized void requeue(Search search) {
         if (!threads.isShutdown()) {
             waiting.add(search);
             threads.execute(() -> advance(search));
         }
     }
 
-    private synchronized void check() {
+    private synchronized void cleanUp() {
         forgetOld();
-        checks = !searches.isEmpty() && !threads.isShutdown();
-        if (checks) {
-            threads.schedule(this::check, CHECK_SECONDS, TimeUnit.SECONDS);
+        cleanupScheduled = !searches.isEmpty() && !threads.isShutdown();
+        if (cleanupScheduled) {
+            threads.schedule(this::cleanUp, CLEANUP_INTERVAL_SECONDS, TimeUnit.SECONDS);
         }
     }
 
-    /** Forgets what nobody has asked for in a while. */
+    /** Removes the searches that have ended and have not been accessed during the retention period. */
     synchronized void forgetOld() {
-        searches.values().stream().filter(kept -> kept.search.state().isEnd() && nanoTime.getAsLong() - kept.seen > KEPT_NANOS)
-                .map(kept -> kept.search).toList().forEach(this::forget);
+        searches.values().stream().filter(entry -> entry.search.state().isEnd() && nanoTime.getAsLong() - entry.lastAccessNanos > RETENTION_NANOS)
+                .map(entry -> entry.search).toList().forEach(this::remove);
     }
 
     /** Cancels all searches, and waits for their threads. */
     @Override
     public void close() {
         synchronized (this) {
-            searches.values().forEach(kept -> kept.search.cancel());
+            searches.values().forEach(entry -> entry.search.cancel());
             threads.shutdownNow();
         }
         try {

@@ -16,40 +16,40 @@ import org.milena.records.filter.RecordMatcher;
 import org.milena.records.filter.Skipped;
 
 /**
- * The new records of a topic, as they come. It has no thread and reads only when it is asked: a page that is closed or paused costs nothing. Where
- * more has come since the last time than a page can show, the older part is skipped, and counted.
+ * Follows the newest records of a topic. It has no thread and reads only when {@link #look} is called, so a console page that is closed or paused
+ * causes no load. If more records have arrived since the last call than one call reads, the older ones are skipped and counted.
  */
 public final class Tail {
 
-    /** So many new records are looked at each time, about. */
+    /** The approximate number of new records that one poll examines, divided evenly among the partitions that have any. */
     static final int MAX_NEW = 1000;
-    /** So many are there at the beginning, if there are any. */
-    private static final int FIRST = 20;
+    /** The approximate number of existing records that the first poll reads. */
+    private static final int INITIAL_RECORDS = 20;
     private static final int MAX_READ_BYTES = 4 << 20;
-    private static final int MAX_KEPT_BYTES = 1 << 20;
+    private static final int MAX_RETAINED_BYTES = 1 << 20;
 
     private final SearchQuery query;
     private final RecordSource source;
     private final RecordMatcher matcher;
-    /** Where to read on, by partition. */
-    private final Map<Integer, Long> next = new HashMap<>();
-    /** The newest first. */
-    private final Deque<Message> shown = new ArrayDeque<>();
+    /** The next offset to read, by partition. */
+    private final Map<Integer, Long> nextOffsets = new HashMap<>();
+    /** The most recent matching records, newest first. */
+    private final Deque<Message> retained = new ArrayDeque<>();
     private int bytes;
     private long skipped;
 
     /**
-     * What a tail shows.
+     * The result of a poll.
      *
-     * @param messages    the newest first
-     * @param skipped     offsets that were passed over since the beginning, because too much came at once
-     * @param unavailable partitions that can't be read now
-     * @param unexamined  records that the filter could not fully examine
+     * @param messages    the most recent matching records, newest first, including those of earlier polls
+     * @param skipped     the number of offsets skipped since the tail was created, because too many records arrived between two polls
+     * @param unavailable the number of partitions that could not be read in this poll
+     * @param unexamined  the records that the filter could not fully examine
      */
     public record View(List<Message> messages, long skipped, int unavailable, List<Skipped> unexamined) {
     }
 
-    /** @param query where it begins and ends does not matter */
+    /** @param query selects the topic, partitions, filter and limit; its start and end are ignored */
     Tail(SearchQuery query, RecordSource source, ContentReader reader) throws ExpressionException {
         this.query = query;
         this.source = source;
@@ -57,65 +57,68 @@ public final class Tail {
     }
 
     /**
-     * Takes a look at what is new. Waits for the broker, but for no records.
+     * Reads the records that have arrived since the last call. Blocks until the broker responds, but does not wait for new records.
      *
-     * @throws OperationException the topic can't be read
+     * @throws OperationException if the topic cannot be described
      */
     public synchronized View look() throws InterruptedException {
         List<Integer> partitions = query.partitions().isEmpty() ? source.partitions() : List.copyOf(query.partitions());
-        Map<Integer, Offsets> known = source.offsets(partitions);
-        int unavailable = partitions.size() - known.size();
-        if (next.isEmpty()) {
-            known.forEach((partition, offsets) ->
-                    next.put(partition, Math.max(offsets.first(), offsets.stableEnd() - Math.max(1, FIRST / known.size()))));
+        Map<Integer, Offsets> readable = source.offsets(partitions);
+        int unavailable = partitions.size() - readable.size();
+        if (nextOffsets.isEmpty()) {
+            readable.forEach((partition, offsets) ->
+                    nextOffsets.put(partition, Math.max(offsets.first(), offsets.stableEnd() - Math.max(1, INITIAL_RECORDS / readable.size()))));
         }
-        known.keySet().removeIf(partition -> from(partition, known.get(partition)) >= known.get(partition).stableEnd());
-        List<Message> news = new ArrayList<>();
-        int left = MAX_READ_BYTES;
-        for (Map.Entry<Integer, Offsets> partition : known.entrySet()) {
+        readable.keySet().removeIf(partition -> resumeOffset(partition, readable.get(partition)) >= readable.get(partition).stableEnd());
+        List<Message> matches = new ArrayList<>();
+        int remainingBytes = MAX_READ_BYTES;
+        for (Map.Entry<Integer, Offsets> partition : readable.entrySet()) {
             try {
-                left -= read(partition.getKey(), partition.getValue(), Math.max(1, MAX_NEW / known.size()), news);
+                remainingBytes -= read(partition.getKey(), partition.getValue(), Math.max(1, MAX_NEW / readable.size()), matches);
             } catch (OperationException e) {
                 unavailable++;
             }
-            if (left <= 0) {
+            if (remainingBytes <= 0) {
                 break;
             }
         }
-        news.sort(Message.BY_TIME);
-        news.forEach(this::show);
-        return new View(List.copyOf(shown), skipped, unavailable, matcher.skipped());
+        matches.sort(Message.BY_TIME);
+        matches.forEach(this::retain);
+        return new View(List.copyOf(retained), skipped, unavailable, matcher.skipped());
     }
 
-    /** A partition is new, or its topic was made again. */
-    private long from(int partition, Offsets offsets) {
-        long from = next.getOrDefault(partition, offsets.first());
+    /**
+     * Returns the offset at which reading continues. That is the log start offset if the partition is new or the saved offset is out of range, for
+     * example because the topic was recreated.
+     */
+    private long resumeOffset(int partition, Offsets offsets) {
+        long from = nextOffsets.getOrDefault(partition, offsets.first());
         return from < offsets.first() || from > offsets.end() ? offsets.first() : from;
     }
 
-    /** Returns how many bytes it read. */
-    private int read(int partition, Offsets offsets, int limit, List<Message> news) throws InterruptedException {
-        long from = from(partition, offsets);
+    /** Reads at most {@code limit} of the partition's newest unread records into {@code matches}. Returns the heap size of all records read. */
+    private int read(int partition, Offsets offsets, int limit, List<Message> matches) throws InterruptedException {
+        long from = resumeOffset(partition, offsets);
         long first = Math.max(from, offsets.stableEnd() - limit);
         RecordPage page = source.read(partition, first, limit);
         skipped += first - from;
-        next.put(partition, page.next());
-        int read = 0;
+        nextOffsets.put(partition, page.next());
+        int bytesRead = 0;
         for (StoredRecord stored : page.records()) {
             Message message = new Message(partition, stored);
-            read += message.bytes();
+            bytesRead += message.bytes();
             if (matcher.matches(partition, stored)) {
-                news.add(message);
+                matches.add(message);
             }
         }
-        return read;
+        return bytesRead;
     }
 
-    private void show(Message message) {
-        shown.addFirst(message);
+    private void retain(Message message) {
+        retained.addFirst(message);
         bytes += message.bytes();
-        while (shown.size() > query.limit() || bytes > MAX_KEPT_BYTES && shown.size() > 1) {
-            bytes -= shown.removeLast().bytes();
+        while (retained.size() > query.limit() || bytes > MAX_RETAINED_BYTES && retained.size() > 1) {
+            bytes -= retained.removeLast().bytes();
         }
     }
 }

@@ -8,7 +8,10 @@ import org.milena.broker.api.operation.TopicOperations;
 import org.milena.records.content.ContentReader;
 import org.milena.records.filter.ExpressionException;
 
-/** The tails that users follow: each request for a page is another look at the same one. Those that were not looked at for longest are forgotten. */
+/**
+ * Holds one {@link Tail} per user and query, so that each refresh of a console page continues the same tail. Beyond {@value #MAX_TAILS} tails, the
+ * least recently used one is evicted. Thread-safe.
+ */
 public final class Tails {
 
     static final int MAX_TAILS = 50;
@@ -35,9 +38,9 @@ public final class Tails {
     }
 
     /**
-     * The user's tail for a query, from where it was left.
+     * Returns the user's existing tail for a query, or creates one.
      *
-     * @throws ExpressionException the filter's expression is wrong
+     * @throws ExpressionException if the filter's expression is invalid
      */
     public synchronized Tail follow(Caller caller, SearchQuery query) throws ExpressionException {
         Key key = new Key(caller.name(), query);

@@ -11,17 +11,18 @@ import org.milena.broker.api.operation.RecordOperations.RecordQuery;
 import org.milena.broker.api.operation.TopicOperations;
 
 /**
- * Reads one topic with a caller's rights. No method blocks; a stage fails with an {@link org.milena.broker.api.operation.OperationException}.
+ * Reads one topic with a caller's permissions. No method blocks; a stage fails with an {@link org.milena.broker.api.operation.OperationException}.
  *
- * @param committed as {@code read_committed}: skip aborted transactions, and stop at the last stable offset
+ * @param committed whether to read like a {@code read_committed} consumer, which skips aborted transactions and stops at the last stable offset
  */
 public record TopicReader(TopicOperations topics, RecordOperations records, Caller caller, String topic, boolean committed) {
 
     public CompletionStage<List<Integer>> partitions() {
-        return topics.describe(caller, topic).thenApply(found -> found.partitions().stream().map(TopicOperations.Partition::index).toList());
+        return topics.describe(caller, topic)
+                .thenApply(described -> described.partitions().stream().map(TopicOperations.Partition::index).toList());
     }
 
-    /** @param time null for the log start offset */
+    /** Returns the position of the first record at or after {@code time}, or the log start offset if {@code time} is null. */
     public CompletionStage<Position> start(int partition, Instant time) {
         return (time == null ? offsets(partition).thenApply(Offsets::first) : offsetAt(partition, time))
                 .thenApply(offset -> new Position(partition, offset, false));

@@ -16,6 +16,7 @@ public interface Monitoring {
      */
     long changes();
 
+    /** Returns the current throughput, CPU and heap use of this broker, and their history over the last 30 minutes. */
     Traffic traffic();
 
     /** Returns topic, partition and disk totals. The result may be cached for one second. */
@@ -36,6 +37,7 @@ public interface Monitoring {
     /** Returns the connected clients, oldest client software first. */
     Clients clients();
 
+    /** Returns the memory, thread and file descriptor use of the JVM, and a description of its platform. */
     Machine machine();
 
     /**
@@ -101,7 +103,8 @@ public interface Monitoring {
      * @param request Kafka's name of the request type, such as {@code Produce}
      * @param medianMs the median, accurate to a few percent
      * @param p99Ms the 99th percentile, accurate to a few percent
-     * @param waits whether the request waits for other group members. Its latency then does not indicate a slow broker, and it is listed last
+     * @param waits whether this request type waits for other members of a group. Its latency then does not indicate a slow broker, and it is listed
+     *     last
      */
     record RequestTimes(String request, long count, double medianMs, double p99Ms, double maxMs, boolean waits) {
     }
@@ -127,7 +130,7 @@ public interface Monitoring {
      * @param name the software name that the client reports, such as {@code apache-kafka-java}; otherwise a name inferred from its request
      *     versions, or "" if none can be inferred
      * @param version the software version, reported or inferred like the name
-     * @param guessed whether the client did not report its software name
+     * @param guessed whether the name and version are inferred, because the client did not report them
      * @param old whether the version is no longer maintained or is too old to report its name
      * @param requests if the name is unknown, the request versions in use, such as {@code Produce 7, Fetch 4}; "" until the client sends
      *     requests
@@ -167,15 +170,18 @@ public interface Monitoring {
      * @param java the version and name of the JVM
      * @param system the name and version of the operating system
      * @param load the system load average of the last minute; negative if unavailable
-     * @param heapMax the maximum heap size; -1 if there is no limit, as for {@code directMax} and {@code fileMax}
+     * @param heapBytes the heap in use
+     * @param heapMax the maximum heap size; -1 if there is no limit
      * @param directBytes the memory used by direct buffers
+     * @param directMax the maximum memory for direct buffers; -1 if there is no limit
      * @param files the number of open files and sockets; -1 if unknown
+     * @param fileMax the maximum number of open files and sockets; -1 if there is no limit
      */
     record Machine(Instant startedAt, String version, String java, String system, int processors, double load, long heapBytes, long heapMax,
                    long directBytes, long directMax, int threads, int threadsPeak, long files, long fileMax) {
     }
 
-    /** For each TLS listener of this broker, the certificate that expires first. */
+    /** Returns the certificate that expires first for each TLS listener of this broker. */
     default List<Certificate> certificates() {
         return List.of();
     }

@@ -1,6 +1,9 @@
 package org.milena.broker.api;
 
-/** The coordinators of transactions can't say yet: they are being loaded, wait for a disk, or are busy with the same transaction. Ask again. */
+/**
+ * Thrown when an operation of {@link TransactionCoordination} fails; the message states the reason. Typically the broker is still starting, or a
+ * transaction coordinator is loading, waiting for a disk or busy with the same transaction. Retry the operation in these cases.
+ */
 public class TransactionsUnavailableException extends Exception {
 
     private static final long serialVersionUID = 1;

@@ -4,11 +4,13 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * A branch of an XA transaction that waits for its transaction manager.
+ * A prepared branch of an XA transaction that is waiting for its transaction manager. The branch is either in doubt, or an operator has completed it
+ * heuristically and the transaction manager has not yet forgotten it.
  *
- * @param xid           as logs and tools write it: format, global id and qualifier in hexadecimal digits, with colons between
- * @param producerEpoch of its records
- * @param partitions    those it holds back, as topic-partition
+ * @param xid             the Xid as it appears in logs and tools: {@code formatId:globalId:qualifier}, with the last two parts in hexadecimal
+ * @param resourceManager the name of the resource manager that prepared the branch
+ * @param producerEpoch   the producer epoch of the branch's records
+ * @param partitions      the partitions that the branch blocks for {@code read_committed} consumers, each formatted as {@code topic-partition}
  */
 public record WaitingBranch(String xid, String resourceManager, String transactionalId, long producerId, short producerEpoch, Instant preparedAt,
                             State state, List<String> partitions) {
@@ -17,6 +19,6 @@ public record WaitingBranch(String xid, String resourceManager, String transacti
         partitions = List.copyOf(partitions);
     }
 
-    /** Whether the decision is still to be taken, or an operator took it. */
+    /** Whether the branch is still in doubt, or an operator has heuristically committed it or rolled it back. */
     public enum State { IN_DOUBT, COMMITTED, ROLLED_BACK }
 }

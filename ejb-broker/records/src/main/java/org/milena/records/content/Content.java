@@ -9,12 +9,12 @@ import org.milena.broker.api.operation.RecordOperations.StoredRecord;
 import org.milena.schema.wire.RecordPart;
 
 /**
- * A key, a value, or the value of a header.
+ * The bytes of a record's key, of its value, or of a header value.
  *
- * @param bytes        null when there is none; a long one may be cut
- * @param size         its whole length; -1 when there is none
- * @param schemaHeader the value of the record header that identifies its schema; null if there is none
- * @param part         null if it is neither a record's key nor its value
+ * @param bytes        null if the key or value is null; the broker may have truncated a long one
+ * @param size         the length before any truncation; -1 if {@code bytes} is null
+ * @param schemaHeader the value of the record header that identifies the content's schema; null if there is none
+ * @param part         whether this is a record's key or its value; null for other content
  */
 public record Content(byte[] bytes, int size, byte[] schemaHeader, RecordPart part) {
 
@@ -63,7 +63,7 @@ public record Content(byte[] bytes, int size, byte[] schemaHeader, RecordPart pa
         return bytes == null;
     }
 
-    /** Only the beginning is here. */
+    /** Whether the bytes are only the beginning of the content. */
     public boolean isCut() {
         return bytes != null && bytes.length < size;
     }

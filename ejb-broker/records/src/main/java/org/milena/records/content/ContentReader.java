@@ -13,17 +13,20 @@ import org.milena.schema.client.RegistryClientException.Kind;
 import org.milena.schema.wire.SchemaFrame;
 import org.milena.schema.wire.SchemaId;
 
-/** Decodes keys and values. It never fails: content that does not fit the requested format is returned in another one, with the reason. */
+/**
+ * Decodes keys and values. Content that does not fit the requested format is returned in another format, together with the reason. Only
+ * {@link #decodeWithSchema(Content)} throws an exception instead.
+ */
 public final class ContentReader {
 
-    private static final int BYTES_A_LINE = 16;
+    private static final int BYTES_PER_LINE = 16;
     private static final int UUID_BYTES = 16;
     private static final Pattern WHITESPACE = Pattern.compile("\\s+");
 
     private final SchemaRegistry registry;
     private final String topic;
 
-    /** @param registry null when there is none */
+    /** @param registry null if no schema registry is available */
     public ContentReader(SchemaRegistry registry) {
         this(registry, null);
     }
@@ -70,13 +73,13 @@ public final class ContentReader {
         return new Shown(decoded.format(), text, decoded.schema(), decoded.problem());
     }
 
-    /** The beginning of decoded content in one line; null for null content. */
+    /** Returns the beginning of decoded content as one line, or null for null content. */
     public static String preview(Content content, Shown decoded, int length) {
         if (content.isNull()) {
             return null;
         }
         if (decoded.format() == Format.HEX) {
-            return hexDump(Arrays.copyOf(content.bytes(), Math.min(content.size(), BYTES_A_LINE))) + (content.size() > BYTES_A_LINE ? " …" : "");
+            return hexDump(Arrays.copyOf(content.bytes(), Math.min(content.size(), BYTES_PER_LINE))) + (content.size() > BYTES_PER_LINE ? " …" : "");
         }
         String text = decoded.text().substring(0, Math.min(decoded.text().length(), 8 * length));
         String line = WHITESPACE.matcher(JsonText.mayBe(text) ? JsonEscapes.decodeLetters(text) : text).replaceAll(" ");
@@ -95,9 +98,9 @@ public final class ContentReader {
             if (frame.inHeader()) {
                 return plain.format() == Format.JSON ? plain.with(e.getMessage()) : binary(e.getMessage());
             }
-            // A Long between 2^24 and 2^56 also begins with a zero byte and a positive number.
-            boolean coincidence = e instanceof RegistryClientException failure ? failure.kind() == Kind.NOT_FOUND : plain.format() == Format.LONG;
-            return coincidence ? plain : binary(e.getMessage());
+            // A Long between 2^24 and 2^56 also begins with a zero byte and a positive number, which look like the magic byte and a schema id.
+            boolean falsePositive = e instanceof RegistryClientException failure ? failure.kind() == Kind.NOT_FOUND : plain.format() == Format.LONG;
+            return falsePositive ? plain : binary(e.getMessage());
         }
     }
 
@@ -146,7 +149,7 @@ public final class ContentReader {
         return new UUID(bytes.getLong(), bytes.getLong());
     }
 
-    /** Whether it has the variant and one of the versions of RFC 9562. */
+    /** Whether the UUID has the variant and one of the versions of RFC 9562. */
     private static boolean isStandard(UUID uuid) {
         return uuid.variant() == 2 && uuid.version() >= 1 && uuid.version() <= 8;
     }
@@ -156,7 +159,7 @@ public final class ContentReader {
     }
 
     private RegisteredSchema schema(Content content, SchemaId id) {
-        if (id.guid() == null && id.number() <= 0) { // Every small Long begins like this.
+        if (id.guid() == null && id.number() <= 0) { // Every small Long looks like a frame with schema id 0.
             throw new RegistryClientException(Kind.NOT_FOUND, "The schema registry has no schema " + id, null);
         }
         return registry.schema(id, topic == null || content.part() == null ? null : content.part().subject(topic));
@@ -190,13 +193,13 @@ public final class ContentReader {
         }
     }
 
-    /** The decoded text unchanged, or the bytes as hex digits: what a reader copies. */
+    /** Returns the text for a user to copy: the decoded text without changes for display, or hex digits for binary content. */
     public String original(Content content, Format format) {
         Shown decoded = decode(content, format);
         return decoded.format() == Format.HEX && !content.isNull() ? HexFormat.of().formatHex(content.bytes()) : decoded.text();
     }
 
-    /** Content for a file: text as it is, JSON where a schema gives it, all else in base64. */
+    /** Converts content for an export file: to JSON if a schema decodes it, to unchanged text if it is readable, and otherwise to base64. */
     public Exported export(Content content) {
         if (content.isNull()) {
             return new Exported("null", null);
@@ -218,7 +221,7 @@ public final class ContentReader {
                 : new Exported("base64", Base64.getEncoder().encodeToString(content.bytes()));
     }
 
-    /** As {@link #value(Content)}, but a number or a UUID if the reader has chosen that format and the content fits it. */
+    /** Like {@link #value(Content)}, but returns a number or a UUID string if that format is requested and the content fits it. */
     public Object value(Content content, Format format) {
         Shown decoded = format == Format.LONG || format == Format.INTEGER || format == Format.UUID ? decode(content, format) : null;
         if (decoded == null || decoded.text() == null || decoded.problem() != null) {
@@ -228,8 +231,8 @@ public final class ContentReader {
     }
 
     /**
-     * What an expression sees: objects as maps, arrays as lists, other text as a string, and bytes where it is no text. Numbers and words in text
-     * stay text, so that a key 42 equals "42".
+     * Returns the value that a filter expression sees: a map for an object, a list for an array, a string for other text, and bytes for binary
+     * content. Text that is a JSON number or literal remains a string, so that the key 42 equals "42".
      */
     public Object value(Content content) {
         if (content.isNull()) {
@@ -258,25 +261,25 @@ public final class ContentReader {
         }
     }
 
-    /** Up to sixteen bytes in one line; more as a dump with positions and ASCII characters. */
+    /** Formats up to 16 bytes as one line of hex digits, and more as a dump with positions and ASCII characters. */
     private static String hexDump(byte[] bytes) {
         StringBuilder out = new StringBuilder(bytes.length * 5);
-        boolean dump = bytes.length > BYTES_A_LINE;
-        for (int from = 0; from < bytes.length; from += BYTES_A_LINE) {
+        boolean dump = bytes.length > BYTES_PER_LINE;
+        for (int from = 0; from < bytes.length; from += BYTES_PER_LINE) {
             if (dump) {
                 out.append(from == 0 ? "" : "\n").append(String.format("%08x  ", from));
             }
-            StringBuilder letters = new StringBuilder(BYTES_A_LINE);
-            for (int i = from; i < from + BYTES_A_LINE; i++) {
+            StringBuilder ascii = new StringBuilder(BYTES_PER_LINE);
+            for (int i = from; i < from + BYTES_PER_LINE; i++) {
                 if (i < bytes.length) {
                     out.append(i == from ? "" : " ").append(Character.forDigit(bytes[i] >> 4 & 15, 16)).append(Character.forDigit(bytes[i] & 15, 16));
-                    letters.append(bytes[i] >= ' ' && bytes[i] < 0x7f ? (char) bytes[i] : '.');
+                    ascii.append(bytes[i] >= ' ' && bytes[i] < 0x7f ? (char) bytes[i] : '.');
                 } else if (dump) {
                     out.append("   ");
                 }
             }
             if (dump) {
-                out.append("  ").append(letters);
+                out.append("  ").append(ascii);
             }
         }
         return out.toString();

@@ -6,11 +6,11 @@ import java.util.Base64;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Encodes typed text as bytes, and bytes as text that can be edited in a browser without loss. */
+/** Encodes text that a user has entered as bytes, and converts bytes to text that can be edited in a browser without loss. */
 public final class ContentWriter {
 
     static final Pattern UUID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
-    private static final Pattern GROUPED = Pattern.compile("[+-]?[1-9]\\d{0,2}(,\\d{3}){1,6}");
+    private static final Pattern GROUPED_DIGITS = Pattern.compile("[+-]?[1-9]\\d{0,2}(,\\d{3}){1,6}");
 
     private ContentWriter() {
     }
@@ -20,8 +20,8 @@ public final class ContentWriter {
      *
      * @throws IllegalArgumentException if the text is not valid in that format; the message gives the cause
      */
-    public static byte[] write(String typed, Format format) {
-        String text = typed.replace("\r\n", "\n");
+    public static byte[] write(String input, Format format) {
+        String text = input.replace("\r\n", "\n");
         return switch (format) {
             case JSON -> json(text);
             case HEX -> hex(text);
@@ -45,7 +45,7 @@ public final class ContentWriter {
         String expected = "expected a whole number from " + min + " to " + max;
         try {
             String digits = text.strip();
-            long number = Long.parseLong(GROUPED.matcher(digits).matches() ? digits.replace(",", "") : digits);
+            long number = Long.parseLong(GROUPED_DIGITS.matcher(digits).matches() ? digits.replace(",", "") : digits);
             if (number < min || number > max) {
                 throw new IllegalArgumentException(expected);
             }
@@ -55,7 +55,7 @@ public final class ContentWriter {
         }
     }
 
-    /** In lower case, as UUIDSerializer writes it: other bytes would be another key, in another partition. */
+    /** Encodes a UUID in lower case, as Kafka's UUIDSerializer does. In upper case it would be a different key and could map to another partition. */
     private static byte[] uuid(String text) {
         if (!UUID.matcher(text).matches()) {
             throw new IllegalArgumentException("expected 36 characters such as 123e4567-e89b-42d3-a456-426614174000");
@@ -96,7 +96,7 @@ public final class ContentWriter {
         return bytes;
     }
 
-    /** The most readable format in which the bytes survive a text area, which drops control characters, CR and a leading line break. */
+    /** Returns the most readable format in which an HTML text area preserves the bytes. It drops control characters, CR and a leading line break. */
     public static Format formatFor(byte[] bytes) {
         String text = bytes == null ? "" : PlainText.decode(Content.of(bytes));
         if (text == null || !PlainText.isReadable(text)) {

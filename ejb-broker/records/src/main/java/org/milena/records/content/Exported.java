@@ -3,10 +3,10 @@ package org.milena.records.content;
 import java.util.Map;
 
 /**
- * Content for a file.
+ * A key, value or header value as it is written to an export file.
  *
- * @param format   text, base64, schema for JSON that was made by a schema, or null when there is no content
- * @param text     null when there is none
+ * @param format   {@code text}, {@code base64}, {@code schema} for JSON that was decoded with a schema, or the string {@code null} for null content
+ * @param text     the content in that format; null for null content
  * @param branches see {@link SchemaContent#branches}
  */
 public record Exported(String format, String text, Map<String, String> branches) {

@@ -17,14 +17,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 
-/** JSON: is it any, what does it say, and how does it read best. */
+/** Detects, validates, parses, writes and indents JSON text. */
 public final class JsonText {
 
-    /** Deeper than any sensible document, and shallow enough for the stack of each thread. */
+    /** The maximum nesting depth. It exceeds that of any realistic document, and is small enough not to overflow the stack of any thread. */
     static final int MAX_DEPTH = 200;
     private static final String TOO_DEEP = "Nested more than " + MAX_DEPTH + " levels deep";
-    /** Longer ones are shown as they are: indentation can make forty characters of one. */
-    private static final int MAX_INDENTED = 1 << 18;
+    /** Longer texts are not indented, because indentation can expand one character to about forty. */
+    private static final int MAX_INDENTED_LENGTH = 1 << 18;
 
     static final JsonParserFactory PARSERS = Json.createParserFactory(Map.of());
     private static final JsonGeneratorFactory GENERATORS = Json.createGeneratorFactory(Map.of());
@@ -32,7 +32,7 @@ public final class JsonText {
     private JsonText() {
     }
 
-    /** Whether it looks like an object or an array. Numbers and words may be JSON too, but are text as well. */
+    /** Whether the text begins like a JSON object or array. Numbers and literals are valid JSON too, but are treated as plain text. */
     static boolean mayBe(String text) {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
@@ -43,7 +43,7 @@ public final class JsonText {
         return false;
     }
 
-    /** What is wrong with it, and where; null when it is JSON. */
+    /** Returns a description of the first error and its position, or null if the text is valid JSON. */
     public static String problem(String text) {
         try (JsonParser parser = PARSERS.createParser(new StringReader(text))) {
             int depth = 0;
@@ -67,9 +67,9 @@ public final class JsonText {
     }
 
     /**
-     * An object as a map, an array as a list, else strings, booleans, longs, doubles and null.
+     * Parses an object into a map, an array into a list, and other values into strings, booleans, longs, doubles and null.
      *
-     * @throws JsonException it is no JSON, or nested too deeply
+     * @throws JsonException if the text is not valid JSON or is nested too deeply
      */
     static Object parse(String text) {
         try (JsonParser parser = PARSERS.createParser(new StringReader(text))) {
@@ -125,7 +125,7 @@ public final class JsonText {
         return Double.valueOf(digits);
     }
 
-    /** Writes what {@link #parse} gives, and besides decimals, and bytes as base64. */
+    /** Writes a value as JSON. Supports the types that {@link #parse} returns, {@code BigDecimal}, and byte arrays, which are written in base64. */
     public static String write(Object value) {
         StringWriter out = new StringWriter();
         try (JsonGenerator generator = GENERATORS.createGenerator(out)) {
@@ -163,9 +163,9 @@ public final class JsonText {
         }
     }
 
-    /** Breaks JSON into lines. All else stays as it is: numbers, escapes, the order of members and those that are there twice. */
+    /** Indents valid JSON. Only whitespace changes: numbers, escapes, the order of members and duplicate members are preserved. */
     static String indent(String json) {
-        if (json.length() > MAX_INDENTED) {
+        if (json.length() > MAX_INDENTED_LENGTH) {
             return json;
         }
         StringBuilder out = new StringBuilder(json.length() + json.length() / 4);
@@ -180,18 +180,18 @@ public final class JsonText {
                 }
                 quoted = c != '"';
             } else if (c == '{' || c == '[') {
-                int next = next(json, i + 1);
-                if (json.charAt(next) == c + 2) {
+                int next = skipWhitespace(json, i + 1);
+                if (json.charAt(next) == c + 2) { // An empty object or array: in ASCII, each closing bracket is two after its opening one.
                     out.append(c).append(json.charAt(next));
                     i = next;
                 } else {
-                    line(out.append(c), ++depth);
+                    newLine(out.append(c), ++depth);
                 }
             } else if (c == '}' || c == ']') {
-                line(out, --depth);
+                newLine(out, --depth);
                 out.append(c);
             } else if (c == ',') {
-                line(out.append(c), depth);
+                newLine(out.append(c), depth);
             } else if (c == ':') {
                 out.append(": ");
             } else if (!Character.isWhitespace(c)) {
@@ -202,7 +202,7 @@ public final class JsonText {
         return out.toString();
     }
 
-    private static int next(String json, int from) {
+    private static int skipWhitespace(String json, int from) {
         int i = from;
         while (Character.isWhitespace(json.charAt(i))) {
             i++;
@@ -210,8 +210,8 @@ public final class JsonText {
         return i;
     }
 
-    /** Beyond some depth the indentation no longer grows. */
-    private static void line(StringBuilder out, int depth) {
+    /** Starts an indented line. The indentation stops growing at depth 20. */
+    private static void newLine(StringBuilder out, int depth) {
         out.append('\n').append("  ".repeat(Math.min(depth, 20)));
     }
 }

@@ -7,13 +7,13 @@ import java.nio.charset.CoderResult;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 
-/** Bytes as UTF-8 text, and text such that nothing in it is hidden. */
+/** Decodes bytes as UTF-8 text, and prepares text for display by making invisible characters visible. */
 public final class PlainText {
 
     private PlainText() {
     }
 
-    /** Null when it is not UTF-8. A character that was cut in two at the end is left out. */
+    /** Returns the text, or null if the content is not valid UTF-8. An incomplete last character of truncated content is omitted. */
     public static String decode(Content content) {
         byte[] bytes = content.bytes();
         CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder().onMalformedInput(CodingErrorAction.REPORT)
@@ -24,7 +24,10 @@ public final class PlainText {
         return result.isError() ? null : out.flip().toString();
     }
 
-    /** Whether it reads as text: a number in binary may be UTF-8 by chance, but then most of its characters are control characters. */
+    /**
+     * Whether the text has no NUL character and at most a quarter of control characters. A binary number may be valid UTF-8 by chance, but then
+     * consists mostly of control characters.
+     */
     static boolean isReadable(String text) {
         int controls = 0;
         for (int i = 0; i < text.length(); i++) {
@@ -32,7 +35,7 @@ public final class PlainText {
             if (c == 0) {
                 return false;
             }
-            if (Character.isISOControl(c) && !isLayout(c)) {
+            if (Character.isISOControl(c) && !isLineBreakOrTab(c)) {
                 controls++;
             }
         }
@@ -40,28 +43,28 @@ public final class PlainText {
     }
 
     /**
-     * Shows what a reader would not see, or be misled by: control characters as their pictures, and characters without a width or that turn the
-     * direction of the text as their code.
+     * Replaces characters that are invisible or could mislead a user. ASCII control characters become their Unicode control pictures. Others, such
+     * as zero-width characters and those that change the text direction, become their code, as in {@code <U+202E>}. Line breaks and tabs remain.
      */
     public static String visible(String text) {
-        StringBuilder shown = null;
+        StringBuilder result = null;
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
-            String instead = isLayout(c) ? null : instead(c);
-            if (instead != null && shown == null) {
-                shown = new StringBuilder(text.length() + 16).append(text, 0, i);
+            String replacement = isLineBreakOrTab(c) ? null : replacement(c);
+            if (replacement != null && result == null) {
+                result = new StringBuilder(text.length() + 16).append(text, 0, i);
             }
-            if (shown != null) {
-                shown.append(instead == null ? String.valueOf(c) : instead);
+            if (result != null) {
+                result.append(replacement == null ? String.valueOf(c) : replacement);
             }
         }
-        return shown == null ? text : shown.toString();
+        return result == null ? text : result.toString();
     }
 
     /**
-     * Cuts text to a length, between two characters, and marks the cut with an ellipsis.
+     * Truncates text to a length, without splitting a surrogate pair, and marks the truncation with an ellipsis.
      *
-     * @param continues the text is itself only a beginning
+     * @param continues whether the text is already truncated, so that it needs an ellipsis even if it fits
      */
     public static String abbreviate(String text, int length, boolean continues) {
         if (text.length() <= length) {
@@ -70,11 +73,11 @@ public final class PlainText {
         return text.substring(0, Character.isHighSurrogate(text.charAt(length - 1)) ? length - 1 : length) + "…";
     }
 
-    private static boolean isLayout(char c) {
+    private static boolean isLineBreakOrTab(char c) {
         return c == '\n' || c == '\r' || c == '\t';
     }
 
-    private static String instead(char c) {
+    private static String replacement(char c) {
         if (c < ' ') {
             return String.valueOf((char) ('\u2400' + c));
         }

@@ -12,9 +12,9 @@ import org.milena.schema.wire.SchemaFrame;
 /**
  * A schema with its id in a registry.
  *
- * @param id      0 if the schema was found by its GUID, and no id is known that names it in the record's topic
+ * @param id      0 if the schema was found by its GUID and its id in the context of the record's topic is unknown
  * @param guid    null if the registry reports none
- * @param ruleSet JSON; null for none
+ * @param ruleSet the schema's rule set as JSON; null if it has none
  */
 public record RegisteredSchema(int id, UUID guid, String ruleSet, ParsedSchema parsed) {
 
@@ -22,12 +22,12 @@ public record RegisteredSchema(int id, UUID guid, String ruleSet, ParsedSchema p
         this(id, null, null, parsed);
     }
 
-    /** Whether both are the same schema. Their ids do not tell, because each context has its own. */
+    /** Whether both are the same schema. The ids cannot be compared, because each registry context assigns its own. */
     public boolean isSameAs(RegisteredSchema other) {
         return guid != null && other.guid != null ? guid.equals(other.guid) : parsed.canonicalText().equals(other.parsed.canonicalText());
     }
 
-    /** Such as "Avro, schema 12". */
+    /** Returns a short description, such as "Avro, schema 12". */
     public String description() {
         return parsed.type().displayName() + (id > 0 ? ", schema " + id : "");
     }

@@ -16,9 +16,9 @@ public interface SchemaRegistry {
     RegisteredSchema schema(SchemaId id, String subject);
 
     /**
-     * Checks that readers will find this schema by its id. They do not if it is from another context than the topic's subject.
+     * Checks that consumers of a topic will find this schema by its id. They do not if it is in a different context than the topic's subject.
      *
-     * @throws RegistryClientException if they would find no schema, or another one
+     * @throws RegistryClientException if the id resolves to no schema or to a different one
      */
     default void requireReadable(RegisteredSchema chosen, String topicSubject) {
         try {

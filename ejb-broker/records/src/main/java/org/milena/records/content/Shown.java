@@ -1,11 +1,11 @@
 package org.milena.records.content;
 
 /**
- * Content as text.
+ * The result of decoding a key, value or header value.
  *
- * @param format  what it was read as; never AUTO
- * @param text    null when there is no content
- * @param schema  which schema it was read by, such as "Avro, schema 12"; null without one
+ * @param format  the format in which the content was decoded; never {@link Format#AUTO}
+ * @param text    null for null content, and for {@link Format#HEX} unless the content was decoded for display
+ * @param schema  a description of the schema that was used, such as "Avro, schema 12"; null if none was used
  * @param problem why it could not be decoded in the requested format; null if it could
  */
 public record Shown(Format format, String text, String schema, String problem) {

@@ -39,8 +39,10 @@ import org.milena.records.content.Content;
 import org.milena.records.content.ContentReader;
 
 /**
- * An expression in CEL, the Common Expression Language, about a record. CEL has no endless loops, but nested ones, and text that doubles at each
- * step: so what makes new text or lists is left out, steps are counted, and regular expressions take linear time.
+ * A compiled filter expression in CEL, the Common Expression Language, that is evaluated against a record. Not thread-safe.
+ *
+ * <p>CEL has no infinite loops, but nested loops can run for long, and concatenation can double a string at each step. To bound time and memory, the
+ * functions that build new strings or lists are disabled, iterations are limited, and regular expressions are matched in linear time.
  */
 final class Expression {
 
@@ -51,30 +53,30 @@ final class Expression {
     private static final CelOptions OPTIONS = CelOptions.current().maxExpressionCodePointSize(MAX_LENGTH).maxParseRecursionDepth(50)
             .comprehensionMaxIterations(MAX_STEPS).enableHeterogeneousNumericComparisons(true).build();
 
-    private static final Set<?> LEFT_OUT = Set.of(Overload.Arithmetic.ADD_STRING, Overload.Arithmetic.ADD_BYTES, Overload.Arithmetic.ADD_LIST,
-            Overload.Conversions.STRING_TO_BYTES, Overload.Conversions.BYTES_TO_STRING);
-    private static final Set<?> LEFT_OUT_AT_RUNTIME = Set.of(AddOverload.ADD_STRING, AddOverload.ADD_BYTES, AddOverload.ADD_LIST,
+    private static final Set<?> DISABLED_OVERLOADS = Set.of(Overload.Arithmetic.ADD_STRING, Overload.Arithmetic.ADD_BYTES,
+            Overload.Arithmetic.ADD_LIST, Overload.Conversions.STRING_TO_BYTES, Overload.Conversions.BYTES_TO_STRING);
+    private static final Set<?> DISABLED_AT_RUNTIME = Set.of(AddOverload.ADD_STRING, AddOverload.ADD_BYTES, AddOverload.ADD_LIST,
             BytesOverload.STRING_TO_BYTES, StringOverload.BYTES_TO_STRING, MatchesOverload.MATCHES, MatchesOverload.MATCHES_STRING);
 
     private static final CelCompiler COMPILER = CelCompilerFactory.standardCelCompilerBuilder().setOptions(OPTIONS)
-            .setStandardDeclarations(CelStandardDeclarations.newBuilder().filterFunctions((function, overload) -> !LEFT_OUT.contains(overload))
-                    .build())
+            .setStandardDeclarations(CelStandardDeclarations.newBuilder()
+                    .filterFunctions((function, overload) -> !DISABLED_OVERLOADS.contains(overload)).build())
             .setStandardMacros(CelStandardMacro.HAS, CelStandardMacro.ALL, CelStandardMacro.EXISTS, CelStandardMacro.EXISTS_ONE)
             .addVar("key", SimpleType.DYN).addVar("value", SimpleType.DYN).addVar("headers", MapType.create(SimpleType.STRING, SimpleType.DYN))
             .addVar("offset", SimpleType.INT).addVar("partition", SimpleType.INT).addVar("timestamp", SimpleType.TIMESTAMP).build();
 
     private static final CelStandardFunctions FUNCTIONS = CelStandardFunctions.newBuilder()
-            .filterFunctions((function, overload) -> !LEFT_OUT_AT_RUNTIME.contains(overload)).build();
+            .filterFunctions((function, overload) -> !DISABLED_AT_RUNTIME.contains(overload)).build();
 
     private final CelRuntime.Program program;
     private final Filter filter;
     private final ContentReader reader;
     private final BooleanSupplier cancelled;
     private final LongSupplier nanoTime;
-    /** Of the evaluation in progress, by {@link #nanoTime}. */
+    /** The deadline of the evaluation in progress, on the clock of {@link #nanoTime}. */
     private long deadline;
 
-    /** @param cancelled asked while the expression runs, which ends when it is true */
+    /** @param cancelled checked during an evaluation, which is aborted if it returns true */
     Expression(Filter filter, ContentReader reader, BooleanSupplier cancelled, LongSupplier nanoTime) throws ExpressionException {
         this.nanoTime = nanoTime;
         this.reader = reader;
@@ -91,7 +93,7 @@ final class Expression {
                 throw new ExpressionException(1, 1, "The result must be true or false, but has type " + result.name());
             }
             return CelRuntimeFactory.plannerRuntimeBuilder().setOptions(OPTIONS).setStandardFunctions(FUNCTIONS)
-                    .addFunctionBindings(new RegexMatches(tree, this::checkpoint).bindings()).build().createProgram(tree);
+                    .addFunctionBindings(new RegexMatches(tree, this::checkDeadline).bindings()).build().createProgram(tree);
         } catch (CelValidationException e) {
             CelIssue issue = e.getErrors().get(0);
             throw new ExpressionException(Math.max(1, issue.getSourceLocation().getLine()), Math.max(0, issue.getSourceLocation().getColumn()) + 1,
@@ -101,16 +103,16 @@ final class Expression {
         }
     }
 
-    /** @throws ExpressionException it can't be said of this record, which may lack a field */
+    /** @throws ExpressionException if the expression cannot be evaluated for this record, for example because the record lacks a field */
     boolean matches(int partition, StoredRecord stored) throws ExpressionException {
         deadline = nanoTime.getAsLong() + MAX_NANOS;
         try {
             Map<String, Optional<Object>> variables = new HashMap<>();
             CelVariableResolver resolver = name ->
-                    variables.computeIfAbsent(name, wanted -> Optional.ofNullable(variable(wanted, partition, stored)));
-            Object result = program.trace(resolver, (part, value) -> checkpoint());
-            if (result instanceof Boolean found) {
-                return found;
+                    variables.computeIfAbsent(name, variableName -> Optional.ofNullable(variable(variableName, partition, stored)));
+            Object result = program.trace(resolver, (part, value) -> checkDeadline());
+            if (result instanceof Boolean matched) {
+                return matched;
             }
             throw new ExpressionException(1, 1, "the result is not true or false");
         } catch (CelEvaluationException e) {
@@ -120,7 +122,7 @@ final class Expression {
         }
     }
 
-    private void checkpoint() {
+    private void checkDeadline() {
         if (cancelled.getAsBoolean() || nanoTime.getAsLong() - deadline > 0) {
             throw new CancellationException("the evaluation exceeded the limit of 1 s");
         }
@@ -149,7 +151,7 @@ final class Expression {
         }
     }
 
-    /** Replaces in place what CEL has another type for. */
+    /** Converts nulls, byte arrays and decimals to the types that CEL uses for them. Maps and lists are modified in place. */
     private static Object celValue(Object value) {
         if (value == null) {
             return NullValue.NULL_VALUE;

@@ -1,6 +1,6 @@
 package org.milena.records.filter;
 
-/** An expression that can't be used, with the place of the mistake. The message can be shown to a user. */
+/** Reports an invalid filter expression and the position of the error. The message can be shown to a user. */
 public final class ExpressionException extends Exception {
 
     private static final long serialVersionUID = 1L;
@@ -14,12 +14,12 @@ public final class ExpressionException extends Exception {
         this.column = column;
     }
 
-    /** The first is 1. */
+    /** Returns the line of the error, starting at 1. */
     public int line() {
         return line;
     }
 
-    /** The first is 1. */
+    /** Returns the column of the error, starting at 1. */
     public int column() {
         return column;
     }

@@ -33,12 +33,12 @@ public final class RecordMatcher {
     private final Expression expression;
     private final Map<Reason, Skipped> skipped = new EnumMap<>(Reason.class);
 
-    /** Why the condition being checked may have missed a match; null if it saw everything. */
-    private Reason doubt;
-    private String doubtDetail;
+    /** The reason why the current condition may have missed a match; null if it could examine all the data. */
+    private Reason skipReason;
+    private String skipDetail;
 
     /**
-     * @param cancelled checked while an expression runs, which then ends
+     * @param cancelled checked while an expression is evaluated, which is aborted if it returns true
      * @throws ExpressionException if the filter's expression is invalid
      */
     public RecordMatcher(Filter filter, ContentReader reader, BooleanSupplier cancelled) throws ExpressionException {
@@ -64,40 +64,41 @@ public final class RecordMatcher {
     }
 
     public boolean matches(int partition, StoredRecord stored) {
-        boolean matches = (key == null || holds(() -> inKey(key, stored))) && (value == null || holds(() -> inValue(value, stored)))
-                && (header == null || holds(() -> hasNamedHeader(stored) || inHeaders(header, stored)))
-                && (anywhere == null || holds(() -> inKey(anywhere, stored) || inValue(anywhere, stored) || inHeaders(anywhere, stored)))
-                && (expression == null || holds(() -> evaluate(partition, stored)));
-        if (!matches && doubt != null) {
-            skipped.merge(doubt, new Skipped(doubt, 1, partition, stored.offset(), doubtDetail), (first, next) -> first.plusOne());
+        boolean matches = (key == null || checkCondition(() -> inKey(key, stored)))
+                && (value == null || checkCondition(() -> inValue(value, stored)))
+                && (header == null || checkCondition(() -> hasNamedHeader(stored) || inHeaders(header, stored)))
+                && (anywhere == null || checkCondition(() -> inKey(anywhere, stored) || inValue(anywhere, stored) || inHeaders(anywhere, stored)))
+                && (expression == null || checkCondition(() -> evaluate(partition, stored)));
+        if (!matches && skipReason != null) {
+            skipped.merge(skipReason, new Skipped(skipReason, 1, partition, stored.offset(), skipDetail), (first, next) -> first.plusOne());
         }
         return matches;
     }
 
-    /** The records skipped so far, by reason. */
+    /** Returns the records that were rejected without being fully examined, counted by reason. */
     public List<Skipped> skipped() {
         return List.copyOf(skipped.values());
     }
 
-    private boolean holds(BooleanSupplier condition) {
-        doubt(null, null);
+    private boolean checkCondition(BooleanSupplier condition) {
+        setSkipReason(null, null);
         return condition.getAsBoolean();
     }
 
-    private void doubt(Reason reason, String detail) {
-        doubt = reason;
-        doubtDetail = detail;
+    private void setSkipReason(Reason reason, String detail) {
+        skipReason = reason;
+        skipDetail = detail;
     }
 
     private boolean evaluate(int partition, StoredRecord stored) {
         if (Content.hasCutPart(stored)) {
-            doubt(Reason.TRUNCATED, null);
+            setSkipReason(Reason.TRUNCATED, null);
         }
         try {
             return expression.matches(partition, stored);
         } catch (ExpressionException e) {
-            if (doubt == null) {
-                doubt(Reason.EXPRESSION, e.getMessage());
+            if (skipReason == null) {
+                setSkipReason(Reason.EXPRESSION, e.getMessage());
             }
             return false;
         }
@@ -124,12 +125,12 @@ public final class RecordMatcher {
             }
         }
         if (Content.hasCutHeaders(stored)) {
-            doubt(Reason.TRUNCATED, null);
+            setSkipReason(Reason.TRUNCATED, null);
         }
         return false;
     }
 
-    /** @param reportBinary false for headers, which are often binary and have no format to select */
+    /** @param reportBinary whether undecodable content counts as skipped; false for headers, which are often binary and have no format to select */
     private boolean inContent(TextSearch search, Content content, Format format, boolean reportBinary) {
         if (content.isNull()) {
             return false;
@@ -143,11 +144,11 @@ public final class RecordMatcher {
                 return true;
             }
             if (reportBinary && decoded.format() == Format.HEX && format != Format.HEX) {
-                doubt(Reason.UNDECODED, decoded.problem());
+                setSkipReason(Reason.UNDECODED, decoded.problem());
             }
         }
         if (content.isCut()) {
-            doubt(Reason.TRUNCATED, null);
+            setSkipReason(Reason.TRUNCATED, null);
         }
         return false;
     }

@@ -23,7 +23,7 @@ final class TextSearch {
     private final String unescaped;
     /** Whether comparing bytes is enough for ASCII content. */
     private final boolean plain;
-    /** The bytes that the text stands for as hex digits, or as a Long or an Integer; empty or null where it does not. */
+    /** The bytes that the text represents as hex digits (empty if it is not hex), and as a Long and an Integer (null if it is not such a number). */
     private final byte[] hex;
     private final byte[] asLong;
     private final byte[] asInteger;
@@ -52,18 +52,21 @@ final class TextSearch {
         }
     }
 
-    /** Whether the bytes contain the text in UTF-8, or are exactly its number: the bytes of a number may happen to be readable as text. */
+    /**
+     * Whether the bytes contain the text in UTF-8, or equal the text encoded as a Long or an Integer. Numbers are compared here because a binary
+     * number may happen to be readable as text, and would then not be decoded as a number.
+     */
     boolean isInBytes(byte[] bytes) {
         byte first = utf8[0];
         for (int from = 0; from <= bytes.length - utf8.length; from++) {
-            if (lower(bytes[from]) == first && isAt(bytes, from)) {
+            if (lower(bytes[from]) == first && matchesAt(bytes, from)) {
                 return true;
             }
         }
         return Arrays.equals(bytes, asLong) || Arrays.equals(bytes, asInteger);
     }
 
-    private boolean isAt(byte[] bytes, int from) {
+    private boolean matchesAt(byte[] bytes, int from) {
         for (int i = 1; i < utf8.length; i++) {
             if (lower(bytes[from + i]) != utf8[i]) {
                 return false;
@@ -103,7 +106,7 @@ final class TextSearch {
         return false;
     }
 
-    /** The form in which texts are compared: case-folded, composed, with single spaces and none next to JSON punctuation. */
+    /** Returns the form in which texts are compared: case-folded, in Unicode NFC, with single spaces and no spaces next to JSON punctuation. */
     static String fold(String text) {
         StringBuilder out = new StringBuilder(text.length());
         boolean space = false;

@@ -8,82 +8,89 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Has Payara recover transactions after a crash. It does so only with its setting {@code automatic-recovery}, which a new domain has off. The
- * connector turns it on once in the life of a domain, so an operator can turn it off for good. Thread-safe.
+ * Enables Payara's recovery of transactions after a crash. Payara recovers only if its {@code automatic-recovery} setting is on, and it is off in a
+ * new domain. The connector enables it only once per domain, so that an operator can disable it permanently. Thread-safe.
  */
 final class AutomaticRecovery {
 
-    /** In the server's configuration. */
+    /** The {@code automatic-recovery} setting in the application server's configuration. */
     interface Setting {
 
         boolean isOn() throws ReflectiveOperationException;
 
-        /** An operator has decided on it, or the configuration is kept elsewhere. */
+        /**
+         * Returns true if the connector must not change the setting: it has done so before, an operator has opted out, or the configuration is
+         * managed elsewhere.
+         */
         boolean isLeftToOperator() throws ReflectiveOperationException;
 
         /**
-         * Also notes that the connector has been here: the setting is left to an operator from then on.
+         * Enables the setting and records that the connector has done so. From then on, the setting is left to an operator.
          *
-         * @return false: it was on
+         * @return false if the setting was not changed, for example because it was already on
          */
         boolean turnOn() throws ReflectiveOperationException;
 
-        /** As {@code asadmin set} wants it. */
+        /** Returns the name of the setting for {@code asadmin set}. */
         String name() throws ReflectiveOperationException;
     }
 
     private static final Logger LOG = System.getLogger(AutomaticRecovery.class.getName());
 
-    /** The first transaction waits no longer for the configuration to be written, which takes a fraction of a second. */
-    private static final int PATIENCE_MS = 5_000;
+    /** How long the first transaction waits for the configuration to be written, which normally takes a fraction of a second. */
+    private static final int WRITE_TIMEOUT_MS = 5_000;
 
     private final Setting setting;
     private final Executor threads;
-    private volatile boolean settled;
+    private volatile boolean attempted;
 
-    /** @param setting null: the server recovers by itself */
+    /** @param setting null if the application server needs no setting to recover transactions */
     AutomaticRecovery(Setting setting, Executor threads) {
         this.setting = setting;
         this.threads = threads;
-        this.settled = setting == null;
+        this.attempted = setting == null;
     }
 
     /**
-     * Turns it on where that is not left to an operator. To be called when a branch begins, and not before: by then the transaction manager has
-     * read the setting, and a change counts from the next start on. Earlier it would recover at once, and hold up every transaction until it has.
+     * Enables automatic recovery unless it is left to an operator. Must be called when an XA branch begins, and not earlier. By then the transaction
+     * manager has read the setting, so the change takes effect at the next start. An earlier change would start a recovery immediately, which blocks
+     * all transactions until it completes.
      */
     void branchBegins() {
-        if (!settled) {
-            settle();
+        if (!attempted) {
+            enableAndWait();
         }
     }
 
-    /** On a thread of the adapter's, because the server may start threads for it, which remember who is on the stack. */
-    private synchronized void settle() {
-        if (settled) {
+    /**
+     * Changes the setting on one of the adapter's threads. The server may start threads for the change, and a new thread retains the class loaders of
+     * the classes on its creator's stack, which would leak the calling application.
+     */
+    private synchronized void enableAndWait() {
+        if (attempted) {
             return;
         }
         CountDownLatch written = new CountDownLatch(1);
         try {
             threads.execute(() -> {
                 try {
-                    ensure();
+                    enable();
                 } finally {
                     written.countDown();
                 }
             });
-            if (!written.await(PATIENCE_MS, TimeUnit.MILLISECONDS)) {
-                LOG.log(Level.DEBUG, "Payara takes more than " + PATIENCE_MS + " ms to write its configuration");
+            if (!written.await(WRITE_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
+                LOG.log(Level.DEBUG, "Payara has not written its configuration within " + WRITE_TIMEOUT_MS + " ms. The transaction continues");
             }
         } catch (RejectedExecutionException e) {
             LOG.log(Level.DEBUG, "The adapter is stopping; automatic recovery is enabled at the next start", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        settled = true;
+        attempted = true;
     }
 
-    private void ensure() {
+    private void enable() {
         if (isLeftToOperator()) {
             return;
         }
@@ -104,7 +111,7 @@ final class AutomaticRecovery {
         }
     }
 
-    /** @return what turns it on for the next start; null: it is on */
+    /** Returns the command that enables automatic recovery for the next start, or null if it is enabled, not needed or cannot be read. */
     String command() {
         try {
             return setting == null || setting.isOn() ? null : "asadmin set " + setting.name() + "=true";
@@ -114,7 +121,7 @@ final class AutomaticRecovery {
         }
     }
 
-    /** The connector does not turn it on, or not again. */
+    /** Returns true if the connector will not enable automatic recovery, or not enable it again. */
     boolean isLeftToOperator() {
         try {
             return setting != null && setting.isLeftToOperator();

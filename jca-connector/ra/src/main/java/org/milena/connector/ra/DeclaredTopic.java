@@ -20,8 +20,8 @@ public class DeclaredTopic implements MilenaTopic, ResourceAdapterAssociation, R
 
     private static final long serialVersionUID = 1L;
 
-    /** As in {@code kafka-configs --add-config}: a comma within brackets belongs to the value. */
-    private static final String BETWEEN_PAIRS = ",(?![^\\[]*\\])";
+    /** Matches the commas between config pairs. As in {@code kafka-configs --add-config}, a comma within brackets belongs to the value. */
+    private static final String PAIR_SEPARATOR = ",(?![^\\[]*\\])";
 
     private transient ResourceAdapter adapter;
     private Reference reference;
@@ -74,15 +74,15 @@ public class DeclaredTopic implements MilenaTopic, ResourceAdapterAssociation, R
         if (topic == null) {
             throw new IllegalArgumentException("A declared topic needs the property topic, which is the name of the Kafka topic");
         }
-        int count = partitions == null ? TopicDefinition.BROKERS_DEFAULT : RecordActivationSpec.number("partitions", 1, partitions);
-        int copies = replicationFactor == null ? TopicDefinition.BROKERS_DEFAULT
+        int partitionCount = partitions == null ? TopicDefinition.BROKERS_DEFAULT : RecordActivationSpec.number("partitions", 1, partitions);
+        int replicas = replicationFactor == null ? TopicDefinition.BROKERS_DEFAULT
                 : RecordActivationSpec.number("replicationFactor", 1, replicationFactor);
-        return new TopicDefinition(topic, count, (short) Math.min(copies, Short.MAX_VALUE), pairs());
+        return new TopicDefinition(topic, partitionCount, (short) Math.min(replicas, Short.MAX_VALUE), parseConfigs());
     }
 
-    private Map<String, String> pairs() {
+    private Map<String, String> parseConfigs() {
         Map<String, String> pairs = new LinkedHashMap<>();
-        for (String pair : configs == null ? new String[0] : configs.split(BETWEEN_PAIRS)) {
+        for (String pair : configs == null ? new String[0] : configs.split(PAIR_SEPARATOR)) {
             int equals = pair.indexOf('=');
             if (equals < 1) {
                 throw new IllegalArgumentException("configs of topic " + topic + " must be name=value pairs separated by commas, with brackets "
@@ -97,8 +97,8 @@ public class DeclaredTopic implements MilenaTopic, ResourceAdapterAssociation, R
     }
 
     @Override
-    public void setReference(Reference where) {
-        reference = where;
+    public void setReference(Reference jndiReference) {
+        reference = jndiReference;
     }
 
     @Override
@@ -106,7 +106,7 @@ public class DeclaredTopic implements MilenaTopic, ResourceAdapterAssociation, R
         return reference;
     }
 
-    /** For messages and JNDI views. */
+    /** Returns the text that appears in messages and JNDI listings. */
     @Override
     public String toString() {
         return "Topic " + topic;

@@ -8,29 +8,29 @@ import javax.naming.InitialContext;
 import javax.naming.NamingException;
 import org.milena.connector.MilenaTopic;
 
-/** Finds the topics that a message-driven bean names by their names in JNDI. */
+/** Resolves the JNDI names in the {@code topics} property of a message-driven bean to Kafka topic names. */
 final class DeclaredTopics {
 
-    private static final String JNDI = "java:";
+    private static final String JNDI_PREFIX = "java:";
 
     private DeclaredTopics() {
     }
 
     /**
-     * What topics are called at the broker. For the bean that is being activated.
+     * Returns the comma-separated Kafka topic names. Must be called while the bean is being activated, so that lookups use the bean's JNDI context.
      *
-     * @param topics separated by commas; those that begin with {@value #JNDI} are looked up. May be null
-     * @param known  need not be looked up
+     * @param topics   comma-separated names, of which those that begin with {@value #JNDI_PREFIX} are resolved; may be null
+     * @param declared topics by JNDI name, which need no lookup
      */
-    static String names(String topics, Map<String, MilenaTopic> known) throws ResourceException {
-        if (topics == null || !topics.contains(JNDI)) {
+    static String names(String topics, Map<String, MilenaTopic> declared) throws ResourceException {
+        if (topics == null || !topics.contains(JNDI_PREFIX)) {
             return topics;
         }
         StringJoiner names = new StringJoiner(",");
-        for (String each : topics.split(",")) {
-            String name = each.strip();
-            MilenaTopic topic = known.get(name);
-            names.add(!name.startsWith(JNDI) ? name : topic != null ? topic.name() : lookUp(name).name());
+        for (String entry : topics.split(",")) {
+            String name = entry.strip();
+            MilenaTopic topic = declared.get(name);
+            names.add(!name.startsWith(JNDI_PREFIX) ? name : topic != null ? topic.name() : lookUp(name).name());
         }
         return names.toString();
     }

@@ -10,8 +10,8 @@ import java.util.Map;
 import org.milena.connector.RecordHeader;
 
 /**
- * Calls a deserializer as Kafka's consumer does: with the record's headers, and not at all where there is no key or value. By reflection, since an
- * application may bring Kafka's classes itself, of whatever version.
+ * Calls a deserializer as Kafka's consumer does: with the record's headers, and never for a null key or value. It uses reflection, because an
+ * application may bundle its own Kafka classes, of any version.
  */
 final class KafkaDeserializer implements RecordReader.Field {
 
@@ -21,32 +21,32 @@ final class KafkaDeserializer implements RecordReader.Field {
 
     private final Object instance;
     private final Method deserialize;
-    /** Null where the deserializer takes none. */
-    private final Class<?> headers;
-    private final Constructor<?> newHeaders;
-    private final Method add;
+    /** Kafka's {@code Headers} interface; null if the deserializer does not implement Kafka's {@code Deserializer} and takes no headers. */
+    private final Class<?> headersType;
+    private final Constructor<?> headersConstructor;
+    private final Method addHeader;
 
     /**
-     * Configures it.
+     * Finds the deserializer's methods and calls its {@code configure} method, if it has one.
      *
-     * @throws ReflectiveOperationException it has no method {@code deserialize(String, byte[])} that can be called
+     * @throws ReflectiveOperationException if the deserializer has no accessible method {@code deserialize(String, byte[])}
      */
     KafkaDeserializer(Object instance, boolean isKey, Map<String, String> config) throws ReflectiveOperationException {
         this.instance = instance;
-        Class<?> kafkas = kafkasInterface(instance.getClass());
-        if (kafkas == null) {
+        Class<?> kafkaInterface = findKafkaInterface(instance.getClass());
+        if (kafkaInterface == null) {
             deserialize = instance.getClass().getMethod("deserialize", String.class, byte[].class);
-            headers = null;
-            newHeaders = null;
-            add = null;
+            headersType = null;
+            headersConstructor = null;
+            addHeader = null;
         } else {
-            headers = Class.forName(HEADERS, true, kafkas.getClassLoader());
-            newHeaders = Class.forName(HEADERS_CLASS, true, kafkas.getClassLoader()).getConstructor();
-            add = headers.getMethod("add", String.class, byte[].class);
-            Method widest = method(kafkas, "deserialize", String.class, headers, ByteBuffer.class); // since Kafka 3.6
-            deserialize = widest != null ? widest : kafkas.getMethod("deserialize", String.class, headers, byte[].class);
+            headersType = Class.forName(HEADERS, true, kafkaInterface.getClassLoader());
+            headersConstructor = Class.forName(HEADERS_CLASS, true, kafkaInterface.getClassLoader()).getConstructor();
+            addHeader = headersType.getMethod("add", String.class, byte[].class);
+            Method bufferOverload = method(kafkaInterface, "deserialize", String.class, headersType, ByteBuffer.class); // since Kafka 3.6
+            deserialize = bufferOverload != null ? bufferOverload : kafkaInterface.getMethod("deserialize", String.class, headersType, byte[].class);
         }
-        Method configure = method(kafkas == null ? instance.getClass() : kafkas, "configure", Map.class, boolean.class);
+        Method configure = method(kafkaInterface == null ? instance.getClass() : kafkaInterface, "configure", Map.class, boolean.class);
         if (configure != null) {
             call(configure, instance, new HashMap<>(config), isKey);
         } else if (!config.isEmpty()) {
@@ -55,13 +55,13 @@ final class KafkaDeserializer implements RecordReader.Field {
         }
     }
 
-    private static Class<?> kafkasInterface(Class<?> type) {
+    private static Class<?> findKafkaInterface(Class<?> type) {
         if (type == null || type.getName().equals(INTERFACE)) {
             return type;
         }
-        Class<?> found = kafkasInterface(type.getSuperclass());
-        for (Class<?> each : type.getInterfaces()) {
-            found = found == null ? kafkasInterface(each) : found;
+        Class<?> found = findKafkaInterface(type.getSuperclass());
+        for (Class<?> candidate : type.getInterfaces()) {
+            found = found == null ? findKafkaInterface(candidate) : found;
         }
         return found;
     }
@@ -75,24 +75,24 @@ final class KafkaDeserializer implements RecordReader.Field {
     }
 
     @Override
-    public Object read(String topic, KafkaHeaders record, byte[] data) {
+    public Object read(String topic, KafkaHeaders headers, byte[] data) {
         if (data == null) {
             return null;
         }
-        if (headers == null) {
+        if (headersType == null) {
             return call(deserialize, instance, topic, data);
         }
-        boolean buffer = deserialize.getParameterTypes()[2] == ByteBuffer.class;
-        return call(deserialize, instance, topic, record.as(headers, this::headers), buffer ? ByteBuffer.wrap(data) : data);
+        boolean takesBuffer = deserialize.getParameterTypes()[2] == ByteBuffer.class;
+        return call(deserialize, instance, topic, headers.as(headersType, this::toKafkaHeaders), takesBuffer ? ByteBuffer.wrap(data) : data);
     }
 
-    private Object headers(List<RecordHeader> all) {
+    private Object toKafkaHeaders(List<RecordHeader> recordHeaders) {
         try {
-            Object made = newHeaders.newInstance();
-            all.forEach(header -> call(add, made, header.key(), header.value()));
-            return made;
+            Object kafkaHeaders = headersConstructor.newInstance();
+            recordHeaders.forEach(header -> call(addHeader, kafkaHeaders, header.key(), header.value()));
+            return kafkaHeaders;
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(newHeaders + " can't be called: " + e.getMessage(), e);
+            throw new IllegalStateException(headersConstructor + " cannot be called: " + e.getMessage(), e);
         }
     }
 
@@ -108,7 +108,7 @@ final class KafkaDeserializer implements RecordReader.Field {
             }
             throw new IllegalStateException(String.valueOf(e.getCause().getMessage()), e.getCause());
         } catch (IllegalAccessException e) {
-            throw new IllegalStateException(method + " can't be called: " + e.getMessage(), e);
+            throw new IllegalStateException(method + " cannot be called: " + e.getMessage(), e);
         }
     }
 }

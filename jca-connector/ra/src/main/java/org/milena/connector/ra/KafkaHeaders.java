@@ -3,17 +3,20 @@ package org.milena.connector.ra;
 import java.util.List;
 import org.milena.connector.RecordHeader;
 
-/** A record's headers as Kafka's deserializers want them: one object for key and value, which they may change, made when it is asked for. */
+/**
+ * A record's headers, converted on demand to the {@code Headers} object that Kafka's deserializers take. The key and value deserializers share that
+ * object and may modify it.
+ */
 final class KafkaHeaders {
 
-    /** Makes them of the Kafka classes that a deserializer knows. */
+    /** Creates a {@code Headers} object from the Kafka classes that a deserializer was loaded with. */
     @FunctionalInterface
     interface Maker {
         Object make(List<RecordHeader> headers);
     }
 
     private final List<RecordHeader> headers;
-    private Object made;
+    private Object converted;
 
     KafkaHeaders(List<RecordHeader> headers) {
         this.headers = headers;
@@ -29,11 +32,14 @@ final class KafkaHeaders {
         return null;
     }
 
-    /** @param type of what the maker makes: an application may have Kafka's classes twice */
-    Object as(Class<?> type, Maker maker) {
-        if (!type.isInstance(made)) {
-            made = maker.make(headers);
+    /**
+     * Returns the headers as an instance of {@code type}. They are converted again if the cached object has another type, because an application may
+     * have Kafka's classes in two class loaders.
+     */
+    Object as(Class<?> type, Maker factory) {
+        if (!type.isInstance(converted)) {
+            converted = factory.make(headers);
         }
-        return made;
+        return converted;
     }
 }

@@ -7,32 +7,35 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.List;
 
-/** {@code automatic-recovery} in the configuration of the Payara around this. By reflection: its classes are not there at compile time. */
+/** Reads and writes Payara's {@code automatic-recovery} setting. It uses reflection, because Payara's classes are not available at compile time. */
 final class PayaraSetting implements AutomaticRecovery.Setting {
 
-    /** A property beside the setting, and ours: Payara writes no value that is the default, so an operator's "off" alone would look like none. */
-    private static final String DONE = "milena-has-set-automatic-recovery";
-    /** Who has set this wants no log that could be recovered from; automatic recovery would overrule it. */
-    private static final String NO_LOG = "disable-distributed-transaction-logging";
-    private static final String CONFIGURATION = "org.jvnet.hk2.config.";
+    /**
+     * The connector's own property of the transaction service, which records that it has enabled the setting. Payara does not store default values,
+     * so without it a setting that an operator has disabled would look like that of a new domain.
+     */
+    private static final String MARKER_PROPERTY = "milena-has-set-automatic-recovery";
+    /** An operator who sets this property wants no transaction log. Enabling automatic recovery would override that choice. */
+    private static final String DISABLE_LOG_PROPERTY = "disable-distributed-transaction-logging";
+    private static final String CONFIG_PACKAGE = "org.jvnet.hk2.config.";
 
-    private final ClassLoader classes;
+    private final ClassLoader classLoader;
     private final Object locator;
     private final Class<?> locatorType;
-    private final Class<?> type;
+    private final Class<?> serviceType;
     private final Object service;
 
-    private PayaraSetting(ClassLoader classes) throws ReflectiveOperationException {
-        this.classes = classes;
-        locator = classes.loadClass("org.glassfish.internal.api.Globals").getMethod("getDefaultHabitat").invoke(null);
+    private PayaraSetting(ClassLoader classLoader) throws ReflectiveOperationException {
+        this.classLoader = classLoader;
+        locator = classLoader.loadClass("org.glassfish.internal.api.Globals").getMethod("getDefaultHabitat").invoke(null);
         locatorType = locator.getClass().getClassLoader().loadClass("org.glassfish.hk2.api.ServiceLocator");
-        type = classes.loadClass("com.sun.enterprise.transaction.api.JavaEETransactionManager").getClassLoader()
+        serviceType = classLoader.loadClass("com.sun.enterprise.transaction.api.JavaEETransactionManager").getClassLoader()
                 .loadClass("com.sun.enterprise.transaction.config.TransactionService");
         service = locatorType.getMethod("getService", Class.class, String.class, Annotation[].class)
-                .invoke(locator, type, "default-instance-name", new Annotation[0]);
+                .invoke(locator, serviceType, "default-instance-name", new Annotation[0]);
     }
 
-    /** @return null: the server is no Payara, or none that is known */
+    /** Returns null if the application server is not Payara, or is a version of Payara that is not recognized. */
     static PayaraSetting of(BootstrapContext context) {
         if (!PayaraRecovery.isPayara(context)) {
             return null;
@@ -50,66 +53,70 @@ final class PayaraSetting implements AutomaticRecovery.Setting {
         return isOn(service);
     }
 
-    private boolean isOn(Object view) throws ReflectiveOperationException {
-        return Boolean.parseBoolean((String) type.getMethod("getAutomaticRecovery").invoke(view));
+    private boolean isOn(Object configBean) throws ReflectiveOperationException {
+        return Boolean.parseBoolean((String) serviceType.getMethod("getAutomaticRecovery").invoke(configBean));
     }
 
     @Override
     public boolean isLeftToOperator() throws ReflectiveOperationException {
-        return property(service, DONE) || property(service, NO_LOG) || !isKeptHere();
+        return property(service, MARKER_PROPERTY) || property(service, DISABLE_LOG_PROPERTY) || !isConfigWritable();
     }
 
-    private boolean property(Object view, String name) throws ReflectiveOperationException {
-        return Boolean.parseBoolean((String) type.getMethod("getPropertyValue", String.class).invoke(view, name));
+    private boolean property(Object configBean, String name) throws ReflectiveOperationException {
+        return Boolean.parseBoolean((String) serviceType.getMethod("getPropertyValue", String.class).invoke(configBean, name));
     }
 
-    private Object service(String name) throws ReflectiveOperationException {
-        return locatorType.getMethod("getService", Class.class, Annotation[].class).invoke(locator, classes.loadClass(name), new Annotation[0]);
+    private Object lookUpService(String name) throws ReflectiveOperationException {
+        return locatorType.getMethod("getService", Class.class, Annotation[].class).invoke(locator, classLoader.loadClass(name), new Annotation[0]);
     }
 
-    /** An instance of a cluster has a copy of the domain's configuration; a domain whose file is read-only would forget the change. */
-    private boolean isKeptHere() throws ReflectiveOperationException {
-        Object environment = service("org.glassfish.api.admin.ServerEnvironment");
-        Class<?> environmentType = classes.loadClass("org.glassfish.api.admin.ServerEnvironment");
+    /**
+     * Returns whether a change would persist. It would not on an instance of a Payara cluster, which has only a copy of the domain's configuration,
+     * or if {@code domain.xml} is read-only.
+     */
+    private boolean isConfigWritable() throws ReflectiveOperationException {
+        Object environment = lookUpService("org.glassfish.api.admin.ServerEnvironment");
+        Class<?> environmentType = classLoader.loadClass("org.glassfish.api.admin.ServerEnvironment");
         return environmentType.getMethod("getRuntimeType").invoke(environment).toString().equals("DAS")
                 && new File((File) environmentType.getMethod("getConfigDirPath").invoke(environment), "domain.xml").canWrite();
     }
 
     /**
-     * As {@code asadmin set} does, and in one change of the configuration. Payara's recovery looks at the setting once more when it is created, which
-     * the first transaction causes without waiting for it: so it is created before the change.
+     * Writes the setting and the marker property in one configuration change, as {@code asadmin set} would. Payara's {@code ResourceRecoveryManager}
+     * reads the setting again when it is created, which the first transaction triggers asynchronously. It is therefore created before the change, so
+     * that it does not start a recovery in this run.
      */
     @Override
     public boolean turnOn() throws ReflectiveOperationException {
         if (!isOn()) {
-            service("com.sun.enterprise.transaction.api.ResourceRecoveryManager");
+            lookUpService("com.sun.enterprise.transaction.api.ResourceRecoveryManager");
         }
-        ClassLoader configuration = type.getClassLoader();
-        Class<?> proxyType = configuration.loadClass(CONFIGURATION + "ConfigBeanProxy");
-        Class<?> change = configuration.loadClass(CONFIGURATION + "SingleConfigCode");
-        InvocationHandler changing = (proxy, method, arguments) -> turnOn(arguments[0]);
-        return (boolean) configuration.loadClass(CONFIGURATION + "ConfigSupport").getMethod("apply", change, proxyType)
-                .invoke(null, Proxy.newProxyInstance(change.getClassLoader(), new Class<?>[] {change}, changing), service);
+        ClassLoader configLoader = serviceType.getClassLoader();
+        Class<?> proxyType = configLoader.loadClass(CONFIG_PACKAGE + "ConfigBeanProxy");
+        Class<?> changeType = configLoader.loadClass(CONFIG_PACKAGE + "SingleConfigCode");
+        InvocationHandler handler = (proxy, method, arguments) -> turnOn(arguments[0]);
+        return (boolean) configLoader.loadClass(CONFIG_PACKAGE + "ConfigSupport").getMethod("apply", changeType, proxyType)
+                .invoke(null, Proxy.newProxyInstance(changeType.getClassLoader(), new Class<?>[] {changeType}, handler), service);
     }
 
     @SuppressWarnings("unchecked")
     private boolean turnOn(Object writable) throws ReflectiveOperationException {
-        if (property(writable, DONE)) { // the connector of another application was faster
+        if (property(writable, MARKER_PROPERTY)) { // The connector of another application has already made the change.
             return false;
         }
         boolean wasOn = isOn(writable);
-        type.getMethod("setAutomaticRecovery", String.class).invoke(writable, "true");
-        Class<?> propertyType = type.getClassLoader().loadClass(CONFIGURATION + "types.Property");
-        Object done = type.getMethod("createChild", Class.class).invoke(writable, propertyType);
-        propertyType.getMethod("setName", String.class).invoke(done, DONE);
-        propertyType.getMethod("setValue", String.class).invoke(done, "true");
-        ((List<Object>) type.getMethod("getProperty").invoke(writable)).add(done);
+        serviceType.getMethod("setAutomaticRecovery", String.class).invoke(writable, "true");
+        Class<?> propertyType = serviceType.getClassLoader().loadClass(CONFIG_PACKAGE + "types.Property");
+        Object marker = serviceType.getMethod("createChild", Class.class).invoke(writable, propertyType);
+        propertyType.getMethod("setName", String.class).invoke(marker, MARKER_PROPERTY);
+        propertyType.getMethod("setValue", String.class).invoke(marker, "true");
+        ((List<Object>) serviceType.getMethod("getProperty").invoke(writable)).add(marker);
         return !wasOn;
     }
 
     @Override
     public String name() throws ReflectiveOperationException {
-        Object parent = type.getMethod("getParent").invoke(service);
+        Object parent = serviceType.getMethod("getParent").invoke(service);
         return "configs.config." + parent.getClass().getMethod("getName").invoke(parent) + ".transaction-service.automatic-recovery";
     }
 }

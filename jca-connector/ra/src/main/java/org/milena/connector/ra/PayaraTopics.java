@@ -13,16 +13,19 @@ import java.util.WeakHashMap;
 import org.milena.connector.MilenaTopic;
 
 /**
- * Payara makes an administered object when somebody first looks it up. So that declared topics are there before anybody reads or sends, an
- * application's declarations are read here, when one of its message-driven beans is activated and when it is first given a connection factory.
- * By reflection: Payara's classes are not there at compile time.
+ * Creates an application's declared topics early on Payara, which instantiates an administered object only at its first lookup. To have the topics
+ * exist before any record is consumed or sent, this class reads the application's declarations when one of its message-driven beans is activated and
+ * when it first obtains a connection factory. It uses reflection, because Payara's classes are not available at compile time.
  */
 final class PayaraTopics {
 
     private static final System.Logger LOG = System.getLogger(PayaraTopics.class.getName());
 
-    /** Whose declarations have been read for a connection factory: there is a new one with each injection. Guarded by itself. */
-    private static final Set<ClassLoader> SENDERS = Collections.newSetFromMap(new WeakHashMap<>());
+    /**
+     * The class loaders of the applications whose topics have been declared for a connection factory. Payara creates a new factory for each
+     * injection, and the declarations need to be read only once. Guarded by itself.
+     */
+    private static final Set<ClassLoader> DECLARED_APPLICATIONS = Collections.newSetFromMap(new WeakHashMap<>());
 
     private PayaraTopics() {
     }
@@ -30,49 +33,49 @@ final class PayaraTopics {
     /**
      * Declares the topics of the application that a message-driven bean belongs to.
      *
-     * @param server anything of the server's connector container
-     * @return the topics by their names in JNDI, where some are not bound yet; empty on another server, which has declared them itself
-     * @throws ResourceException a topic can't be made as it is declared
+     * @param serverObject any object of the application server's connector container; it identifies the server and provides its class loader
+     * @return the topics by JNDI name, including those that are not bound yet; empty on other servers, which declare the topics themselves
+     * @throws ResourceException if a topic cannot be created as declared
      */
-    static Map<String, MilenaTopic> ofReceiver(Object server, MilenaResourceAdapter adapter) throws ResourceException {
+    static Map<String, MilenaTopic> ofReceiver(Object serverObject, MilenaResourceAdapter adapter) throws ResourceException {
         Map<String, MilenaTopic> topics = new HashMap<>();
-        if (server.getClass().getName().startsWith("com.sun.enterprise.")) {
-            for (Map.Entry<String, DeclaredTopic> each : read(server.getClass().getClassLoader()).entrySet()) {
-                each.getValue().setResourceAdapter(adapter);
-                topics.put(each.getKey(), each.getValue());
+        if (serverObject.getClass().getName().startsWith("com.sun.enterprise.")) {
+            for (Map.Entry<String, DeclaredTopic> entry : readDeclarations(serverObject.getClass().getClassLoader()).entrySet()) {
+                entry.getValue().setResourceAdapter(adapter);
+                topics.put(entry.getKey(), entry.getValue());
             }
         }
         return topics;
     }
 
-    /** Likewise, of the application that is being given a connection factory. */
-    static void ofSender(Object server, MilenaResourceAdapter adapter) throws ResourceException {
+    /** Declares the topics of the application that is obtaining a connection factory, once per application. */
+    static void ofSender(Object serverObject, MilenaResourceAdapter adapter) throws ResourceException {
         ClassLoader application = Thread.currentThread().getContextClassLoader();
-        synchronized (SENDERS) {
-            if (SENDERS.contains(application)) {
+        synchronized (DECLARED_APPLICATIONS) {
+            if (DECLARED_APPLICATIONS.contains(application)) {
                 return;
             }
         }
-        ofReceiver(server, adapter);
-        synchronized (SENDERS) {
-            SENDERS.add(application);
+        ofReceiver(serverObject, adapter);
+        synchronized (DECLARED_APPLICATIONS) {
+            DECLARED_APPLICATIONS.add(application);
         }
     }
 
-    /** All that the application of the component that is being called declares, by their names in JNDI. */
-    private static Map<String, DeclaredTopic> read(ClassLoader classes) {
+    /** Returns all topics that the application of the currently invoked component declares, by JNDI name. */
+    private static Map<String, DeclaredTopic> readDeclarations(ClassLoader classLoader) {
         Map<String, DeclaredTopic> topics = new HashMap<>();
         try {
-            Object runtime = classes.loadClass("com.sun.enterprise.connectors.ConnectorRuntime").getMethod("getRuntime").invoke(null);
-            Object component = component(runtime);
+            Object runtime = classLoader.loadClass("com.sun.enterprise.connectors.ConnectorRuntime").getMethod("getRuntime").invoke(null);
+            Object component = currentComponent(runtime);
             if (component != null) {
-                Object application = get(component, "getApplication");
-                read(application, runtime, topics);
-                for (Object module : (Collection<?>) get(application, "getBundleDescriptors")) {
-                    read(module, runtime, topics);
+                Object application = invokeGetter(component, "getApplication");
+                collectTopics(application, runtime, topics);
+                for (Object module : (Collection<?>) invokeGetter(application, "getBundleDescriptors")) {
+                    collectTopics(module, runtime, topics);
                     if (module.getClass().getSimpleName().startsWith("EjbBundle")) {
-                        for (Object bean : (Collection<?>) get(module, "getEjbs")) {
-                            read(bean, runtime, topics);
+                        for (Object bean : (Collection<?>) invokeGetter(module, "getEjbs")) {
+                            collectTopics(bean, runtime, topics);
                         }
                     }
                 }
@@ -85,38 +88,39 @@ final class PayaraTopics {
     }
 
     /**
-     * The descriptor of what is being called, or null. Of a bean its container has it: what Payara finds by the bean's name is that of an earlier
-     * deployment, where that has failed.
+     * Returns the descriptor of the currently invoked component, or null. An enterprise bean's descriptor is taken from its container, because after
+     * a failed deployment Payara's lookup by bean name still returns the descriptor of that deployment.
      */
-    private static Object component(Object runtime) throws ReflectiveOperationException {
-        Object invocation = get(get(runtime, "getInvocationManager"), "getCurrentInvocation");
-        Object container = invocation == null ? null : get(invocation, "getContainer");
+    private static Object currentComponent(Object runtime) throws ReflectiveOperationException {
+        Object invocation = invokeGetter(invokeGetter(runtime, "getInvocationManager"), "getCurrentInvocation");
+        Object container = invocation == null ? null : invokeGetter(invocation, "getContainer");
         boolean isBean = container != null && Arrays.stream(container.getClass().getMethods())
-                .anyMatch(each -> each.getName().equals("getEjbDescriptor"));
-        return isBean ? get(container, "getEjbDescriptor") : get(get(runtime, "getComponentEnvManager"), "getCurrentJndiNameEnvironment");
+                .anyMatch(method -> method.getName().equals("getEjbDescriptor"));
+        return isBean ? invokeGetter(container, "getEjbDescriptor")
+                : invokeGetter(invokeGetter(runtime, "getComponentEnvManager"), "getCurrentJndiNameEnvironment");
     }
 
-    private static void read(Object component, Object runtime, Map<String, DeclaredTopic> topics) throws ReflectiveOperationException {
-        for (Object resource : (Collection<?>) get(component, "getAllResourcesDescriptors")) {
+    private static void collectTopics(Object component, Object runtime, Map<String, DeclaredTopic> topics) throws ReflectiveOperationException {
+        for (Object resource : (Collection<?>) invokeGetter(component, "getAllResourcesDescriptors")) {
             if (resource.getClass().getSimpleName().equals("AdministeredObjectDefinitionDescriptor")
-                    && DeclaredTopic.class.getName().equals(get(resource, "getClassName"))) {
-                Properties properties = (Properties) get(resource, "getProperties");
+                    && DeclaredTopic.class.getName().equals(invokeGetter(resource, "getClassName"))) {
+                Properties properties = (Properties) invokeGetter(resource, "getProperties");
                 Map<String, String> expanded = new HashMap<>();
                 for (String name : properties.stringPropertyNames()) {
                     expanded.put(name, expand(properties.getProperty(name), runtime.getClass().getClassLoader()));
                 }
-                topics.put((String) get(resource, "getName"), DeclaredTopic.of(expanded));
+                topics.put((String) invokeGetter(resource, "getName"), DeclaredTopic.of(expanded));
             }
         }
     }
 
-    /** As Payara does it: {@code ${ENV=NAME}} and the like. */
-    private static String expand(String value, ClassLoader classes) throws ReflectiveOperationException {
-        return (String) classes.loadClass("org.glassfish.config.support.TranslatedConfigView").getMethod("expandValue", String.class)
+    /** Expands variables such as {@code ${ENV=NAME}} with Payara's own resolver. */
+    private static String expand(String value, ClassLoader classLoader) throws ReflectiveOperationException {
+        return (String) classLoader.loadClass("org.glassfish.config.support.TranslatedConfigView").getMethod("expandValue", String.class)
                 .invoke(null, value);
     }
 
-    private static Object get(Object from, String getter) throws ReflectiveOperationException {
-        return from.getClass().getMethod(getter).invoke(from);
+    private static Object invokeGetter(Object target, String getter) throws ReflectiveOperationException {
+        return target.getClass().getMethod(getter).invoke(target);
     }
 }

@@ -16,35 +16,45 @@ import org.milena.client.ResourceManager;
 import org.milena.common.retry.Backoff;
 
 /**
- * Asks the server's transaction manager to recover as soon as the broker is there, if a former run of this server has left XA branches in doubt.
- * Their partitions stand still until then, and by itself a transaction manager looks only every few minutes, and must see a branch twice.
+ * Triggers recovery in the application server's transaction manager as soon as the broker is available, if a previous run of this server left XA
+ * branches in doubt. Their partitions are blocked until they are recovered. On its own, the transaction manager runs a recovery pass only every few
+ * minutes, and must see a branch in two passes before it completes the branch. Thread-safe.
  */
 final class PromptRecovery implements AutoCloseable {
 
-    /** A transaction manager that can be asked to recover. */
+    /** Starts recovery passes of a transaction manager. */
     interface Passes {
 
-        /** One pass over all that the server has, as the transaction manager makes by itself. Done at its end, or that of one that was under way. */
+        /**
+         * Starts a pass over all resources of the server, like a periodic one. The future completes when that pass ends, or when a pass that was
+         * already running ends.
+         */
         Future<?> begin();
 
-        /** After a pass, so long until the next one may end what the first has met. */
+        /** Returns how long to wait after a pass before the next one can complete the branches that the first has found. */
         long pauseMs() throws ReflectiveOperationException;
     }
 
     private static final Logger LOG = System.getLogger(PromptRecovery.class.getName());
 
-    /** One that was under way when the broker came, one that meets the branches, one that ends them, one to spare. */
+    /**
+     * The number of passes that run with the shortest pause: one that may have been running when the broker became available, one that finds the
+     * branches, one that completes them, and one spare.
+     */
     private static final int PROMPT_PASSES = 4;
-    /** After those the pauses grow from this. */
+    /** The pauses between the passes after the first {@link #PROMPT_PASSES}. */
     private static final Backoff BACKOFF = new Backoff(10_000, 80_000);
-    /** Then it is left to the transaction manager's own passes: something else stands in the way. */
-    private static final int MOST_PASSES = 8;
-    /** A question that is not answered has taken some seconds itself. */
-    private static final long ASK_AGAIN_MS = 500;
-    /** The broker logs each denial. */
+    /** Branches that are still in doubt after this many passes have another problem, and are left to periodic recovery. */
+    private static final int MAX_PASSES = 8;
+    /**
+     * The pause before a failed request is retried, and between checks for {@link #close}. It is short because an unanswered request has already
+     * taken seconds.
+     */
+    private static final long POLL_INTERVAL_MS = 500;
+    /** The longer pause after an authentication or authorization failure, because the broker logs each one. */
     private static final long DENIED_PAUSE_MS = 5_000;
 
-    private final Passes passes;
+    private final Passes trigger;
     private final Executor threads;
     /** The client of each resource manager's most recently deployed bean. */
     private final Map<ResourceManager, Cluster> newestClients = new ConcurrentHashMap<>();
@@ -52,15 +62,16 @@ final class PromptRecovery implements AutoCloseable {
     private final Map<ResourceManager, Cluster> replacements = new ConcurrentHashMap<>();
     private boolean closed;
 
-    PromptRecovery(Passes passes, Executor threads) {
-        this.passes = passes;
+    PromptRecovery(Passes trigger, Executor threads) {
+        this.trigger = trigger;
         this.threads = threads;
     }
 
     /**
-     * Recovers once for each resource manager. The client of a later call replaces one that fails, because a redeployment may correct a login.
+     * Starts recovery in the background, once for each resource manager. If the client fails, it is replaced by the one from the latest call, because
+     * a redeployment may have corrected the credentials.
      *
-     * @param cluster open until {@link #close}
+     * @param cluster the client, which must remain open until {@link #close}
      */
     void watch(ResourceManager manager, Cluster cluster) {
         synchronized (this) {
@@ -78,36 +89,36 @@ final class PromptRecovery implements AutoCloseable {
 
     private void recover(ResourceManager manager, Cluster cluster) {
         try {
-            int found = inDoubt(manager, cluster);
-            if (found == 0) {
+            int initialCount = countInDoubt(manager, cluster);
+            if (initialCount == 0) {
                 return;
             }
             LOG.log(Level.INFO, "A previous run of this server left {1} XA branch(es) of {0} in doubt. Recovery has been requested from the "
-                    + "transaction manager; their partitions are blocked until it completes", manager.name(), found);
-            int left = found;
-            for (int pass = 1; left > 0 && pass <= MOST_PASSES; pass++) {
+                    + "transaction manager; their partitions are blocked until it completes", manager.name(), initialCount);
+            int remaining = initialCount;
+            for (int pass = 1; remaining > 0 && pass <= MAX_PASSES; pass++) {
                 if (pass > 1) {
-                    pause(pass <= PROMPT_PASSES ? passes.pauseMs() : BACKOFF.delayMs(pass - PROMPT_PASSES - 1));
+                    pause(pass <= PROMPT_PASSES ? trigger.pauseMs() : BACKOFF.delayMs(pass - PROMPT_PASSES - 1));
                 }
                 if (isClosed()) {
                     return;
                 }
-                waitFor(passes.begin());
-                left = inDoubt(manager, cluster);
+                waitFor(trigger.begin());
+                remaining = countInDoubt(manager, cluster);
             }
             if (isClosed()) {
                 return;
             }
-            if (left == 0) {
+            if (remaining == 0) {
                 LOG.log(Level.INFO, "No XA branch of {0} is in doubt any longer", manager.name());
-                recoverOtherResources(found);
+                recoverOtherResources(initialCount);
             } else {
                 LOG.log(Level.WARNING, "{2} XA branch(es) of {0} are still in doubt after {1} recovery passes, so their partitions remain blocked. "
                         + "The transaction manager keeps retrying; check its log for the cause. milena-transactions.jar lists the branches and can "
-                        + "commit or roll them back", manager.name(), MOST_PASSES, left);
+                        + "commit or roll them back", manager.name(), MAX_PASSES, remaining);
             }
         } catch (ReflectiveOperationException | ExecutionException | RuntimeException e) {
-            if (!isClosed()) { // else the server may be stopping, and its transaction manager before this
+            if (!isClosed()) { // After close, the server may be stopping and may already have stopped its transaction manager.
                 LOG.log(Level.WARNING, "Immediate recovery could not be requested from the transaction manager. Its periodic recovery completes "
                         + "in-doubt branches a few minutes after a crash", e);
             }
@@ -115,34 +126,38 @@ final class PromptRecovery implements AutoCloseable {
     }
 
     /**
-     * Asks for one more pass for each transaction but the first, because H2 ends only one branch in a pass. The records of the others are being
-     * delivered again by now: they would wait for their own rows until the next periodic pass, and use up their attempts meanwhile.
+     * Runs one more pass for each recovered transaction after the first, because H2 completes only one branch per pass. The records of the remaining
+     * transactions are already being redelivered. Without these passes, their deliveries would block on the rows that their own in-doubt branches
+     * lock until the next periodic pass, and would use up their delivery attempts in the meantime.
      */
     private void recoverOtherResources(int transactions) throws ReflectiveOperationException, ExecutionException {
-        for (int pass = 1; pass < Math.min(transactions, MOST_PASSES); pass++) {
-            pause(passes.pauseMs());
+        for (int pass = 1; pass < Math.min(transactions, MAX_PASSES); pass++) {
+            pause(trigger.pauseMs());
             if (isClosed()) {
                 return;
             }
-            waitFor(passes.begin());
+            waitFor(trigger.begin());
         }
     }
 
     private void waitFor(Future<?> pass) throws ExecutionException {
         while (!isClosed()) {
             try {
-                pass.get(ASK_AGAIN_MS, TimeUnit.MILLISECONDS);
+                pass.get(POLL_INTERVAL_MS, TimeUnit.MILLISECONDS);
                 return;
             } catch (TimeoutException e) {
-                // goes on, unless this has been closed meanwhile
+                // The pass is still running. Keep waiting unless this instance has been closed.
             } catch (InterruptedException e) {
                 LOG.log(Level.DEBUG, "Interrupted while waiting for a recovery pass; the pass continues", e);
             }
         }
     }
 
-    /** Waits for the broker. @return how many branches of former runs there are; 0 also where nobody will ever tell */
-    private int inDoubt(ResourceManager manager, Cluster cluster) {
+    /**
+     * Returns the number of branches that previous runs left in doubt, retrying until the broker responds. Returns 0 if the broker does not support
+     * the request or this instance is closed.
+     */
+    private int countInDoubt(ResourceManager manager, Cluster cluster) {
         while (!isClosed()) {
             try {
                 return manager.leftInDoubt(replacements.getOrDefault(manager, cluster)).size();
@@ -151,7 +166,7 @@ final class PromptRecovery implements AutoCloseable {
                 if (e.error() == Errors.UNSUPPORTED_VERSION) {
                     return 0;
                 }
-                pause(e.isAccessFailure() ? DENIED_PAUSE_MS : ASK_AGAIN_MS);
+                pause(e.isAccessFailure() ? DENIED_PAUSE_MS : POLL_INTERVAL_MS);
                 replacements.put(manager, newestClients.get(manager));
             }
         }
@@ -163,17 +178,17 @@ final class PromptRecovery implements AutoCloseable {
     }
 
     private synchronized void pause(long millis) {
-        long end = System.nanoTime() + millis * 1_000_000;
+        long deadline = System.nanoTime() + millis * 1_000_000;
         try {
-            for (long left = millis; left > 0 && !closed; left = (end - System.nanoTime()) / 1_000_000) {
-                wait(left);
+            for (long remainingMs = millis; remainingMs > 0 && !closed; remainingMs = (deadline - System.nanoTime()) / 1_000_000) {
+                wait(remainingMs);
             }
         } catch (InterruptedException e) {
             LOG.log(Level.DEBUG, "Interrupted during the pause between recovery passes", e);
         }
     }
 
-    /** Nothing more is asked for. A pass that is under way goes on by itself. */
+    /** Stops starting recovery passes. A pass that is already running continues. */
     @Override
     public synchronized void close() {
         closed = true;

@@ -3,17 +3,14 @@ package org.milena.connector.ra;
 import java.util.List;
 import org.milena.client.ConsumedRecord;
 
-/** Turns the bytes of records into the objects that a bean gets. Used by one thread at a time, since deserializers need not be thread-safe. */
+/** Deserializes the keys and values of records for a bean. Used by one thread at a time, because deserializers need not be thread-safe. */
 final class RecordReader implements AutoCloseable {
 
-    /** Reads keys, or values. */
+    /** Deserializes either keys or values. */
     @FunctionalInterface
     interface Field {
 
-        /**
-         * @param headers of the record
-         * @param data    null without a key, or for a tombstone
-         */
+        /** @param data null if the record has no key, or for the value of a tombstone */
         Object read(String topic, KafkaHeaders headers, byte[] data);
     }
 
@@ -22,15 +19,15 @@ final class RecordReader implements AutoCloseable {
     private final Field values;
     private final List<AutoCloseable> closedAtEnd;
 
-    /** @param closedAtEnd the application's deserializers, as far as they want that */
-    RecordReader(Deserialization owner, Field keys, Field values, List<AutoCloseable> closedAtEnd) {
+    /** @param closeables the deserializers that the owner must close when it discards this reader */
+    RecordReader(Deserialization owner, Field keys, Field values, List<AutoCloseable> closeables) {
         this.owner = owner;
         this.keys = keys;
         this.values = values;
-        this.closedAtEnd = closedAtEnd;
+        this.closedAtEnd = closeables;
     }
 
-    /** Throws whatever a deserializer throws, also checked exceptions that it has not declared. */
+    /** Propagates any exception from a deserializer, including checked exceptions that it has not declared. */
     DeliveredRecord read(ConsumedRecord record, int deliveryCount) {
         KafkaHeaders headers = new KafkaHeaders(record.headers());
         Object key = keys.read(record.topic(), headers, record.key());
@@ -41,7 +38,7 @@ final class RecordReader implements AutoCloseable {
         return closedAtEnd;
     }
 
-    /** For the next thread. */
+    /** Returns this reader to its owner's pool, for use by another thread. */
     @Override
     public void close() {
         owner.giveBack(this);

@@ -17,24 +17,27 @@ import org.milena.client.TopicDefinition;
 import org.milena.client.TopicDifferences;
 
 /**
- * Makes a declared topic: at once, or as soon as its broker is there. A bean that sends to it before that makes it itself, likewise as it is declared
- * ({@link #definition}).
+ * Creates a declared topic, immediately if the broker is available and otherwise by retrying in the background. If a bean sends to the topic before
+ * it exists, the bean's client creates it from the same {@link #definition}.
  */
 final class TopicDeclaration implements AutoCloseable, Runnable {
 
     private static final Logger LOG = System.getLogger(TopicDeclaration.class.getName());
 
-    /** A deployment waits so long for a broker. */
-    private static final int PATIENCE_MS = 5_000;
-    private static final long PAUSE_MS = 500;
-    /** The broker logs each denial. */
+    /** How long one attempt, and therefore a deployment, waits for a broker. */
+    private static final int CREATE_TIMEOUT_MS = 5_000;
+    private static final long RETRY_PAUSE_MS = 500;
+    /** The longer pause after an authentication or authorization failure, because the broker logs each one. */
     private static final long DENIED_PAUSE_MS = 5_000;
 
-    /** The adapter is in it, since WildFly has one for each declaration: a topic that two applications declare is declared until both are gone. */
+    /**
+     * Identifies a declaration. The key includes the adapter, because WildFly creates one for each declaration: a topic that two applications declare
+     * remains declared until both are undeployed.
+     */
     private record Key(Object owner, MilenaResourceAdapter adapter, String bootstrapServers, TopicDefinition topic) {
     }
 
-    private static final Map<Key, TopicDeclaration> ALL = new ConcurrentHashMap<>();
+    private static final Map<Key, TopicDeclaration> DECLARATIONS = new ConcurrentHashMap<>();
 
     private final Key key;
     private final Clients clients;
@@ -43,25 +46,26 @@ final class TopicDeclaration implements AutoCloseable, Runnable {
 
     private TopicDeclaration(Key key, BrokerAccess access, Executor threads) {
         this.key = key;
-        this.clients = new Clients(threads, null, null); // the adapter has none before it is started; nor are there transactions
+        // Uses its own client, because the adapter has none before it is started. Topic creation needs no transactions.
+        this.clients = new Clients(threads, null, null);
         this.client = clients.acquire(access.with(ClientConfig.DEFAULT));
     }
 
     /**
-     * Makes the topic where it is missing. Returns without it where the broker can't be reached, and goes on trying. Payara declares it again with
-     * each injection: nothing happens then.
+     * Creates the topic if it does not exist. If the broker is unreachable, this method returns and creation is retried in the background. A repeated
+     * declaration, which Payara makes for each injection, has no effect.
      *
-     * @throws ResourceException the broker refuses it
+     * @throws ResourceException if the broker rejects the topic
      */
     static void declare(MilenaResourceAdapter adapter, BrokerAccess access, TopicDefinition topic) throws ResourceException {
         Key key = new Key(adapter, adapter, access.bootstrapServers(), topic);
         TopicDeclaration declaration;
-        synchronized (ALL) {
-            if (ALL.containsKey(key)) {
+        synchronized (DECLARATIONS) {
+            if (DECLARATIONS.containsKey(key)) {
                 return;
             }
             declaration = new TopicDeclaration(key, access, adapter.threads());
-            ALL.put(key, declaration);
+            DECLARATIONS.put(key, declaration);
         }
         declaration.begin();
         adapter.closeAtStop(declaration);
@@ -72,16 +76,20 @@ final class TopicDeclaration implements AutoCloseable, Runnable {
             throws ResourceException {
         Key key = new Key(application, adapter, access.bootstrapServers(), topic);
         TopicDeclaration declaration = new TopicDeclaration(key, access, adapter.threads());
-        ALL.put(key, declaration);
+        DECLARATIONS.put(key, declaration);
         declaration.begin();
         return declaration;
     }
 
-    /** How a topic is declared, or null. @param bootstrapServers null: the broker in this server */
+    /**
+     * Returns the declared definition of a topic, or null if the topic is not declared.
+     *
+     * @param bootstrapServers null for the broker in this application server
+     */
     static TopicDefinition definition(String bootstrapServers, String topic) {
-        for (Key each : ALL.keySet()) {
-            if (each.topic.name().equals(topic) && Objects.equals(each.bootstrapServers, bootstrapServers)) {
-                return each.topic;
+        for (Key key : DECLARATIONS.keySet()) {
+            if (key.topic.name().equals(topic) && Objects.equals(key.bootstrapServers, bootstrapServers)) {
+                return key.topic;
             }
         }
         return null;
@@ -89,14 +97,14 @@ final class TopicDeclaration implements AutoCloseable, Runnable {
 
     private void begin() throws ResourceException {
         try {
-            make();
+            createOrCompare();
             clients.close();
         } catch (ClientException e) {
             if (!isTemporary(e)) {
                 close();
                 throw new InvalidPropertyException(e.getMessage(), e);
             }
-            // A server starts the broker in it and its applications side by side.
+            // The application server starts its own broker and its applications concurrently, so a local broker that is not ready is normal.
             Level level = key.bootstrapServers == null ? Level.INFO : Level.WARNING;
             LOG.log(level, "The declared topic " + key.topic.name() + " cannot be created yet: " + e.getMessage() + ". Creation is retried, and "
                     + "message-driven beans wait for the topic");
@@ -104,13 +112,13 @@ final class TopicDeclaration implements AutoCloseable, Runnable {
         }
     }
 
-    /** Brokers that are still starting can't hold as many copies as they will. */
+    /** An invalid replication factor counts as temporary, because further brokers may still be starting. */
     private static boolean isTemporary(ClientException e) {
         return e.isTemporary() || e.isAccessFailure() || e.error() == Errors.INVALID_REPLICATION_FACTOR;
     }
 
-    private void make() throws ClientException {
-        TopicDifferences differences = client.cluster().define(key.topic, PATIENCE_MS);
+    private void createOrCompare() throws ClientException {
+        TopicDifferences differences = client.cluster().define(key.topic, CREATE_TIMEOUT_MS);
         if (!differences.isEmpty()) {
             LOG.log(Level.WARNING, "Topic " + key.topic.name() + " already exists and differs from its declaration. It is left unchanged: "
                     + String.join("; ", differences.descriptions())
@@ -118,19 +126,19 @@ final class TopicDeclaration implements AutoCloseable, Runnable {
         }
     }
 
-    /** Until the broker has answered, or nobody declares the topic any more. */
+    /** Retries until the topic exists, the broker rejects it permanently, or the declaration is closed. */
     @Override
     public void run() {
-        boolean waiting = true;
-        long pauseMs = PAUSE_MS;
-        while (waiting && !isClosedAfter(pauseMs)) {
+        boolean retry = true;
+        long pauseMs = RETRY_PAUSE_MS;
+        while (retry && !awaitClose(pauseMs)) {
             try {
-                make();
-                waiting = false;
+                createOrCompare();
+                retry = false;
             } catch (ClientException e) {
-                waiting = isTemporary(e);
-                pauseMs = e.isAccessFailure() ? DENIED_PAUSE_MS : PAUSE_MS;
-                if (!waiting && closed.getCount() > 0) {
+                retry = isTemporary(e);
+                pauseMs = e.isAccessFailure() ? DENIED_PAUSE_MS : RETRY_PAUSE_MS;
+                if (!retry && closed.getCount() > 0) {
                     LOG.log(Level.ERROR, e.getMessage() + ". Sends to the topic fail and message-driven beans wait until it exists. "
                             + "Correct the declaration, or create the topic manually");
                 }
@@ -139,7 +147,7 @@ final class TopicDeclaration implements AutoCloseable, Runnable {
         clients.close();
     }
 
-    private boolean isClosedAfter(long pauseMs) {
+    private boolean awaitClose(long pauseMs) {
         try {
             return closed.await(pauseMs, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
@@ -149,7 +157,7 @@ final class TopicDeclaration implements AutoCloseable, Runnable {
 
     @Override
     public void close() {
-        ALL.remove(key, this);
+        DECLARATIONS.remove(key, this);
         closed.countDown();
         clients.close();
     }

@@ -28,6 +28,7 @@ public interface AuditTrail {
     /**
      * A change, or a rejected attempt to make one.
      *
+     * @param at the time of the change
      * @param origin {@code console}, {@code rest}, {@code application}, or the listener that a Kafka client connected to
      * @param operation Kafka's name of the operation, such as {@code CreateTopics}
      * @param subject the affected resource, such as a topic name

@@ -15,6 +15,7 @@ public class LoginRefusedException extends Exception {
         this.wait = wait;
     }
 
+    /** Returns how long further login attempts are rejected; zero if the client may retry immediately. */
     public Duration getWait() {
         return wait;
     }

@@ -8,8 +8,8 @@ import java.util.stream.Stream;
  *
  * @param topics the prefixes of the topics that the user may access; empty for all topics
  * @param groups the prefixes of the consumer groups that the user may access; empty for all groups
- * @param company whether a trusted proxy or an OIDC provider authenticates the user. Such a user has no password, and the role is determined
- *     again at each login
+ * @param company whether this is a single sign-on user, whom a trusted proxy or an OIDC provider authenticates. Such a user has no password, and
+ *     the role is determined again at each login
  */
 public record User(String name, Role role, List<String> topics, List<String> groups, boolean company) {
 

@@ -43,8 +43,8 @@ public interface Users {
     User loginByProxy(String name, Set<String> groups, String address) throws LoginRefusedException;
 
     /**
-     * Logs in a user whom an OIDC provider has authenticated. It is stored as a {@link User#company} user, with the role that
-     * {@code milena.login.roles} gives to its groups. This method trusts the name, as {@link #loginByProxy} does; prefer
+     * Logs in a user whom an OIDC provider has authenticated. The user is stored as a {@linkplain User#company single sign-on user}, with the role
+     * that {@code milena.login.roles} maps to the groups. This method trusts the name, as {@link #loginByProxy} does; prefer
      * {@link #loginByOidc(OidcIdentity, String, Set, String)}.
      *
      * @throws LoginRefusedException if no group has a role, the name is not valid, or a local user has that name
@@ -54,10 +54,12 @@ public interface Users {
     }
 
     /**
-     * Logs in the user that is bound to this identity, whatever the person's current name. If there is none, the {@link User#company} user of that
-     * name is bound or created. If no group has a role, the user loses its role, sessions and tokens.
+     * Logs in the user that is bound to this OIDC identity, even if the provider reports a different name. If no user is bound to the identity, the
+     * {@linkplain User#company single sign-on user} with the given name is bound to it, and is created if necessary. If none of the groups maps to a
+     * role, the user loses its role, sessions and tokens.
      *
-     * @throws LoginRefusedException if no group has a role, or the name is needed and is invalid or belongs to a local user or another identity
+     * @throws LoginRefusedException if no group has a role, or if the identity is not bound yet and the name is invalid or belongs to a local user
+     *     or to another identity
      */
     default User loginByOidc(OidcIdentity identity, String name, Set<String> groups, String address) throws LoginRefusedException {
         throw new UnsupportedOperationException("loginByOidc");
@@ -80,8 +82,8 @@ public interface Users {
 
     /**
      * Logs in the user named in the headers of a request from a trusted proxy; see {@link #loginByProxy}. The headers are trusted only if the
-     * request comes from a configured address. Call this method for every request of a {@link User#company} user that a proxy authenticates,
-     * even within a session: the result is served from memory while nothing has changed.
+     * request comes from a configured address. Call this method for every request of a {@linkplain User#company single sign-on user} that a proxy
+     * authenticates, even within a session: the result is served from memory while nothing has changed.
      *
      * @param headers returns all values of the named header, or an empty list if the request does not have it
      * @param address the peer address as reported by the application server

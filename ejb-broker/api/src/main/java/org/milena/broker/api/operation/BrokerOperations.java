@@ -9,6 +9,7 @@ import java.util.concurrent.CompletionStage;
 /** Administrative operations on the cluster and its brokers. */
 public interface BrokerOperations {
 
+    /** Describes the cluster: its id, its controller and the advertised addresses of its brokers. */
     CompletionStage<Cluster> cluster(Caller caller);
 
     /** Lists all registered brokers, including offline ones, sorted by id. The partition counts cover the topics that the caller may see. */
@@ -73,7 +74,7 @@ public interface BrokerOperations {
         STARTING,
         /** The broker has been shut down. */
         STOPPED,
-        /** The broker has crashed, is unresponsive, or cannot reach the metadata database. */
+        /** The broker is offline without having been shut down: it has crashed, is unresponsive, or cannot reach the metadata database. */
         AWAY
     }
 
@@ -93,7 +94,7 @@ public interface BrokerOperations {
      * @param limitBytes the capacity; 0 if the cache is disabled
      * @param hitBytes the bytes served from the cache
      * @param missedBytes the bytes that were not in the cache and were read from a file
-     * @param adoptedBytes the bytes obtained from the memory of other brokers
+     * @param adoptedBytes the bytes received from the caches of other brokers
      */
     record CacheUse(long bytes, long limitBytes, long hitBytes, long missedBytes, long adoptedBytes) {
     }
@@ -101,6 +102,8 @@ public interface BrokerOperations {
     /**
      * The reassignment of a partition from one replica list to another. The first replica of each list is the preferred leader.
      *
+     * @param from the replicas before the reassignment
+     * @param to the target replicas
      * @param bytes the total to copy to all new replicas; 0 if only the preferred leader changes
      * @param copiedBytes the part that has been copied so far
      */

@@ -26,7 +26,7 @@ public interface GroupOperations {
     /** Returns the committed offset and lag of each partition for which the group has a committed offset, sorted by topic and partition. */
     CompletionStage<List<Progress>> progress(Caller caller, String group);
 
-    /** Returns one history for each group, in the same order. It is empty for a group that is unknown, or that the caller may not see. */
+    /** Returns the lag history of each group, in the order given. The history is empty if the group is unknown or the caller may not see it. */
     default CompletionStage<List<LagHistory>> lagHistories(Caller caller, List<String> groups) {
         return CompletableFuture.completedStage(groups.stream().map(LagHistory::empty).toList());
     }
@@ -118,9 +118,15 @@ public interface GroupOperations {
     record GroupOverview(String name, String type, String state, int members, int topics, long lag) {
     }
 
-    /** The problems of consumer groups: at most {@value #MOST} of each kind, most severe first. */
+    /**
+     * The consumer groups that need an operator's attention. Each list has at most {@value #MOST} entries, most severe first.
+     *
+     * @param stuck the groups whose committed offset has stalled
+     * @param missed the groups that lost records because they were deleted before being consumed
+     */
     record Troubles(List<StuckGroup> stuck, List<MissedRecords> missed) {
 
+        /** The maximum number of entries in each list. */
         public static final int MOST = 10;
 
         public Troubles {
@@ -150,14 +156,14 @@ public interface GroupOperations {
      *
      * @param offset the committed offset, which is the offset of the next record to consume
      * @param start the log start offset; -1 if currently unavailable
-     * @param end the log end offset; -1 if currently unavailable
+     * @param end the high watermark; -1 if currently unavailable
      * @param age the age of the oldest unconsumed record; zero if there is no lag, null if unknown
      * @param held whether an open transaction blocks that record for {@code read_committed} consumers
      * @param finished how many records after the offset do not count as lag, because a share group has already finished them
      */
     record Progress(String topic, int partition, long offset, long start, long end, Duration age, boolean held, long finished) {
 
-        /** Creates the position of a consumer group. */
+        /** Creates the position of a consumer group, for which {@code finished} is always 0. */
         public Progress(String topic, int partition, long offset, long start, long end, Duration age, boolean held) {
             this(topic, partition, offset, start, end, age, held, 0);
         }
@@ -168,8 +174,8 @@ public interface GroupOperations {
         }
 
         /**
-         * The distance from the committed offset, or from the log start offset if that is later, to the end; -1 if it is unknown. Unlike in Kafka's
-         * tools, it is 0 if only transaction markers and aborted records remain.
+         * Returns the number of offsets from the committed offset, or from the log start offset if that is later, to {@code end}, less
+         * {@code finished}; -1 if it is unknown. Unlike in Kafka's tools, the lag is 0 if only transaction markers and aborted records remain.
          */
         public long lag() {
             return end < 0 ? -1 : Duration.ZERO.equals(age) ? 0 : Math.max(0, end - Math.max(start, offset) - finished);
@@ -190,7 +196,7 @@ public interface GroupOperations {
         NONE,
         /** The target is before the log start offset, so the log start offset is used. */
         MOVED_TO_START,
-        /** The target is after the last record, so the log end offset is used. */
+        /** The target is after the last record, so the high watermark is used. */
         MOVED_TO_END,
         /** There is no committed offset to shift or to copy. */
         NO_OFFSET,

@@ -10,7 +10,7 @@ public sealed interface OffsetTarget {
     record Earliest() implements OffsetTarget {
     }
 
-    /** The log end offset, so that only new records are consumed. */
+    /** The high watermark, so that only new records are consumed. */
     record Latest() implements OffsetTarget {
     }
 

@@ -10,7 +10,7 @@ public interface RecordOperations {
     /** Returns the current start, end and last stable offsets of a partition. */
     CompletionStage<Offsets> offsets(Caller caller, String topic, int partition);
 
-    /** Returns the offset of the first record whose timestamp is at or after {@code time}, or the log end offset if there is no such record. */
+    /** Returns the offset of the first record whose timestamp is at or after {@code time}, or the high watermark if there is no such record. */
     CompletionStage<Long> offsetAt(Caller caller, String topic, int partition, Instant time);
 
     /**
@@ -20,8 +20,8 @@ public interface RecordOperations {
     CompletionStage<RecordPage> read(Caller caller, RecordQuery query);
 
     /**
-     * Reads a page with the first committed record at or after an offset. The broker truncates its key and value only beyond
-     * {@link RecordQuery#MAX_LARGE_FIELD_BYTES}; the default implementation truncates them like {@link #read}.
+     * Reads a single committed record, the first at or after an offset, with a higher size limit than {@link #read}. The broker truncates its key and
+     * value only beyond {@link RecordQuery#MAX_LARGE_FIELD_BYTES}; the default implementation truncates them like {@link #read}.
      */
     default CompletionStage<RecordPage> readLarge(Caller caller, String topic, int partition, long offset) {
         return read(caller, new RecordQuery(topic, partition, offset, 1, true));
@@ -30,7 +30,10 @@ public interface RecordOperations {
     /** Produces a record. The stage completes when the record is committed. */
     CompletionStage<SentRecord> send(Caller caller, String topic, NewRecord content);
 
-    /** Like {@link #send}, for a record that fits into its topic only compressed. The default implementation does not compress it. */
+    /**
+     * Like {@link #send}, but compresses the record, for one that would otherwise exceed the topic's size limit. The default implementation does not
+     * compress.
+     */
     default CompletionStage<SentRecord> sendCompressed(Caller caller, String topic, NewRecord content) {
         return send(caller, topic, content);
     }
@@ -47,7 +50,7 @@ public interface RecordOperations {
      * The offset range of a partition.
      *
      * @param first the log start offset
-     * @param end the log end offset, which is the offset of the next record
+     * @param end the high watermark, which is the offset after the last record that consumers can read
      * @param stableEnd the last stable offset, at which {@code read_committed} consumers stop while a transaction is open
      */
     record Offsets(long first, long end, long stableEnd) {
@@ -68,7 +71,7 @@ public interface RecordOperations {
         public static final int MAX_SHOWN_BYTES = 8 << 20;
         /** The size at which a key or value is truncated. */
         public static final int MAX_FIELD_BYTES = 1 << 20;
-        /** Further headers of a record are left out. */
+        /** The maximum number of headers returned for a record; further headers are omitted. */
         public static final int MAX_HEADERS = 100;
         /** The size at which the name or value of a header is truncated. */
         public static final int MAX_HEADER_BYTES = 16 << 10;

@@ -131,7 +131,7 @@ public interface TopicOperations {
             readers = List.copyOf(readers);
         }
 
-        /** With an unknown message count and replication factor. */
+        /** Creates an overview whose message count and replication factor are unknown, with no under-replicated partitions. */
         public TopicOverview(String name, String id, boolean internal, int partitions, int withoutLeader, long bytes, double recordsPerSecond,
                              double bytesPerSecond, Retention retention, long lag, List<Reader> readers, int readerCount) {
             this(name, id, internal, partitions, withoutLeader, bytes, recordsPerSecond, bytesPerSecond, retention, lag, readers, readerCount,

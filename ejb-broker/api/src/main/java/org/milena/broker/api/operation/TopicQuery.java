@@ -20,7 +20,7 @@ public record TopicQuery(ListQuery part, Order order, boolean descending, boolea
         Objects.requireNonNull(order, "order");
     }
 
-    /** For healthy and unhealthy topics alike. */
+    /** Selects topics regardless of their health. */
     public TopicQuery(ListQuery part, Order order, boolean descending, boolean internal) {
         this(part, order, descending, internal, false);
     }

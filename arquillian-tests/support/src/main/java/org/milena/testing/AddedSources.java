@@ -13,8 +13,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The Java sources that were added since a release, as git's history tells. An old file that was moved counts as old. Each commit is asked for
- * what it moved, because a file that was changed by one commit and moved by another may resemble nothing in the release any more.
+ * Lists the Java sources that were added since a release, according to the git history. A file from the release that was moved does not count as
+ * added. Renames are followed commit by commit, because a file that one commit changed and another moved may no longer resemble its released version.
  */
 public final class AddedSources {
 
@@ -22,17 +22,17 @@ public final class AddedSources {
 
     private final Path root;
 
-    /** @param root of a checkout */
+    /** @param root the root directory of a git checkout */
     public AddedSources(Path root) {
         this.root = root;
     }
 
-    /** False without git, and in a clone whose history is cut off after the release. */
+    /** Returns false if git is not installed, or if the clone is too shallow to contain the release. */
     public boolean canBeToldSince(String release) throws IOException, InterruptedException {
         return git("merge-base", "--is-ancestor", release, "HEAD").exitCode == 0;
     }
 
-    /** Those that are still there, also when they are not committed yet. */
+    /** Returns the added files that still exist, including uncommitted ones. */
     public List<Path> since(String release) throws IOException, InterruptedException {
         Set<String> added = new TreeSet<>();
         follow(changes("log", "--reverse", "--first-parent", "-m", "--format=", release + "..HEAD"), added);
@@ -49,7 +49,7 @@ public final class AddedSources {
         return git(all.toArray(String[]::new)).lines();
     }
 
-    /** @param changes one a line, oldest first: a letter and the file's name, of a renamed file both names */
+    /** @param changes git's {@code --name-status} lines, oldest first: a status letter and the file name, or both names for a rename */
     private static void follow(Stream<String> changes, Set<String> added) {
         changes.filter(line -> !line.isEmpty()).map(line -> line.split("\t")).forEach(change -> {
             switch (change[0].charAt(0)) {

@@ -11,13 +11,15 @@ import org.milena.broker.log.BatchPlace;
 import org.milena.broker.log.PartitionLog;
 
 /**
- * Finds the places in this replica's files of chunks that came from the memory of others. Replicas have the same batches, but cut them into segments
- * and chunks differently. Of chunks that follow each other only the first and the last batch are looked up, so little is read from the disk.
- * That rules out compacted topics, where a batch in between may have been rewritten at the same size.
+ * Locates chunks that were received from the caches of other replicas in this replica's segment files, and adds them to the segments' indexes.
+ * Replicas have the same batches, but split them into segments and chunks differently.
+ *
+ * <p>For a run of consecutive chunks, only the first and the last batch are looked up in the log, so that little is read from disk. Compacted topics
+ * are therefore excluded: a batch in the middle of the run may have been rewritten with the same size.
  */
 final class Adoption {
 
-    /** A chunk that is in its segment's index now. */
+    /** A chunk that has been added to its segment's index, and the received chunk that it was created from. */
     record Adopted(Chunk chunk, ForeignChunk source) {
     }
 
@@ -29,14 +31,14 @@ final class Adoption {
     private Adoption() {
     }
 
-    /** Returns those that this broker's logs have, the youngest first. May block on the disk. */
+    /** Adopts the chunks that match this broker's logs and returns them, newest first. May block on disk reads. */
     static List<Adopted> of(Collection<ChunkKey> keys, ChunkStore store, SegmentCache.Logs logs) {
         Map<Partition, List<ChunkKey>> byPartition = new LinkedHashMap<>();
         keys.stream().sorted(Comparator.comparingLong(ChunkKey::firstOffset)).forEach(key ->
                 byPartition.computeIfAbsent(new Partition(key.topicId(), key.partition()), any -> new ArrayList<>()).add(key));
         Adoption adoption = new Adoption();
-        byPartition.forEach((partition, ofIt) -> logs.find(partition.topicId(), partition.index())
-                .filter(log -> !log.config().cleanupCompact()).ifPresent(log -> adoption.adopt(ofIt, store, log)));
+        byPartition.forEach((partition, chunkKeys) -> logs.find(partition.topicId(), partition.index())
+                .filter(log -> !log.config().cleanupCompact()).ifPresent(log -> adoption.adopt(chunkKeys, store, log)));
         adoption.adopted.sort(Comparator.comparingLong((Adopted each) -> each.source().timestamp())
                 .thenComparingLong(each -> each.source().nextOffset()).reversed());
         return adoption.adopted;
@@ -58,17 +60,20 @@ final class Adoption {
         }
     }
 
-    /** A run that doesn't lie in one file as it is, is halved. A single chunk that doesn't is given up. */
+    /**
+     * Adopts a run of chunks if its bytes are contiguous in one segment file. Otherwise each half of the run is tried separately, and a single chunk
+     * that does not match is skipped.
+     */
     private void place(List<ForeignChunk> run, PartitionLog log) {
         ForeignChunk last = run.get(run.size() - 1);
         long span = run.stream().mapToLong(chunk -> chunk.key().length()).sum() - last.key().length() + last.lastAt();
-        BatchPlace from = log.locate(run.get(0).firstHeader()).orElse(null);
-        BatchPlace to = from == null ? null : log.locate(last.lastHeader()).orElse(null);
-        if (to != null && to.segment() == from.segment() && to.position() - from.position() == span
-                && from.segment() instanceof SegmentChunks segment) {
-            int position = from.position();
+        BatchPlace firstBatch = log.locate(run.get(0).firstHeader()).orElse(null);
+        BatchPlace lastBatch = firstBatch == null ? null : log.locate(last.lastHeader()).orElse(null);
+        if (lastBatch != null && lastBatch.segment() == firstBatch.segment() && lastBatch.position() - firstBatch.position() == span
+                && firstBatch.segment() instanceof SegmentChunks segment) {
+            int position = firstBatch.position();
             for (ForeignChunk source : run) {
-                Chunk chunk = segment.adopt(source.key(), position, from.truncations());
+                Chunk chunk = segment.adopt(source.key(), position, firstBatch.truncations());
                 if (chunk != null) {
                     adopted.add(new Adopted(chunk, source));
                 }

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 import org.milena.broker.log.LogCache.Use;
 
-/** What the segment cache has done since the broker's start, in bytes. Any thread may count and ask. */
+/** The segment cache's byte counters since the broker started. Thread-safe. */
 public final class CacheCounters {
 
     private final Map<Use, LongAdder> hits = new EnumMap<>(Use.class);
@@ -36,27 +36,27 @@ public final class CacheCounters {
         adopted.add(bytes);
     }
 
-    /** Served from memory. */
+    /** Returns the bytes that were served from the cache. */
     public long hitBytes(Use use) {
         return hits.get(use).sum();
     }
 
-    /** For all uses. */
+    /** Returns the bytes that were served from the cache for all uses together. */
     long hitBytes() {
         return hits.values().stream().mapToLong(LongAdder::sum).sum();
     }
 
-    /** Looked for in memory, and read from a file. */
+    /** Returns the bytes that were not found in the cache and were read from a segment file. */
     public long missedBytes(Use use) {
         return misses.get(use).sum();
     }
 
-    /** Appended and not cached, because the cache was behind or a batch too large. */
+    /** Returns the bytes that were appended to a log but not cached, because the cache was behind or a batch was too large. */
     public long leftOutBytes() {
         return leftOut.sum();
     }
 
-    /** Taken from the memory of other replicas. */
+    /** Returns the bytes that were adopted from the caches of other replicas. */
     public long adoptedBytes() {
         return adopted.sum();
     }

@@ -4,13 +4,13 @@ import java.nio.ByteBuffer;
 import org.apache.kafka.common.Uuid;
 
 /**
- * Whole batches that follow each other in a segment file. A chunk grows on the heap, is sealed, and then moves into a {@link ChunkStore}.
+ * A sequence of whole, consecutive batches of one segment file. A chunk grows on the heap, is sealed, and is then moved into a {@link ChunkStore}.
  *
- * <p>Threading: it grows and is sealed under the monitor of its segment. Readers take no lock: they read the length first, then the bytes.
+ * <p>Threading: a chunk grows and is sealed under the monitor of its segment. Readers take no lock: they read the length first, then the bytes.
  */
 final class Chunk {
 
-    /** What a chunk counts for at least, so that the limit of bytes also bounds the heap that their index takes. */
+    /** A chunk counts for at least this many bytes, so that the cache's size limit also bounds the heap used by the index of chunks. */
     private static final int LEAST_WEIGHT = 4096;
     private static final int EPOCH_AT = 12;
     private static final int CRC_AT = 17;
@@ -21,18 +21,18 @@ final class Chunk {
     private final long firstOffset;
     private long fingerprint;
     private volatile int length;
-    /** Null once it is in a store, or given up. */
+    /** Null once the chunk has been moved into a store or discarded. */
     private volatile byte[] heap;
-    /** Null while it grows. */
+    /** Null until the chunk is sealed. */
     private volatile ChunkKey key;
     private volatile ChunkStore store;
     private volatile boolean isForgotten;
-    /** By which the oldest is evicted first; the worker's. */
+    /** The eviction order: the chunk with the lowest value is evicted first. Used only by the cache's worker thread. */
     private long age;
-    /** Of the value in the store; the worker's. */
+    /** The size of the value in the store, including padding. Used only by the cache's worker thread. */
     private int storedBytes;
 
-    /** An empty one, to which batches are added. */
+    /** Creates an empty chunk, to which batches will be added. */
     Chunk(SegmentChunks segment, int position, long firstOffset, byte[] heap) {
         this.segment = segment;
         this.position = position;
@@ -40,7 +40,7 @@ final class Chunk {
         this.heap = heap;
     }
 
-    /** One that a store holds already. */
+    /** Creates a chunk for a value that is already in a store. */
     Chunk(SegmentChunks segment, int position, ChunkKey key) {
         this.segment = segment;
         this.position = position;
@@ -49,22 +49,23 @@ final class Chunk {
         this.key = key;
     }
 
-    /** Extends a fingerprint by the batch that begins at {@code at}. */
-    static long fingerprint(long before, ByteBuffer batches, int at) {
-        return (before ^ ((long) batches.getInt(at + EPOCH_AT) << Integer.SIZE | batches.getInt(at + CRC_AT) & 0xffffffffL)) * MIX + 1;
+    /** Extends a fingerprint with the leader epoch and the CRC of the batch at {@code batchPosition}. */
+    static long fingerprint(long previous, ByteBuffer batches, int batchPosition) {
+        return (previous ^ ((long) batches.getInt(batchPosition + EPOCH_AT) << Integer.SIZE
+                | batches.getInt(batchPosition + CRC_AT) & 0xffffffffL)) * MIX + 1;
     }
 
-    /** Returns the array that it had before. */
+    /** Copies the content into a larger array, and returns the previous array. */
     byte[] growInto(byte[] larger) {
-        byte[] before = heap;
-        System.arraycopy(before, 0, larger, 0, length);
+        byte[] previous = heap;
+        System.arraycopy(previous, 0, larger, 0, length);
         heap = larger;
-        return before;
+        return previous;
     }
 
-    void add(ByteBuffer batches, int at, int size) {
-        batches.get(at, heap, length, size);
-        fingerprint = fingerprint(fingerprint, batches, at);
+    void add(ByteBuffer batches, int batchPosition, int size) {
+        batches.get(batchPosition, heap, length, size);
+        fingerprint = fingerprint(fingerprint, batches, batchPosition);
         length += size;
     }
 
@@ -72,8 +73,8 @@ final class Chunk {
         key = new ChunkKey(topicId, partition, firstOffset, length, fingerprint);
     }
 
-    void movedTo(ChunkStore to, int bytes) {
-        store = to;
+    void movedTo(ChunkStore newStore, int bytes) {
+        store = newStore;
         storedBytes = bytes;
     }
 
@@ -81,7 +82,7 @@ final class Chunk {
         heap = null;
     }
 
-    /** Its segment's index doesn't lead to it any more. */
+    /** Records that the chunk has been removed from its segment's index. */
     void forgotten() {
         isForgotten = true;
     }
@@ -114,7 +115,7 @@ final class Chunk {
         return key;
     }
 
-    /** Null when it is in none. */
+    /** Returns the store that holds the chunk, or null if there is none. */
     ChunkStore store() {
         return store;
     }

@@ -4,11 +4,11 @@ import java.nio.ByteBuffer;
 import org.apache.kafka.common.Uuid;
 
 /**
- * The name of a chunk in a store. It follows from the chunk's content, so that a replica which puts other bytes for the same offsets uses another
- * name.
+ * The key of a chunk in a store. It is derived from the chunk's content, so a replica that has different bytes at the same offsets uses a different
+ * key.
  *
- * @param length      bytes of its batches; the value in a store may be padded
- * @param fingerprint of the leader epochs and checksums of its batches
+ * @param length      the total size of the chunk's batches in bytes; the value in a store may be longer because of padding
+ * @param fingerprint a hash of the leader epochs and checksums of the chunk's batches
  */
 public record ChunkKey(Uuid topicId, int partition, long firstOffset, int length, long fingerprint) {
 

@@ -3,15 +3,16 @@ package org.milena.broker.cache;
 import java.util.List;
 
 /**
- * Memory for chunks. It may lose any of them at any time, and one that is shared with other brokers may come to hold theirs. One thread changes it,
- * any thread reads; no method waits for a network or a disk.
+ * An in-memory store of chunks. A store may lose any chunk at any time, and a store that is shared with other brokers may receive their chunks.
+ *
+ * <p>One thread modifies a store, and any thread may read it. No method waits for the network or a disk.
  */
 public interface ChunkStore {
 
-    /** @return false when there is no room for it */
+    /** Stores a chunk. Returns false if the store has no room for it. */
     boolean put(ChunkKey key, byte[] bytes);
 
-    /** Null when it is not there, for whatever reason. */
+    /** Returns the chunk's bytes, or null if the chunk is missing for any reason. */
     byte[] get(ChunkKey key);
 
     void remove(ChunkKey key);

@@ -11,20 +11,20 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 import org.milena.broker.log.PartitionLog;
 
 /**
- * A chunk that another replica has made, as far as it takes to find it in this replica's log.
+ * A chunk that another replica created, reduced to the information that is needed to locate it in this replica's log.
  *
- * @param valueBytes  what it takes in the store
- * @param firstHeader of its first batch
- * @param lastHeader  of its last batch
- * @param lastAt      where that begins in the chunk
- * @param nextOffset  behind its last record
- * @param timestamp   the largest of its last batch
+ * @param valueBytes  the size of the chunk's value in the store
+ * @param firstHeader the header of the first batch
+ * @param lastHeader  the header of the last batch
+ * @param lastAt      the position of the last batch within the chunk
+ * @param nextOffset  the offset after the last record
+ * @param timestamp   the largest timestamp of the last batch
  */
 record ForeignChunk(ChunkKey key, int valueBytes, ByteBuffer firstHeader, ByteBuffer lastHeader, int lastAt, long nextOffset, long timestamp) {
 
     /**
-     * Empty unless every batch is sound, and is by its offsets and leader epoch one that {@code log} has (rule 6). Batches that compaction has
-     * touched are not taken: each replica compacts in its own time.
+     * Parses and validates a received chunk. Returns empty unless every batch is valid and matches {@code log} in its offsets and leader epoch
+     * (rule 6 in docs/internals/rules-replication.md). Batches that compaction has modified are rejected, because replicas compact independently.
      */
     static Optional<ForeignChunk> of(ChunkKey key, byte[] value, PartitionLog log) {
         if (value == null || key.length() <= 0 || value.length < key.length()) {
@@ -64,7 +64,7 @@ record ForeignChunk(ChunkKey key, int valueBytes, ByteBuffer firstHeader, ByteBu
                 && log.epochForOffset(batch.lastOffset()).equals(OptionalInt.of(batch.partitionLeaderEpoch()));
     }
 
-    private static ByteBuffer header(byte[] value, int at) {
-        return ByteBuffer.wrap(Arrays.copyOfRange(value, at, at + DefaultRecordBatch.RECORD_BATCH_OVERHEAD));
+    private static ByteBuffer header(byte[] value, int position) {
+        return ByteBuffer.wrap(Arrays.copyOfRange(value, position, position + DefaultRecordBatch.RECORD_BATCH_OVERHEAD));
     }
 }

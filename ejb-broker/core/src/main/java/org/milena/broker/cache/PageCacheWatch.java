@@ -4,20 +4,25 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 
 /**
- * Tells whether the operating system's page cache is cold: readers of logs make this process wait for a device. It is judged by what the system
- * counts, not by how long reads take, which on a busy processor says little.
+ * Detects whether the operating system's page cache is cold, which means that log reads make this process wait for a storage device. The decision is
+ * based on the operating system's I/O counters and not on read latency, which is unreliable when the CPU is busy.
  *
  * <p>Only records that are recent enough to be in the segment cache count. A consumer that lags further reads from the device in any case, and must
  * not move the other readers from the page cache to the more expensive segment cache.
  */
 final class PageCacheWatch {
 
-    /** Read from segment files in one second, and at least half as much from a device. Less may be classes that are loaded, or a single look-up. */
+    /**
+     * The page cache is cold if at least this many bytes are read from segment files in one second, and at least half as many from a device. Smaller
+     * amounts may come from class loading or a single lookup.
+     */
     private static final long COLD_BYTES = 1 << 20;
-    /** For so many seconds it is taken for cold: once the cache serves the readers, the device is quiet. */
+    /**
+     * How long the page cache is then considered cold. The state must persist, because device reads stop once the segment cache serves the readers.
+     */
     private static final int COLD_SECONDS = 300;
 
-    /** With read-ahead, a byte of old records explains this many from the device. */
+    /** Because of read-ahead, each byte of old records that is read accounts for up to this many bytes read from the device. */
     private static final int READ_AHEAD_FACTOR = 4;
 
     private final LongSupplier deviceBytes;
@@ -30,7 +35,7 @@ final class PageCacheWatch {
     private long unreadBytes;
     private volatile boolean cold;
 
-    /** @param deviceBytes that this process has read from devices so far */
+    /** @param deviceBytes returns the bytes that this process has read from storage devices so far */
     PageCacheWatch(LongSupplier deviceBytes) {
         this.deviceBytes = deviceBytes;
         this.lastDeviceBytes = deviceBytes.getAsLong();
@@ -41,7 +46,7 @@ final class PageCacheWatch {
         (isRecent ? fileBytes : oldFileBytes).add(bytes);
     }
 
-    /** Once a second, by one thread. */
+    /** Must be called once a second, always by the same thread. */
     void tick() {
         long device = deviceBytes.getAsLong();
         long files = fileBytes.sumThenReset();
@@ -57,7 +62,7 @@ final class PageCacheWatch {
      * Ends the cold period early when the whole cache has been replaced without serving a reader. The readers that waited have then left, or lag
      * further than the cache reaches, and filling it only slows producers down. Called by the thread of {@link #tick}.
      *
-     * @param hitBytes that the cache has served so far
+     * @param hitBytes the bytes that the cache has served so far
      */
     void stored(long bytes, long hitBytes, long limit) {
         unreadBytes = cold && hitBytes == lastHitBytes ? unreadBytes + bytes : 0;

@@ -26,8 +26,9 @@ import org.milena.broker.log.LogCache;
 import org.milena.broker.log.PartitionLog;
 
 /**
- * The hot end of all logs of a broker. An append is copied into a {@link Chunk} on the heap, where readers find it at once. One worker moves full
- * chunks into stores and evicts the oldest. An append never waits for the worker: when that is behind, batches are left out (rule 5).
+ * Caches the tails of all logs of a broker. An append is copied into a {@link Chunk} on the heap, where readers find it immediately. A single worker
+ * thread moves sealed chunks into stores and evicts the oldest. An append never waits for the worker: if the worker is behind, batches are not cached
+ * (rule 5 in docs/internals/rules-replication.md).
  *
  * <p>A store copies a whole chunk for each read, so a file in the page cache is cheaper. The cache is therefore filled and read only while the page
  * cache is cold, unless an operator has enabled it permanently.
@@ -36,17 +37,17 @@ public final class SegmentCache implements LogCache {
 
     private static final Logger LOG = System.getLogger(SegmentCache.class.getName());
 
-    /** Of chunks that are not in a store yet; never more than the cache's limit. */
+    /** The limit for chunks that are not in a store yet. The cache's size limit applies instead if it is lower. */
     private static final long MOST_HEAP_BYTES = 32 << 20;
-    /** Large enough that a store's cost for an entry is small beside the copying, small enough to fetch it for one header. */
+    /** Large enough that a store's overhead per entry is small compared with the copying, and small enough to copy a chunk for one header. */
     private static final int LARGEST_CHUNK = 256 << 10;
-    /** The worker is woken for so many bytes, not for each chunk. */
+    /** The worker is woken once per this many sealed bytes, not for every chunk. */
     private static final long WAKE_BYTES = 1 << 20;
-    /** A chunk's array is cut to size if it is emptier than this fraction. */
+    /** A chunk's array is trimmed before it is stored if its unused part exceeds its length divided by this number. */
     private static final int MOST_PADDING = 8;
     private static final int RECENT_CHUNKS = 16;
 
-    /** Says where the chunks of a partition belong now. */
+    /** Selects the store that currently takes the chunks of a partition. */
     public interface Stores {
         ChunkStore of(Uuid topicId, int partition);
     }
@@ -72,23 +73,23 @@ public final class SegmentCache implements LogCache {
     private final Queue<Chunk> opened = new ConcurrentLinkedQueue<>();
     private final Queue<Chunk> sealed = new ConcurrentLinkedQueue<>();
     private final Queue<Chunk> dropped = new ConcurrentLinkedQueue<>();
-    /** A fetch looks at one chunk several times, and a store copies all of it each time. */
+    /** The chunks that were last read from a store. A fetch reads one chunk several times, and a store would copy the whole chunk each time. */
     private final AtomicReferenceArray<Recent> recent = new AtomicReferenceArray<>(RECENT_CHUNKS);
     private final StoredChunks stored = new StoredChunks();
-    /** Were open at the last tick. The worker's. */
+    /** The chunks that were opened before the last tick, and that the next tick seals. Only the worker uses it. */
     private List<Chunk> ageing = new ArrayList<>();
-    /** As last logged. Only the worker uses it. */
+    /** Whether the cache was in use when its state was last logged. Only the worker uses it. */
     private boolean wasInUse;
     private volatile Stores stores;
     private volatile long limit;
     private volatile boolean always;
 
     /**
-     * @param limit       the most bytes in stores, or 0 for no cache. Asked once a second
-     * @param always      whether to fill and read the stores while the page cache appears warm too. Asked once a second
-     * @param local       takes all chunks until {@link #replicate} is called
-     * @param worker      runs one task at a time, in their order
-     * @param deviceBytes that this process has read from devices so far
+     * @param limit       the maximum bytes in all stores together, or 0 to disable the cache. Polled once a second
+     * @param always      whether to fill and read the stores even while the page cache appears warm. Polled once a second
+     * @param local       the store for all chunks until {@link #replicate} is called
+     * @param worker      must run one task at a time, in submission order
+     * @param deviceBytes returns the bytes that this process has read from storage devices so far
      */
     public SegmentCache(LongSupplier limit, BooleanSupplier always, ChunkStore local, Executor worker, LongSupplier deviceBytes) {
         this.configuredLimit = limit;
@@ -100,12 +101,12 @@ public final class SegmentCache implements LogCache {
         this.pageCache = new PageCacheWatch(deviceBytes);
     }
 
-    /** This broker is one of a cluster: from now on, {@code placement} chooses the store of each chunk. */
+    /** Switches to cluster mode, in which {@code placement} selects the store of each chunk. */
     public void replicate(Stores placement) {
         stores = placement;
     }
 
-    // ---- for the log
+    // ---- called by the log
 
     @Override
     public CachedSegment open(Uuid topicId, TopicPartition partition) {
@@ -139,9 +140,9 @@ public final class SegmentCache implements LogCache {
         }
     }
 
-    // ---- for segments
+    // ---- called by SegmentChunks
 
-    /** An array for a chunk, which counts until it is given back; null when the cache can't afford it. */
+    /** Allocates an array for a chunk, or returns null if that would exceed the heap limit. The array counts until {@link #giveBack} is called. */
     byte[] takeHeap(int bytes) {
         byte[] array = null;
         try {
@@ -164,7 +165,10 @@ public final class SegmentCache implements LogCache {
                 + "They are read from the segment files instead, so no data is lost. Further failures are logged at level DEBUG", error);
     }
 
-    /** How large a chunk may grow now: the more partitions are written to, the smaller, so that all of them together leave half of the heap free. */
+    /**
+     * Returns the current maximum size of a chunk. It shrinks as more partitions are written to, so that all open chunks together use at most half of
+     * the heap limit.
+     */
     int chunkBytes() {
         return (int) Math.min(LARGEST_CHUNK, Math.min(MOST_HEAP_BYTES, limit) / 2 / (1 + openChunks.get()));
     }
@@ -176,7 +180,7 @@ public final class SegmentCache implements LogCache {
 
     void sealed(Chunk chunk) {
         openChunks.decrementAndGet();
-        int bytes = chunk.heap().length; // before the worker can take it away
+        int bytes = chunk.heap().length; // read before the chunk is queued, because the worker clears the array reference
         sealed.add(chunk);
         if (bytesSinceWake.addAndGet(bytes) >= Math.min(WAKE_BYTES, limit / 4)) {
             bytesSinceWake.set(0);
@@ -188,7 +192,7 @@ public final class SegmentCache implements LogCache {
         dropped.add(chunk);
     }
 
-    /** At least the chunk's bytes; null when they are gone, or cheaper to read from the file. */
+    /** Returns an array that begins with the chunk's bytes, or null if they are no longer cached or are cheaper to read from the file. */
     byte[] bytes(Chunk chunk) {
         byte[] bytes = chunk.heap();
         if (bytes != null || !readsStores()) {
@@ -207,9 +211,11 @@ public final class SegmentCache implements LogCache {
         return bytes;
     }
 
-    // ---- the worker
+    // ---- tasks of the worker thread
 
-    /** Once a second: follows the limit and the page cache, and stores the chunks of quiet partitions. */
+    /**
+     * Must be called once a second. Refreshes the configs and the page cache state, and seals and stores the chunks of partitions with few appends.
+     */
     public void tick() {
         submit(() -> {
             always = configuredAlways.getAsBoolean();
@@ -274,19 +280,22 @@ public final class SegmentCache implements LogCache {
         }
     }
 
-    /** Moves each chunk to the store that it belongs in now. When this is done, stores that {@link Stores} no longer names are not used any more. */
+    /** Moves each chunk to the store that {@link Stores} currently selects. Once the future completes, no other store is in use. */
     public CompletableFuture<Void> rearrange() {
         return submit(() -> {
             for (Chunk chunk : stored.all()) {
-                ChunkStore right = stores.of(chunk.key().topicId(), chunk.key().partition());
-                if (chunk.store() != null && chunk.store() != right) {
-                    stored.move(chunk, right);
+                ChunkStore target = stores.of(chunk.key().topicId(), chunk.key().partition());
+                if (chunk.store() != null && chunk.store() != target) {
+                    stored.move(chunk, target);
                 }
             }
         });
     }
 
-    /** After a store has changed by itself: forgets what it has lost, adopts what it got from other replicas, and removes what is of no use here. */
+    /**
+     * Must be called after a store's content has changed outside of this cache. Drops the chunks that the store has lost from the index, adopts those
+     * that it received from other replicas, and removes those that cannot be adopted.
+     */
     public CompletableFuture<Void> reconcile(ChunkStore store, Logs logs) {
         return submit(() -> {
             drain();
@@ -306,7 +315,7 @@ public final class SegmentCache implements LogCache {
         });
     }
 
-    /** Takes nothing more, and frees what is stored. */
+    /** Stops caching appends and frees the stored chunks. */
     public void close() {
         submit(() -> {
             limit = 0;
@@ -314,7 +323,7 @@ public final class SegmentCache implements LogCache {
         });
     }
 
-    /** Never fails: nothing but speed depends on the cache. */
+    /** Runs a task on the worker. The future never completes exceptionally, because only performance depends on the cache. */
     private CompletableFuture<Void> submit(Runnable task) {
         try {
             return CompletableFuture.runAsync(task, worker).exceptionally(error -> {
@@ -322,11 +331,11 @@ public final class SegmentCache implements LogCache {
                 return null;
             });
         } catch (RejectedExecutionException e) {
-            return CompletableFuture.completedFuture(null); // the broker stops
+            return CompletableFuture.completedFuture(null); // the broker is shutting down
         }
     }
 
-    // ---- for those who watch
+    // ---- monitoring
 
     public CacheCounters counters() {
         return counters;
@@ -336,7 +345,7 @@ public final class SegmentCache implements LogCache {
         return limit;
     }
 
-    /** In stores; the newest, which are still on the heap, don't count. */
+    /** Returns the bytes in all stores. The newest chunks, which are still on the heap, are not included. */
     public long storedBytes() {
         return stored.bytes();
     }

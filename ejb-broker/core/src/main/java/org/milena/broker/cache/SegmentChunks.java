@@ -9,13 +9,13 @@ import org.milena.broker.log.CachedSegment;
 import org.milena.broker.log.LogCache.Use;
 
 /**
- * The chunks of one segment file, by their positions; they never overlap. Gathers what is appended into the last of them.
+ * The index of the cached chunks of one segment file, by file position. Chunks never overlap. Appended batches are added to the last chunk.
  *
  * <p>Threading: the monitor is held to change the index and to copy an append, never while a store is used. Readers take no lock.
  */
 final class SegmentChunks implements CachedSegment {
 
-    /** A larger batch is left out. */
+    /** Larger batches are not cached. */
     private static final int LARGEST_BATCH = 2 << 20;
     private static final int SMALLEST_CAPACITY = 512;
 
@@ -23,9 +23,9 @@ final class SegmentChunks implements CachedSegment {
     private final Uuid topicId;
     private final int partition;
     private final ConcurrentSkipListMap<Integer, Chunk> chunks = new ConcurrentSkipListMap<>();
-    /** The one that grows, where most readers are; or null. */
+    /** The chunk that takes appends and that most readers need, or null. */
     private volatile Chunk open;
-    /** Of the chunk before, by which the next is sized. */
+    /** The length of the previous chunk, which determines the initial capacity of the next one. */
     private int lastLength;
     private volatile long truncations;
     private boolean closed;
@@ -40,7 +40,7 @@ final class SegmentChunks implements CachedSegment {
     public void appended(ByteBuffer batches, int position) {
         try {
             add(batches, position);
-        } catch (RuntimeException | OutOfMemoryError e) { // The log would take it for a failed append, and its directory offline.
+        } catch (RuntimeException | OutOfMemoryError e) { // The log would treat it as a failed append and take its directory offline.
             cache.failed(e);
         }
     }
@@ -51,7 +51,7 @@ final class SegmentChunks implements CachedSegment {
             int size = Records.LOG_OVERHEAD + batches.getInt(at + Records.SIZE_OFFSET);
             if (makeRoom(position + at - batches.position(), batches.getLong(at), size, chunkBytes)) {
                 open.add(batches, at, size);
-                if (open.length() + size > chunkBytes) { // another like it would not fit
+                if (open.length() + size > chunkBytes) { // another batch of this size would not fit
                     seal(open);
                 }
             } else {
@@ -61,7 +61,7 @@ final class SegmentChunks implements CachedSegment {
         }
     }
 
-    /** Sees to it that {@link #open} ends at {@code position} and has room for a batch, if the cache can afford that. */
+    /** Ensures that {@link #open} ends at {@code position} and has room for the batch. Returns false if the batch cannot be cached. */
     private boolean makeRoom(int position, long offset, int size, int chunkBytes) {
         if (open != null && (open.end() != position || (long) open.length() + size > chunkBytes)) {
             seal(open);
@@ -85,7 +85,7 @@ final class SegmentChunks implements CachedSegment {
         return true;
     }
 
-    /** Ends the chunk and hands it to the cache's worker, unless that has been done. */
+    /** Seals the chunk and hands it to the cache's worker. Does nothing if the chunk is already sealed. */
     synchronized void seal(Chunk chunk) {
         if (chunk == open) {
             open = null;
@@ -140,14 +140,14 @@ final class SegmentChunks implements CachedSegment {
     }
 
     /**
-     * Takes a chunk that another replica has made into the index.
+     * Adds a chunk that another replica created to the index.
      *
-     * @param seen {@link #truncations} before the file was found to have these bytes at this position
-     * @return null when the file may have changed since, or a part of the range is cached already
+     * @param expectedTruncations the value of {@link #truncations} from before the chunk was located in the file
+     * @return the chunk, or null if the file may have changed since then or part of the range is already cached
      */
-    synchronized Chunk adopt(ChunkKey key, int position, long seen) {
-        Map.Entry<Integer, Chunk> before = chunks.lowerEntry(position + key.length());
-        if (closed || seen != truncations || before != null && before.getValue().end() > position) {
+    synchronized Chunk adopt(ChunkKey key, int position, long expectedTruncations) {
+        Map.Entry<Integer, Chunk> previous = chunks.lowerEntry(position + key.length());
+        if (closed || expectedTruncations != truncations || previous != null && previous.getValue().end() > position) {
             return null;
         }
         Chunk chunk = new Chunk(this, position, key);

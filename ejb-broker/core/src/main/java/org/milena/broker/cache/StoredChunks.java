@@ -8,8 +8,10 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 
 /**
- * The chunks that are in stores, and the order in which they leave: the oldest first, however often it is read. So one reader of old records can't
- * push out the hot end that all others need. Belongs to the cache's worker; only {@link #bytes} may be asked by others.
+ * Tracks the chunks that are in stores, and evicts the oldest first, regardless of how often a chunk is read. One reader of old records therefore
+ * cannot evict the log tails that all other readers need.
+ *
+ * <p>Only the cache's worker thread uses this class, except for {@link #bytes}, which any thread may call.
  */
 final class StoredChunks {
 
@@ -24,7 +26,7 @@ final class StoredChunks {
         return bytes;
     }
 
-    /** Puts a chunk that is in no store, as the youngest. Returns false where the store has no room even without its other chunks. */
+    /** Stores a chunk as the newest. Returns false if the store has no room even after all its other chunks have been evicted. */
     boolean putNew(Chunk chunk, ChunkStore store, byte[] value) {
         chunk.setAge(++youngest);
         return put(chunk, store, value);
@@ -41,7 +43,7 @@ final class StoredChunks {
         return true;
     }
 
-    /** Takes note of a chunk that the store holds already, as the oldest. */
+    /** Registers a chunk that the store already holds, as the oldest. */
     void adopt(Chunk chunk, ChunkStore store, int valueBytes) {
         chunk.setAge(--oldest);
         account(chunk, store, valueBytes);
@@ -53,11 +55,11 @@ final class StoredChunks {
         bytes += chunk.weight();
     }
 
-    /** Brings a chunk into another store; it keeps its age. */
-    void move(Chunk chunk, ChunkStore to) {
+    /** Moves a chunk to another store without changing its place in the eviction order. */
+    void move(Chunk chunk, ChunkStore target) {
         byte[] value = chunk.store().get(chunk.key());
         remove(chunk);
-        if (value == null || !put(chunk, to, value)) {
+        if (value == null || !put(chunk, target, value)) {
             chunk.segment().forget(chunk);
         }
     }
@@ -68,7 +70,7 @@ final class StoredChunks {
         }
     }
 
-    /** Harmless for one that is in no store. */
+    /** Removes a chunk from its segment's index, and from its store if it is in one. */
     void evict(Chunk chunk) {
         chunk.segment().forget(chunk);
         if (chunk.store() != null) {
@@ -78,9 +80,9 @@ final class StoredChunks {
 
     private void remove(Chunk chunk) {
         ChunkStore store = chunk.store();
-        NavigableSet<Chunk> others = byStore.get(store);
-        others.remove(chunk);
-        if (others.isEmpty()) {
+        NavigableSet<Chunk> chunks = byStore.get(store);
+        chunks.remove(chunk);
+        if (chunks.isEmpty()) {
             byStore.remove(store);
         }
         bytes -= chunk.weight();

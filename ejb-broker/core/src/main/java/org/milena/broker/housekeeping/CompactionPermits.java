@@ -2,7 +2,7 @@ package org.milena.broker.housekeeping;
 
 import java.util.concurrent.Semaphore;
 
-/** One for each compaction that may run at a time, first come, first served. Their number may change while some are taken. */
+/** A fair semaphore that limits the number of concurrent compactions. The number of permits may be changed while some are held. */
 final class CompactionPermits extends Semaphore {
 
     private static final long serialVersionUID = 1L;
@@ -13,7 +13,7 @@ final class CompactionPermits extends Semaphore {
         super(0, true);
     }
 
-    /** When there are fewer than are taken, the next is given once enough have come back. */
+    /** Sets the number of permits. If more than that are held, no permit is granted until enough have been released. */
     synchronized void change(int newTotal) {
         if (newTotal > total) {
             release(newTotal - total);

@@ -1,11 +1,11 @@
 package org.milena.broker.log;
 
 /**
- * Where a log has a batch, for its cache.
+ * The location of a batch in a log, as the cache needs it.
  *
- * @param segment     the cache's side of the file
- * @param truncations of the segment before the batch was looked for
- * @param position    in the file
+ * @param segment     the cache's view of the segment file that contains the batch
+ * @param truncations the segment's {@linkplain CachedSegment#truncations truncation count} from before the lookup
+ * @param position    the position of the batch in the file
  */
 public record BatchPlace(CachedSegment segment, long truncations, int position) {
 }

@@ -7,17 +7,20 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Notes beside the logs under which boot of the machine they are written. Where it is still the same one, the operating system has brought to disk,
- * or still holds, whatever an earlier process wrote, however that ended.
+ * Detects an unclean shutdown of the machine by storing its boot id in each log directory. If the boot id is unchanged at the next start, everything
+ * that the previous process wrote is on disk or still in the page cache, regardless of how that process ended.
  */
 public final class BootMark implements LastStop {
 
     static final String NAME = "boot-id";
 
-    /** Stands in place of a boot from a start that has found a loss until a controller has heard of it, because a clean stop may come between. */
+    /**
+     * Replaces the boot id from the time that a start detects possible data loss until a controller has learned of it. Otherwise a clean shutdown in
+     * between would hide the loss.
+     */
     private static final String UNREPORTED = "unreported";
 
-    /** Of Linux; elsewhere a process that did not stop by itself counts as a machine that went down. */
+    /** Exists only on Linux. On other systems, every unclean shutdown of the process counts as a crash of the machine. */
     private static final Path BOOT = Path.of("/proc/sys/kernel/random/boot_id");
 
     private static final System.Logger LOG = System.getLogger(BootMark.class.getName());
@@ -36,15 +39,15 @@ public final class BootMark implements LastStop {
         this.intact = directories.stream().allMatch(this::isIntact);
     }
 
-    /** To be read before the logs are opened, which takes the sign of a clean stop away. */
+    /** Must be called before the logs are opened, because opening them removes the clean shutdown file. */
     public static BootMark read(Disk disk, List<Path> directories) {
         return read(disk, directories, boot());
     }
 
-    /** @param boot names this boot of the machine; empty where that is not known */
+    /** @param boot the id of the machine's current boot, or an empty string if it is unknown */
     public static BootMark read(Disk disk, List<Path> directories, String boot) {
         BootMark mark = new BootMark(disk, directories, boot);
-        if (!mark.intact) { // A broker that was always alone has no mark, and nobody to tell.
+        if (!mark.intact) { // A broker that has always been standalone has no boot id file, and no controller to notify.
             directories.stream().filter(directory -> disk.exists(directory.resolve(NAME))).forEach(directory -> mark.note(directory, UNREPORTED));
         }
         return mark;
@@ -58,15 +61,16 @@ public final class BootMark implements LastStop {
         }
     }
 
-    /** An unreadable directory has its own ways of being told. */
+    /** An unreadable directory counts as intact, because that failure is reported separately. */
     private boolean isIntact(Path directory) {
         try {
             if (!disk.exists(directory) || disk.list(directory).stream().allMatch(path -> LogNames.partition(path).isEmpty())) {
                 return true;
             }
             Path mark = directory.resolve(NAME);
-            String noted = disk.exists(mark) ? new String(disk.readAll(mark), StandardCharsets.UTF_8) : "";
-            return !noted.equals(UNREPORTED) && (disk.exists(directory.resolve(LogNames.CLEAN_SHUTDOWN)) || !boot.isEmpty() && noted.equals(boot));
+            String storedBootId = disk.exists(mark) ? new String(disk.readAll(mark), StandardCharsets.UTF_8) : "";
+            return !storedBootId.equals(UNREPORTED)
+                    && (disk.exists(directory.resolve(LogNames.CLEAN_SHUTDOWN)) || !boot.isEmpty() && storedBootId.equals(boot));
         } catch (IOException e) {
             return true;
         }

@@ -2,14 +2,17 @@ package org.milena.broker.log;
 
 import java.nio.ByteBuffer;
 
-/** What a {@link LogCache} has of one segment file, by positions in that file. It may forget any of it at any time. No method blocks or fails. */
+/**
+ * The part of one segment file that a {@link LogCache} holds, addressed by file position. The cache may evict any of it at any time. No method blocks
+ * or throws.
+ */
 public interface CachedSegment {
 
-    /** Holds nothing, and takes nothing. */
+    /** A segment that caches nothing. */
     CachedSegment NONE = new CachedSegment() {
         @Override
         public void appended(ByteBuffer batches, int position) {
-            // left out
+            // not cached
         }
 
         @Override
@@ -24,7 +27,7 @@ public interface CachedSegment {
 
         @Override
         public void truncated(int end) {
-            // nothing to forget
+            // nothing is cached
         }
 
         @Override
@@ -34,25 +37,27 @@ public interface CachedSegment {
 
         @Override
         public void close() {
-            // nothing to forget
+            // nothing is cached
         }
     };
 
-    /** These whole batches have been written to the file at {@code position}. The buffer is neither changed nor kept. */
+    /** Reports that whole batches have been written to the file at {@code position}. The buffer is neither modified nor retained. */
     void appended(ByteBuffer batches, int position);
 
-    /** At least one byte of the file from {@code position} on, not to be written to; null when the cache doesn't have it. */
+    /**
+     * Returns at least one byte of the file from {@code position} on, or null if that position is not cached. The caller must not modify the bytes.
+     */
     ByteBuffer bytesAt(int position);
 
-    /** Counts what a reader has taken of {@link #bytesAt}. */
+    /** Counts the bytes that a reader has consumed from the result of {@link #bytesAt}. */
     void served(LogCache.Use use, int bytes);
 
-    /** The file ends at {@code end} now, and may get other bytes behind it. */
+    /** Reports that the file has been truncated to {@code end}. Different bytes may later be written after that position. */
     void truncated(int end);
 
-    /** Grows with each {@link #truncated}: whoever has looked into the file sees by it whether what it saw still holds. */
+    /** Returns the number of calls to {@link #truncated}. A caller that has read the file compares it to detect whether its result is still valid. */
     long truncations();
 
-    /** The file is no part of the log any more: it was deleted or compacted, or the log is closed. */
+    /** Reports that the file is no longer part of the log, because it was deleted or compacted, or the log was closed. */
     void close();
 }

@@ -8,13 +8,15 @@ import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * How far producers had come in logs that were deleted. A producer is not told that its topic was deleted and made again: it goes on with its
- * sequence numbers. Only by what it had written before can its first batch in the empty log be told from one that has overtaken another.
- * Lives as long as the broker. Thread-safe.
+ * Remembers the last sequence number of each producer in logs that have been deleted. A producer is not notified when its topic is deleted and
+ * re-created, so it continues with its sequence numbers. Only its earlier sequence number distinguishes its first batch in the empty log from a batch
+ * that arrived out of order.
+ *
+ * <p>The state is kept in memory until the broker stops. Thread-safe.
  */
 final class DeletedLogSequences {
 
-    /** They take a few MB. Of more, those of the oldest deletions are forgotten. */
+    /** This many entries take a few MB. Above the limit, the entries of the oldest deletions are evicted. */
     static final int MAX_PRODUCERS = 50_000;
 
     private record Reached(short epoch, int sequence) {
@@ -23,30 +25,30 @@ final class DeletedLogSequences {
     private final Map<TopicPartition, Map<Long, Reached>> partitions = new LinkedHashMap<>();
     private int producers;
 
-    /** The log of the partition is deleted; what is known of its predecessors stays known. */
+    /** Records the producers of a log that is being deleted. Entries from earlier deleted logs of the same partition are retained. */
     synchronized void remember(TopicPartition partition, Collection<ProducerEntry> entries) {
-        Map<Long, Reached> reached = partitions.remove(partition);
-        if (reached == null) {
-            reached = new HashMap<>();
+        Map<Long, Reached> lastSequences = partitions.remove(partition);
+        if (lastSequences == null) {
+            lastSequences = new HashMap<>();
         }
-        producers -= reached.size();
+        producers -= lastSequences.size();
         for (ProducerEntry entry : entries) {
             if (entry.hasBatches()) {
-                reached.put(entry.producerId, new Reached(entry.epoch, entry.lastSequence()));
+                lastSequences.put(entry.producerId, new Reached(entry.epoch, entry.lastSequence()));
             }
         }
-        if (!reached.isEmpty()) {
-            partitions.put(partition, reached);
+        if (!lastSequences.isEmpty()) {
+            partitions.put(partition, lastSequences);
         }
-        producers += reached.size();
+        producers += lastSequences.size();
         for (Iterator<Map<Long, Reached>> oldest = partitions.values().iterator(); producers > MAX_PRODUCERS; oldest.remove()) {
             producers -= oldest.next().size();
         }
     }
 
-    /** Whether the producer had written all that comes before {@code sequence} to a deleted log of this partition. */
+    /** Returns whether the producer had written all sequence numbers below {@code sequence} to a deleted log of this partition. */
     synchronized boolean holdAllBefore(int sequence, TopicPartition partition, long producerId, short epoch) {
-        Reached reached = partitions.getOrDefault(partition, Map.of()).get(producerId);
-        return reached != null && reached.epoch == epoch && sequence <= reached.sequence + 1L;
+        Reached last = partitions.getOrDefault(partition, Map.of()).get(producerId);
+        return last != null && last.epoch == epoch && sequence <= last.sequence + 1L;
     }
 }

@@ -5,15 +5,19 @@ import java.util.Deque;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 
 /**
- * The last batches that a producer wrote under earlier leaders. Its five requests in flight count for each connection: while the old leader has not
- * answered them, it goes on writing to the new one. When it then sends them again, they are no longer among the last five. Refused as out of order,
- * they would be tried until {@code delivery.timeout.ms} and reported as lost, though the log has them.
+ * The last batches that a producer wrote under earlier leaders, kept to detect duplicates. A producer's limit of five in-flight requests applies per
+ * connection, so it keeps writing to the new leader while its requests to the old leader are unanswered. When it then retries those, they are no
+ * longer among its last five batches. If they were rejected as out of order, the producer would retry them until {@code delivery.timeout.ms} and
+ * report them as failed, although they are in the log.
  *
  * <p>In memory only; guarded by {@link ProducerStates}.
  */
 final class InheritedBatches {
 
-    /** Leaders may change again before the first one answers: a partition that is moved has a new epoch at the start, the end and the election. */
+    /**
+     * Covers three leader epochs, because the epoch may change again before the first leader responds: a reassignment bumps it when it starts, when
+     * it ends and at the election.
+     */
     private static final int MOST = 3 * ProducerEntry.BATCHES;
 
     private record Written(int firstSequence, int lastSequence, ProducerEntry.Batch batch) {
@@ -21,7 +25,7 @@ final class InheritedBatches {
 
     private final Deque<Written> batches = new ArrayDeque<>(ProducerEntry.BATCHES);
 
-    /** In the log's order. One that is known already is left out. */
+    /** Adds a batch. Must be called in offset order; a batch that is already known is ignored. */
     void add(int lastSequence, long lastOffset, int offsetDelta, long timestamp) {
         if (!batches.isEmpty() && batches.getLast().batch().lastOffset() >= lastOffset) {
             return;
@@ -33,7 +37,7 @@ final class InheritedBatches {
                 new ProducerEntry.Batch(lastOffset - offsetDelta, lastOffset, timestamp)));
     }
 
-    /** Null when none has these sequence numbers. */
+    /** Returns the batch with these sequence numbers, or null if there is none. */
     ProducerEntry.Batch find(int firstSequence, int lastSequence) {
         for (Written written : batches) {
             if (written.firstSequence() == firstSequence && written.lastSequence() == lastSequence) {

@@ -1,17 +1,17 @@
 package org.milena.broker.log;
 
 /**
- * Whether this broker's machine went down without notice: records that it had acknowledged may not have reached the disk. That stays so, through any
- * number of starts, until a controller has heard of it.
+ * Reports whether this broker's machine crashed, in which case acknowledged records may not have reached the disk. That state persists across any
+ * number of restarts, until a controller has learned of it.
  */
 public interface LastStop {
 
-    /** True when all is there: the broker stopped by itself, or only its process ended. */
+    /** Returns true if no records can have been lost: the broker shut down cleanly, or only its process was terminated. */
     boolean isIntact();
 
-    /** A controller has reckoned with what may be lost. The logs count as intact from now on, so that later controllers trust them. */
+    /** Records that a controller has handled the possible data loss. The logs then count as intact, so that later controllers trust them. */
     void reckonedWith();
 
-    /** Which incarnation last used each log directory. */
+    /** Returns the record of which incarnation last used each log directory. */
     IncarnationMarks incarnations();
 }

@@ -6,45 +6,45 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Writes to a log directory that may come late but must come: those that find the disk full are done once there is space. Each is done under
- * the directory's monitor, as the making and removing of logs is, and has to look whether it is still wanted.
+ * Performs writes to a log directory that may be delayed but must not be lost. A write that fails because the disk is full is retried once there is
+ * space. Each write runs under the directory's monitor, like the creation and deletion of logs, and must check whether it is still needed.
  */
 final class LateWrites {
 
-    /** Does the same again when it is repeated. */
+    /** A write operation, which must be idempotent. */
     @FunctionalInterface
     interface Write {
         void run() throws IOException;
     }
 
     private final FileLogDirectory directory;
-    /** By what they do; of the same thing only the last counts. Guarded by the directory. */
+    /** The pending writes by description. A write replaces an earlier one with the same description. Guarded by the directory's monitor. */
     private final Map<String, Write> late = new LinkedHashMap<>();
 
     LateWrites(FileLogDirectory directory) {
         this.directory = directory;
     }
 
-    /** @throws NoSpaceException it is done later */
-    void write(String what, Write write) {
+    /** @throws NoSpaceException if the disk is full, in which case the write is retried later */
+    void write(String description, Write write) {
         synchronized (directory) {
-            late.remove(what);
+            late.remove(description);
             try {
                 write.run();
             } catch (Disk.FullException e) {
-                late.put(what, write);
-                throw directory.failed(what, e);
+                late.put(description, write);
+                throw directory.failed(description, e);
             } catch (IOException e) {
-                throw directory.fail(what, e);
+                throw directory.fail(description, e);
             }
         }
     }
 
-    /** @throws NoSpaceException some are still not done */
+    /** @throws NoSpaceException if the disk is still full, in which case the remaining writes stay pending */
     void repeat() {
         synchronized (directory) {
-            for (String what : List.copyOf(late.keySet())) {
-                write(what, late.get(what));
+            for (String description : List.copyOf(late.keySet())) {
+                write(description, late.get(description));
             }
         }
     }

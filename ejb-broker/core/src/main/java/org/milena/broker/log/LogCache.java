@@ -4,12 +4,12 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 
 /**
- * Keeps copies of the newest bytes of segment files in memory. The log decides what a reader gets, by its own bounds and indexes; the cache only
- * spares it the file. No method blocks or fails.
+ * Keeps copies of the newest bytes of segment files in memory. The log alone decides which records a reader gets, using its own offsets and indexes;
+ * the cache only saves the file read. No method blocks or throws.
  */
 public interface LogCache {
 
-    /** Keeps nothing. */
+    /** A cache that holds nothing. */
     LogCache NONE = new LogCache() {
         @Override
         public CachedSegment open(Uuid topicId, TopicPartition partition) {
@@ -28,24 +28,24 @@ public interface LogCache {
 
         @Override
         public void readFromFile(Use use, long bytes, long appendedAt) {
-            // nobody counts
+            // not counted
         }
     };
 
-    /** What bytes are read for. */
+    /** The purpose of a read. */
     enum Use {
-        /** Records that go into memory: for beans in this server, the console, coordinators, and small answers to clients and followers. */
+        /** Records that are copied into memory: for beans in this server, the console, coordinators, and small responses to clients and followers. */
         COPY,
-        /** Records that go to a socket as they are, and the headers by which the next of them are found. */
+        /** Records that are sent to a socket unchanged, and the batch headers that are read to locate the next such records. */
         SEND,
-        /** Headers and single batches, by which an offset or a time is found. */
+        /** Headers and single batches that are read to look up an offset or a timestamp. */
         LOOKUP
     }
 
-    /** For one segment file of this partition; it holds nothing yet. */
+    /** Creates the initially empty cache entry for one segment file of a partition. */
     CachedSegment open(Uuid topicId, TopicPartition partition);
 
-    /** Whether it is worth telling the cache of an append now. */
+    /** Returns whether the cache currently stores appends. If not, the log need not pass them to it. */
     boolean takesAppends();
 
     /** Counts an append, whether it is cached or not. Returns the bytes that were appended to all logs before it. */
@@ -53,11 +53,11 @@ public interface LogCache {
         return 0;
     }
 
-    /** Whether {@link Use#SEND} is to ask the cache. While the operating system has the file in memory, nothing is cheaper than the file. */
+    /** Returns whether {@link Use#SEND} reads should try the cache. While a file is in the page cache, sending from the file is cheaper. */
     boolean servesSockets();
 
     /**
-     * Counts what the cache did not serve.
+     * Counts bytes that were read from a segment file instead of the cache.
      *
      * @param appendedAt approximately what {@link #countAppend} returned for these bytes; -1 if they were appended before the broker started
      */

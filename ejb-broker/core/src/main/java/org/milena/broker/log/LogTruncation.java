@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * Takes away a log's end, or all of it, as a follower does with what its leader doesn't have. Shares the log's two locks, see {@link SegmentedLog}.
+ * Truncates a log's tail or the whole log, as a follower does with records that its leader does not have. Shares the log's two locks, see
+ * {@link SegmentedLog}.
  */
 final class LogTruncation {
 
@@ -44,7 +45,10 @@ final class LogTruncation {
         }
     }
 
-    /** Below the offset if that is inside a batch or a gap. A log end offset beyond the files would look like damage after a crash. */
+    /**
+     * Returns the log end offset after a truncation, which is below {@code offset} if that is inside a batch or a gap. A log end offset beyond the
+     * end of the files would look like corruption after a crash.
+     */
     private long endAfterTruncation(long offset) {
         Long floor = segments.lowerKey(offset);
         try {
@@ -63,13 +67,13 @@ final class LogTruncation {
         }
     }
 
-    private void change(long kept, Step step) {
+    private void change(long retainedEnd, Step step) {
         FileLogDirectory directory = log.directory();
-        log.flushes().truncating(kept);
-        directory.checkpoints().lowerRecoveryPoint(log); // first, or the next start would miss what was known to be on disk
+        log.flushes().truncating(retainedEnd);
+        directory.checkpoints().lowerRecoveryPoint(log); // must come first, or the next start would find records missing below the recovery point
         try {
             step.run();
-            directory.truncated(log.topicPartition(), kept);
+            directory.truncated(log.topicPartition(), retainedEnd);
         } catch (IOException e) {
             throw directory.fail("a truncation of " + log.topicPartition(), e);
         }
@@ -99,7 +103,7 @@ final class LogTruncation {
         log.gaps().restarted();
     }
 
-    /** With an empty segment in place of all. */
+    /** Replaces all segments with one empty segment that starts at {@code offset}. */
     private void begin(long offset) throws IOException {
         List<LogSegment> removed = new ArrayList<>(segments.values());
         segments.clear();

@@ -3,8 +3,8 @@ package org.milena.broker.log;
 import org.apache.kafka.common.errors.KafkaStorageException;
 
 /**
- * A log directory is full, and what needed space there was not done. Clients get KAFKA_STORAGE_ERROR with this text, which they may retry;
- * the directory stays online.
+ * Thrown when an operation was not performed because a log directory is full. Clients receive the retriable error KAFKA_STORAGE_ERROR with this
+ * message. The directory stays online.
  */
 public final class NoSpaceException extends KafkaStorageException {
 

@@ -6,10 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Tells a directory that another program keeps its files in from one for logs. */
+/** Detects that a directory which is configured as a log directory holds the files of another program. */
 public final class OthersFiles {
 
-    /** What file systems, operating systems and a broker put beside the partitions; names that begin with a dot are nobody's. */
+    /** Entries that file systems, operating systems or a broker create next to the partitions. Names that begin with a dot are ignored too. */
     private static final Set<String> NOBODYS = Set.of("lost+found", "System Volume Information", "$RECYCLE.BIN",
             SettingsFile.NAME, SpaceReserve.NAME, "bootstrap.checkpoint");
 
@@ -17,28 +17,28 @@ public final class OthersFiles {
     }
 
     /**
-     * The names of files and directories that no broker has made; none where one has been before or whose partitions are there, or where
-     * there is no directory.
+     * Returns the sorted names of the files and directories that no broker created. The list is empty if the directory does not exist, has been used
+     * by a broker before, or contains a partition.
      */
     public static List<String> in(Disk disk, Path directory) throws IOException {
         if (!disk.isDirectory(directory) || disk.exists(directory.resolve(MetaProperties.NAME))) {
             return List.of();
         }
-        List<String> others = new ArrayList<>();
+        List<String> foreign = new ArrayList<>();
         for (Path entry : disk.list(directory)) {
             String name = entry.getFileName().toString();
             if (isPartition(disk, entry)) {
                 return List.of();
             }
             if (!name.startsWith(".") && !NOBODYS.contains(name) && !name.endsWith("-offset-checkpoint") && !name.startsWith("__cluster_metadata-")) {
-                others.add(name);
+                foreign.add(name);
             }
         }
-        others.sort(null);
-        return others;
+        foreign.sort(null);
+        return foreign;
     }
 
-    /** A name like {@code backup-2025} is not enough: a partition has a segment. */
+    /** A name like {@code backup-2025} is not sufficient: a partition directory also contains a segment file. */
     private static boolean isPartition(Disk disk, Path entry) throws IOException {
         return LogNames.partition(entry).isPresent() && disk.isDirectory(entry)
                 && disk.list(entry).stream().anyMatch(file -> file.getFileName().toString().matches("\\d{20}\\.log"));

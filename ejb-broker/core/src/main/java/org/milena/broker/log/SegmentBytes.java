@@ -8,14 +8,14 @@ import org.apache.kafka.common.Uuid;
 import org.milena.broker.log.LogCache.Use;
 
 /**
- * Gives readers the bytes of a segment's records: from the cache where it has them, else from the file. Recovery and compaction read the file alone.
+ * Reads the bytes of a segment from the cache if they are cached, and from the file otherwise. Recovery and compaction always read the file directly.
  */
 final class SegmentBytes {
 
     private final LogCache cache;
-    /** Opened at its first use: most of very many segments are never written to. */
+    /** Opened on first use, because on a broker with very many segments most are never written to. */
     private volatile CachedSegment cached = CachedSegment.NONE;
-    /** The last records that were read went from the file to a socket. */
+    /** Whether the most recently read records were sent from the file to a socket. */
     private volatile boolean isSentFromFile;
     private final AppendHistory history = new AppendHistory();
     /** Guarded by this. */
@@ -25,12 +25,12 @@ final class SegmentBytes {
         this.cache = cache;
     }
 
-    /** Called under the log's lock, when the batches are in the file. */
+    /** Called under the log's lock, after the batches have been written to the file. */
     void appended(Uuid topicId, TopicPartition partition, ByteBuffer batches, int position) {
         history.add(position, cache.countAppend(batches.remaining()));
         if (cache.takesAppends()) {
-            CachedSegment known = cached;
-            (known == CachedSegment.NONE ? open(topicId, partition) : known).appended(batches, position);
+            CachedSegment current = cached;
+            (current == CachedSegment.NONE ? open(topicId, partition) : current).appended(batches, position);
         }
     }
 
@@ -42,22 +42,22 @@ final class SegmentBytes {
     }
 
     /**
-     * What the headers count as by which a fetch finds its batches. After records were sent from the file it is most likely that reader's next fetch,
-     * which needs this page of the file anyway; the cache would copy a chunk for one header.
+     * Returns the {@link Use} for the header reads by which a fetch locates its batches. If the last records were sent from the file, the fetch most
+     * likely comes from the same reader, which needs this page of the file anyway. The cache would copy a whole chunk for one header.
      */
     Use headersOfFetch() {
         return isSentFromFile ? Use.SEND : Use.LOOKUP;
     }
 
-    /** As {@link Disk.Handle#read} of {@code file}. */
+    /** Like {@link Disk.Handle#read} on {@code file}, but uses the cache where possible. */
     int read(Disk.Handle file, ByteBuffer into, int position, Use use) throws IOException {
         if (use == Use.COPY) {
             sentFromFile(false);
         }
-        CachedSegment memory = use == Use.SEND && !cache.servesSockets() ? CachedSegment.NONE : cached;
+        CachedSegment cachedSegment = use == Use.SEND && !cache.servesSockets() ? CachedSegment.NONE : cached;
         int copied = 0;
         while (into.hasRemaining()) {
-            ByteBuffer bytes = memory.bytesAt(position + copied);
+            ByteBuffer bytes = cachedSegment.bytesAt(position + copied);
             if (bytes == null) {
                 int read = file.read(into, (long) position + copied);
                 cache.readFromFile(use, read, history.countAt(position + copied));
@@ -65,30 +65,30 @@ final class SegmentBytes {
             }
             int length = Math.min(into.remaining(), bytes.remaining());
             into.put(bytes.limit(bytes.position() + length));
-            memory.served(use, length);
+            cachedSegment.served(use, length);
             copied += length;
         }
         return copied;
     }
 
-    /** As {@link Disk.Handle#transferTo} of {@code file}. */
+    /** Like {@link Disk.Handle#transferTo} on {@code file}, but uses the cache where possible. */
     long transferTo(Disk.Handle file, int position, long length, WritableByteChannel target) throws IOException {
-        CachedSegment memory = cached;
-        ByteBuffer bytes = cache.servesSockets() ? memory.bytesAt(position) : null;
-        sentFromFile(bytes == null && memory != CachedSegment.NONE);
+        CachedSegment cachedSegment = cached;
+        ByteBuffer bytes = cache.servesSockets() ? cachedSegment.bytesAt(position) : null;
+        sentFromFile(bytes == null && cachedSegment != CachedSegment.NONE);
         if (bytes == null) {
             long sent = file.transferTo(position, length, target);
             cache.readFromFile(Use.SEND, sent, history.countAt(position));
             return sent;
         }
         int sent = target.write(bytes.limit(bytes.position() + (int) Math.min(length, bytes.remaining())));
-        memory.served(Use.SEND, sent);
+        cachedSegment.served(Use.SEND, sent);
         return sent;
     }
 
-    private void sentFromFile(boolean now) {
-        if (isSentFromFile != now) { // readers on several cores don't write to one field all the time
-            isSentFromFile = now;
+    private void sentFromFile(boolean value) {
+        if (isSentFromFile != value) { // avoids contended writes to this field by readers on several cores
+            isSentFromFile = value;
         }
     }
 

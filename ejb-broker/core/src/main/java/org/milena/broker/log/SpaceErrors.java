@@ -8,25 +8,24 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 
 /**
- * Tells errors of a full disk from those of a broken one. Java passes on only the text of an error, which the operating system gives in
- * the language of its user.
+ * Distinguishes the errors of a full disk from those of a failed disk. Java exposes only an error's message, which the operating system localizes.
  */
 final class SpaceErrors {
 
     private static final String NO_SPACE = "No space left on device";
-    /** ENOSPC and EDQUOT, and the first of them in the language of this process. */
+    /** The English messages of ENOSPC and EDQUOT, and the message of ENOSPC in the locale of this process. */
     private static final List<String> TEXTS = List.of(NO_SPACE, "Disk quota exceeded", localText());
 
     private SpaceErrors() {
     }
 
-    /** The error itself, or a {@link Disk.FullException} if that is what it means. */
+    /** Returns a {@link Disk.FullException} if the error means that the disk is full, and the error itself otherwise. */
     static IOException recognize(IOException error) {
         String message = String.valueOf(error.getMessage());
         return !(error instanceof Disk.FullException) && TEXTS.stream().anyMatch(message::contains) ? new Disk.FullException(message, error) : error;
     }
 
-    /** Linux has a device that is always full. */
+    /** Obtains the localized message of ENOSPC by writing to {@code /dev/full}, a Linux device that is always full. */
     private static String localText() {
         try (FileChannel full = FileChannel.open(Path.of("/dev/full"), StandardOpenOption.WRITE)) {
             full.write(ByteBuffer.allocate(1));

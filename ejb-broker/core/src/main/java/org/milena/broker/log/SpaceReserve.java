@@ -6,24 +6,27 @@ import java.nio.file.Path;
 import java.util.SplittableRandom;
 
 /**
- * A file that keeps {@value #BYTES} bytes of a log directory's disk, to be given up when there is no other space: deleting topics and
- * records has to write, too, as do the markers that end transactions. From then on the directory is full. Once there is space for another
- * reserve, it is not any more.
+ * A file that reserves {@value #BYTES} bytes on a log directory's disk and is deleted when the disk fills up. The space is needed because deleting
+ * topics or records requires writes, as do transaction markers. The directory counts as full from then on, until there is enough space to create the
+ * reserve again.
  *
- * <p>Apache Kafka passes over the file, as over all that it does not know beside the partitions.
+ * <p>Apache Kafka ignores the file, as it does every unknown file next to the partition directories.
  */
 final class SpaceReserve {
 
     static final String NAME = "milena-reserve";
-    /** The checkpoints of ten thousand partitions take less than one, and so does their deletion in the metadata database. */
+    /** The checkpoints of ten thousand partitions need less than one MiB, and so does deleting those partitions in the metadata database. */
     static final int BYTES = 4 << 20;
-    /** With less than this the reserve is given up before somebody fails for want of space. */
+    /** Below this much free space, the reserve is released without waiting for a write to fail. */
     static final int LOW = 1 << 20;
-    /** As much must be free for a reserve to be made: no disk gets nearly full by it. */
+    /** The free space that is required to create the reserve, so that the reserve itself does not nearly fill the disk. */
     static final int ENOUGH = 2 * BYTES;
 
     private static final System.Logger LOG = System.getLogger(SpaceReserve.class.getName());
-    /** After a failure {@link #tend} leaves so many turns out: below a quota the free space says nothing, and only trying tells. */
+    /**
+     * The number of calls that {@link #tend} skips after a failed attempt to create the reserve. Under a quota the reported free space is
+     * meaningless, and only an attempt shows whether there is space.
+     */
     private static final int REST = 30;
 
     private final Path directory;
@@ -39,12 +42,12 @@ final class SpaceReserve {
         this.disk = disk;
     }
 
-    /** Some write found no space, and there has not been enough since. */
+    /** Returns whether the disk has run out of space and has not had enough free space since. */
     boolean full() {
         return full;
     }
 
-    /** Finds the reserve that an earlier start made. It is given up at once if the disk is full: to open the logs may take space. */
+    /** Finds the reserve of an earlier run. Releases it immediately if the disk is full, because opening the logs may need space. */
     synchronized void open() throws IOException {
         made = disk.exists(file) && disk.size(file) == BYTES;
         if (disk.usableSpace(directory) < LOW) {
@@ -52,7 +55,7 @@ final class SpaceReserve {
         }
     }
 
-    /** Does what takes space and must not fail for want of it: once more, with the reserve given up, if there is one. */
+    /** Runs a write that must not fail for lack of space. If the disk is full and there is a reserve, releases it and retries the write once. */
     <T> T spend(FilePool.Opening<T> write) throws IOException {
         try {
             return write.open();
@@ -65,11 +68,11 @@ final class SpaceReserve {
     }
 
     /**
-     * The directory is full from now on.
+     * Deletes the reserve, if there is one, and marks the directory as full.
      *
-     * @return whether there was a reserve, and with it there is space now
+     * @return whether there was a reserve, so that space has been freed
      */
-    synchronized boolean giveUp(String why) throws IOException {
+    synchronized boolean giveUp(String reason) throws IOException {
         boolean freed = made;
         if (made) {
             made = false;
@@ -80,18 +83,18 @@ final class SpaceReserve {
             rest = 0;
             LOG.log(System.Logger.Level.WARNING, "Log directory {0} is full ({1}). Produce requests and topic creation are refused; fetches and "
                     + "deletions still work. Delete topics, records or other files. The broker recovers automatically once {2} MiB are free",
-                    directory, why, String.valueOf(ENOUGH >> 20));
+                    directory, reason, String.valueOf(ENOUGH >> 20));
         }
         return freed;
     }
 
-    /** Makes or gives up the reserve as the free space demands; to be called about once a second. */
-    synchronized void tend(long usable) throws IOException {
-        if (usable < LOW) {
+    /** Creates or releases the reserve, depending on the free space. Must be called about once a second. */
+    synchronized void tend(long usableBytes) throws IOException {
+        if (usableBytes < LOW) {
             if (made || !full) {
-                giveUp(usable + " bytes are free");
+                giveUp(usableBytes + " bytes are free");
             }
-        } else if (usable >= ENOUGH && !made && rest-- <= 0) {
+        } else if (usableBytes >= ENOUGH && !made && rest-- <= 0) {
             rest = REST;
             made = make();
             if (made && full) {
@@ -102,18 +105,21 @@ final class SpaceReserve {
         }
     }
 
-    /** Writes twice its size: with the space that the last one gave up it would fit, and nothing else. */
+    /**
+     * Writes twice the reserve's size and then truncates the file. Otherwise the space freed by the previous reserve would suffice, with no room left
+     * for anything else.
+     */
     private boolean make() throws IOException {
         byte[] bytes = new byte[LOW];
-        SplittableRandom random = new SplittableRandom(); // zeros take no space where the file system compresses
+        SplittableRandom random = new SplittableRandom(); // zeros take no space on a file system that compresses
         try (Disk.Handle handle = disk.open(file, Disk.Mode.CREATE)) {
-            for (long at = 0; at < ENOUGH; at += bytes.length) {
+            for (long position = 0; position < ENOUGH; position += bytes.length) {
                 random.nextBytes(bytes);
-                handle.write(ByteBuffer.wrap(bytes), at);
+                handle.write(ByteBuffer.wrap(bytes), position);
             }
             handle.truncate(BYTES);
             return true;
-        } catch (Disk.FullException e) { // told when somebody who needs the space finds none
+        } catch (Disk.FullException e) { // reported only when a write that needs the space fails
             disk.delete(file);
             return false;
         }

@@ -12,11 +12,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.Uuid;
 import org.milena.broker.log.LogManager.FoundTopic;
 
-/** The configs of topics, kept beside each of their logs, see {@link TopicConfigsFile}. Knows which logs a topic has. */
+/** Tracks the logs of each topic, and stores the topic's configs in the directory of each log, see {@link TopicConfigsFile}. */
 final class TopicConfigs {
 
     private final Map<Uuid, Set<SegmentedLog>> logs = new ConcurrentHashMap<>();
-    /** For the logs that are made later, too. */
+    /** The configs by topic id. They are kept in memory for logs that are created later. */
     private final Map<Uuid, Map<String, String>> configs = new ConcurrentHashMap<>();
 
     void add(SegmentedLog log) {
@@ -24,13 +24,13 @@ final class TopicConfigs {
     }
 
     void remove(SegmentedLog log) {
-        logs.computeIfPresent(log.topicId(), (id, ofTopic) -> {
-            ofTopic.remove(log);
-            return ofTopic.isEmpty() ? null : ofTopic;
+        logs.computeIfPresent(log.topicId(), (id, topicLogs) -> {
+            topicLogs.remove(log);
+            return topicLogs.isEmpty() ? null : topicLogs;
         });
     }
 
-    /** As {@link #remove}, of a log that is deleted: with a topic's last log its configs are forgotten. */
+    /** Like {@link #remove}, for a log that is deleted. Deleting the last log of a topic also drops the topic's configs. */
     void delete(SegmentedLog log) {
         remove(log);
         if (!logs.containsKey(log.topicId())) {
@@ -38,13 +38,13 @@ final class TopicConfigs {
         }
     }
 
-    /** Null when they are not known. */
+    /** Returns the configs of a topic, or null if they are unknown. */
     Map<String, String> of(Uuid topicId) {
         return configs.get(topicId);
     }
 
-    void found(Uuid topicId, Map<String, String> known) {
-        configs.put(topicId, known);
+    void found(Uuid topicId, Map<String, String> topicConfigs) {
+        configs.put(topicId, topicConfigs);
     }
 
     Optional<Map<String, String>> read(SegmentedLog log) {
@@ -56,39 +56,39 @@ final class TopicConfigs {
     }
 
     /**
-     * Writes them beside the topic's logs in one directory.
+     * Writes a topic's configs for each of its logs in one log directory.
      *
-     * @throws NoSpaceException they are written once there is space
+     * @throws NoSpaceException if the disk is full, in which case the configs are written once there is space
      */
-    void save(FileLogDirectory directory, Uuid topicId, Map<String, String> next) {
-        configs.put(topicId, Map.copyOf(next));
+    void save(FileLogDirectory directory, Uuid topicId, Map<String, String> newConfigs) {
+        configs.put(topicId, Map.copyOf(newConfigs));
         if (directory.online() && logs.containsKey(topicId)) {
             directory.lateWrites().write("writing " + TopicConfigsFile.NAME + " of topic id " + topicId, () -> write(directory, topicId));
         }
     }
 
     private void write(FileLogDirectory directory, Uuid topicId) throws IOException {
-        Map<String, String> now = configs.get(topicId);
+        Map<String, String> current = configs.get(topicId);
         for (SegmentedLog log : logs.getOrDefault(topicId, Set.of())) {
-            if (log.directory() == directory && now != null) {
-                TopicConfigsFile.write(directory.disk(), log.path(), now);
+            if (log.directory() == directory && current != null) {
+                TopicConfigsFile.write(directory.disk(), log.path(), current);
             }
         }
     }
 
-    /** The topics that these logs belong to, with the configs saved beside them. */
+    /** Returns the topics that these logs belong to, each with its stored configs. */
     List<FoundTopic> topicsOf(Collection<SegmentedLog> logs) {
         Map<String, List<SegmentedLog>> byTopic = new TreeMap<>();
         logs.forEach(log -> byTopic.computeIfAbsent(log.topicPartition().topic(), t -> new ArrayList<>()).add(log));
         List<FoundTopic> found = new ArrayList<>();
-        byTopic.forEach((topic, parts) -> {
+        byTopic.forEach((topic, topicLogs) -> {
             Optional<Map<String, String>> configs = Optional.empty();
-            for (SegmentedLog log : parts) {
+            for (SegmentedLog log : topicLogs) {
                 configs = configs.or(() -> read(log));
             }
-            Uuid id = parts.stream().map(SegmentedLog::topicId).filter(each -> !each.equals(Uuid.ZERO_UUID)).findFirst().orElse(Uuid.ZERO_UUID);
-            configs.ifPresent(known -> found(id, known)); // for logs of this topic that are made later
-            found.add(new FoundTopic(topic, id, parts.stream().map(l -> l.topicPartition().partition()).sorted().toList(), configs));
+            Uuid id = topicLogs.stream().map(SegmentedLog::topicId).filter(each -> !each.equals(Uuid.ZERO_UUID)).findFirst().orElse(Uuid.ZERO_UUID);
+            configs.ifPresent(topicConfigs -> found(id, topicConfigs)); // for logs of this topic that are created later
+            found.add(new FoundTopic(topic, id, topicLogs.stream().map(l -> l.topicPartition().partition()).sorted().toList(), configs));
         });
         return found;
     }

@@ -1,6 +1,6 @@
 /**
- * Kafka's files: segments, indexes, checkpoints and producer snapshots, with group commit, recovery and retention. It knows nothing of what lies
- * above it, neither leaders nor clients. Disk, clock and threads are handed in, so that a test can tear a write or cut the power; start with
- * {@link org.milena.broker.log.PartitionLog}.
+ * The log in Kafka's file formats: segments, indexes, checkpoints and producer snapshots, with group commit, recovery and retention. It depends on no
+ * higher layer, such as leadership or clients, and its disk, clock and threads are injected, so that tests can simulate torn writes and power
+ * failures. Start at {@link org.milena.broker.log.PartitionLog}.
  */
 package org.milena.broker.log;

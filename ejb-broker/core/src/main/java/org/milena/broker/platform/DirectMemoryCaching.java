@@ -18,13 +18,13 @@ import org.milena.broker.resource.DeviceReads;
 import org.milena.broker.resource.JavaProcess;
 import org.milena.broker.time.Scheduler;
 
-/** The segment cache in direct memory. Infinispan is loaded only in a cluster, and only when a partition has several replicas. */
+/** Runs the segment cache in direct memory. Infinispan is loaded only in a cluster, and only when a partition has several replicas. */
 final class DirectMemoryCaching implements Caching, AutoCloseable {
 
     /** By default the JVM allows as much direct memory as heap. */
     private static final long QUARTER_OF_HEAP = Runtime.getRuntime().maxMemory() / 4;
     private static final long LARGEST_DEFAULT = 1 << 30;
-    /** Catching up with the leaders comes first. */
+    /** The replicated caches start after a delay, because catching up with the leaders has priority. */
     private static final long FIRST_REVIEW_MS = 3_000;
     private static final long REVIEW_MS = 500;
 
@@ -71,7 +71,7 @@ final class DirectMemoryCaching implements Caching, AutoCloseable {
         Resources.stop("cache", List.of(worker));
     }
 
-    /** Starts, reviews and stops the replicated caches, all on one thread. */
+    /** Starts, updates and stops the replicated caches, all on one thread. */
     private final class InfinispanReplication implements Replication {
 
         private final ReplicaGroups groups;

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** What this process has read from storage devices, as opposed to the page cache. Linux counts it. */
+/** Reports the bytes that this process has read from storage devices, as opposed to the page cache. Only Linux provides this counter. */
 public final class DeviceReads {
 
     private static final Path COUNTERS = Path.of("/proc/self/io");
@@ -13,7 +13,7 @@ public final class DeviceReads {
     private DeviceReads() {
     }
 
-    /** Since the process began; 0 where the system doesn't say. */
+    /** Returns the bytes read since the process started, or 0 if the operating system does not report them. */
     public static long bytes() {
         try {
             return !Files.isReadable(COUNTERS) ? 0 : Files.readAllLines(COUNTERS).stream().filter(line -> line.startsWith(READ_BYTES))

@@ -5,18 +5,21 @@ import java.lang.management.MemoryUsage;
 import javax.management.JMException;
 import javax.management.ObjectName;
 
-/** What the virtual machine says of itself. Asks by attribute where a server's class loader need not show {@code com.sun.management}. */
+/**
+ * Reports the JVM's CPU time and memory. Operating system values are read as JMX attributes, because an application server's class loader may hide
+ * {@code com.sun.management}.
+ */
 public final class JavaProcess {
 
     private JavaProcess() {
     }
 
-    /** Processor time that the whole process has used, or -1 when it isn't known. */
+    /** Returns the CPU time that the whole process has used, or -1 if it is unknown. */
     public static long cpuNanos() {
         return systemAttribute("ProcessCpuTime");
     }
 
-    /** The memory of the machine or the limit of the container, in bytes, or -1 when it isn't known. */
+    /** Returns the memory of the machine or the limit of the container, in bytes, or -1 if it is unknown. */
     public static long totalMemory() {
         return systemAttribute("TotalPhysicalMemorySize");
     }

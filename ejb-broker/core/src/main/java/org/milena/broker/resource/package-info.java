@@ -1,5 +1,5 @@
 /**
- * What the broker may take from its host: file descriptors, of which logs get theirs before connections, and disk space, of which some stays free.
- * It measures and says yes or no; it must not close or delete anything to get more.
+ * Limits the broker's use of host resources. Logs have priority over connections for file descriptors, and some disk space is kept free. This package
+ * only measures usage and grants or refuses requests; it must not close or delete anything to free resources.
  */
 package org.milena.broker.resource;

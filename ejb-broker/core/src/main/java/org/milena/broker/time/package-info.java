@@ -1,5 +1,5 @@
 /**
- * Clock and timers as those packages see them that may have none of their own; a server hands in real ones, a simulation its own. It must know
- * nobody.
+ * Clock and timer interfaces for the packages that must not use the system clock or create timers themselves. A server injects real implementations,
+ * and a simulation injects its own. This package must not depend on any other package of the broker.
  */
 package org.milena.broker.time;

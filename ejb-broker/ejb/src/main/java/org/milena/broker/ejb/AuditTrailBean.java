@@ -14,7 +14,7 @@ import org.milena.broker.Broker;
 import org.milena.broker.api.access.AuditTrail;
 import org.milena.broker.api.operation.Caller;
 
-/** What was changed, and by whom, for those inside the server. */
+/** Exposes the audit trail, which records who changed what, to components in the same application server. */
 @Startup
 @Singleton(name = "AuditTrail")
 @DependsOn("Users")

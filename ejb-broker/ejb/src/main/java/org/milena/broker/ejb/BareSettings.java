@@ -16,23 +16,23 @@ import org.milena.broker.log.NioDisk;
 import org.milena.broker.log.OthersFiles;
 
 /**
- * What Milena takes from settings of the whole server that have Kafka's names alone. Another application may be meant by them, and its log
- * clean-up would delete records from a directory that it thinks its own.
+ * The server-wide configs that Milena uses although they have Kafka's plain names, without Milena's prefix. They may be meant for another
+ * application. If they name that application's log directory, its log cleanup would delete Milena's records.
  *
- * @param taken by key
+ * @param taken the configs by key, with credentials in URLs masked
  */
 record BareSettings(Map<String, Setting> taken) {
 
     private static final int NAMES_SHOWN = 3;
 
     static BareSettings of(Settings settings) {
-        Map<String, Setting> taken = new TreeMap<>();
+        Map<String, Setting> configs = new TreeMap<>();
         BrokerKeys.KEYS.all().keySet().forEach(key -> settings.bare(key).ifPresent(setting ->
-            taken.put(key, new Setting(UrlCredentials.mask(BrokerKeys.KEYS.get(key), setting.value()), setting.source()))));
-        return new BareSettings(taken);
+            configs.put(key, new Setting(UrlCredentials.mask(BrokerKeys.KEYS.get(key), setting.value()), setting.source()))));
+        return new BareSettings(configs);
     }
 
-    /** Names each with its source. */
+    /** Returns a warning that lists each config with its source, or empty if there are no such configs. */
     Optional<String> warning() {
         return taken.isEmpty() ? Optional.empty() : Optional.of("Milena uses these server-wide configs, which lack "
                 + "its prefix: " + taken.entrySet().stream()
@@ -41,7 +41,7 @@ record BareSettings(Map<String, Setting> taken) {
             + Settings.PREFIX + taken.keySet().iterator().next());
     }
 
-    /** @throws ConfigException log directories are named by such a setting, and one has files of another program and no partition */
+    /** @throws ConfigException if an unprefixed config names a log directory that contains files of another program and no partition */
     void refuseDirectoryOfOthers(BrokerConfig config) {
         String key = config.list("log.dirs").isEmpty() ? "log.dir" : "log.dirs";
         Setting setting = taken.get(key);
@@ -49,12 +49,13 @@ record BareSettings(Map<String, Setting> taken) {
             return;
         }
         for (Path directory : config.logDirs()) {
-            List<String> others = othersFiles(directory);
-            if (!others.isEmpty()) {
+            List<String> foreignFiles = othersFiles(directory);
+            if (!foreignFiles.isEmpty()) {
                 throw new ConfigException(key + "=" + setting.value() + " (" + setting.source() + ") makes " + directory + " a log directory, but it "
                         + "contains no partition and has files of another program: "
-                    + others.stream().limit(NAMES_SHOWN).collect(Collectors.joining(", "))
-                    + (others.size() > NAMES_SHOWN ? " and " + (others.size() - NAMES_SHOWN) + " more" : "") + ". Set " + Settings.PREFIX + key
+                    + foreignFiles.stream().limit(NAMES_SHOWN).collect(Collectors.joining(", "))
+                    + (foreignFiles.size() > NAMES_SHOWN ? " and " + (foreignFiles.size() - NAMES_SHOWN) + " more" : "")
+                    + ". Set " + Settings.PREFIX + key
                     + " to a directory that only Milena uses, or to this directory to confirm it");
             }
         }
@@ -64,7 +65,7 @@ record BareSettings(Map<String, Setting> taken) {
         try {
             return OthersFiles.in(new NioDisk(), directory);
         } catch (IOException e) {
-            return List.of(); // what is wrong with it will be said when it is opened
+            return List.of(); // the error is reported when the log directory is opened
         }
     }
 }

@@ -19,7 +19,7 @@ import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.ReplicationStatus;
 import org.milena.broker.api.operation.Setting;
 
-/** The cluster and its brokers, for those inside the server. */
+/** Exposes the operations on the cluster and its brokers to components in the same application server. */
 @Startup
 @Singleton(name = "BrokerOperations")
 @DependsOn("NetworkListener")

@@ -27,7 +27,7 @@ import org.milena.persistence.Database;
 import org.milena.persistence.UserCredential;
 import org.milena.persistence.UserIdentity;
 
-/** Users, tokens and the audit in the relational database. */
+/** Stores users, tokens and the audit trail in the metadata database. */
 public final class DatabaseAccessStore implements AccessStore {
 
     private final Database database;
@@ -71,7 +71,7 @@ public final class DatabaseAccessStore implements AccessStore {
         });
     }
 
-    /** @param credential null for a user that only an earlier release has written */
+    /** @param credential null for a user that was written only by an earlier release */
     private static StoredUser user(ConsoleUser stored, UserCredential credential, UserIdentity identity) {
         User user = new User(credential == null ? stored.getName() : credential.getFullName(), Role.valueOf(stored.getRole()), stored.getTopics(),
             stored.getGroups(), stored.isCompany());
@@ -200,7 +200,7 @@ public final class DatabaseAccessStore implements AccessStore {
         change(repository -> repository.tokenUsed(new AccessToken.Key(key(user), name), at.toEpochMilli()));
     }
 
-    // ---- the audit
+    // ---- audit trail
 
     @Override
     public void append(List<AuditedChange> changes) {
@@ -243,8 +243,8 @@ public final class DatabaseAccessStore implements AccessStore {
     }
 
     @Override
-    public void forgetAudit(Instant before, long most) {
-        change(repository -> repository.forgetAudit(before.toEpochMilli(), most));
+    public void forgetAudit(Instant before, long maxEntries) {
+        change(repository -> repository.forgetAudit(before.toEpochMilli(), maxEntries));
     }
 
     private static Instant instant(Long millis) {

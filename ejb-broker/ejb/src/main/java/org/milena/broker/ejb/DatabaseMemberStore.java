@@ -25,8 +25,8 @@ import org.milena.persistence.MemberRepository;
 import org.milena.persistence.RegisteredMember;
 
 /**
- * The members of a cluster in its relational database. An H2 file has only those of one process: their beats stay in memory, as each would
- * make the file longer.
+ * Stores the broker registrations and heartbeats of a cluster in the metadata database. An H2 file is used by only one process, so with H2 the
+ * heartbeats are counted in memory, because each write would grow the file.
  */
 public final class DatabaseMemberStore implements MemberStore {
 
@@ -110,17 +110,17 @@ public final class DatabaseMemberStore implements MemberStore {
             Controller controller = new ClusterRepository(entities).takeTurn(true);
             view(state(entities)).admit(member.level());
             MemberRepository members = new MemberRepository(entities);
-            RegisteredMember before = members.member(member.id());
-            if (before != null && before.getIncarnation() > member.incarnation()) {
+            RegisteredMember previous = members.member(member.id());
+            if (previous != null && previous.getIncarnation() > member.incarnation()) {
                 throw new StaleBrokerEpochException("Broker " + member.id() + " has since registered with a newer "
-                        + "incarnation: " + before.getIncarnation());
+                        + "incarnation: " + previous.getIncarnation());
             }
-            if (controller.getBroker() == member.id() && (before == null || before.getIncarnation() != member.incarnation())) {
+            if (controller.getBroker() == member.id() && (previous == null || previous.getIncarnation() != member.incarnation())) {
                 controller.resign();
             }
             members.register(member.id(), member.incarnation(),
                     new RegisteredMember.About(member.state().name(), addresses, member.rack(), member.level()));
-            if (before == null && shared() && members.members().size() > 1) {
+            if (previous == null && shared() && members.members().size() > 1) {
                 members.refuseEarlierReleases();
             }
             return null;
@@ -160,15 +160,15 @@ public final class DatabaseMemberStore implements MemberStore {
     }
 
     @Override
-    public void raiseLevel(int level, Set<Long> gone) {
+    public void raiseLevel(int level, Set<Long> deadIncarnations) {
         database.callDurably(entities -> {
             ClusterRepository cluster = new ClusterRepository(entities);
             cluster.takeTurn(true);
             MemberRepository members = new MemberRepository(entities);
-            List<RegisteredMember> below = members.members().stream().filter(member -> member.getAbout().level() < level
+            List<RegisteredMember> outdated = members.members().stream().filter(member -> member.getAbout().level() < level
                     && !member.getAbout().state().equals(Member.State.STOPPED.name())).toList();
-            if (cluster.level() < level && below.stream().allMatch(member -> gone.contains(member.getIncarnation()))) {
-                below.forEach(members::remove);
+            if (cluster.level() < level && outdated.stream().allMatch(member -> deadIncarnations.contains(member.getIncarnation()))) {
+                outdated.forEach(members::remove);
                 cluster.raiseLevel(level);
             }
             return null;

@@ -8,7 +8,7 @@ import org.milena.persistence.Database;
 import org.milena.persistence.DatabaseException;
 import org.milena.persistence.DatabaseSettings;
 
-/** The first start on another database takes users, tokens and the audit from the H2 file that was used until then. */
+/** On the first start with another metadata database, copies the users, tokens and audit trail from the H2 file that was used until then. */
 final class FormerUsers {
 
     private static final System.Logger LOG = System.getLogger(FormerUsers.class.getName());
@@ -16,14 +16,14 @@ final class FormerUsers {
     private FormerUsers() {
     }
 
-    /** @param former H2's file, with its ending; nothing happens when there is none */
-    static void takeAlong(DatabaseSettings former, Path file, Database now) {
-        if (!Files.exists(file) || !AccessCopy.isWanted(now)) {
+    /** @param file the H2 file of {@code source}, including its extension. Nothing is copied if it does not exist, or if {@code target} has users */
+    static void takeAlong(DatabaseSettings source, Path file, Database target) {
+        if (!Files.exists(file) || !AccessCopy.isWanted(target)) {
             return;
         }
-        try (Database database = Database.open(former)) {
-            int users = AccessCopy.run(database, now);
-            LOG.log(Level.INFO, "Copied {0} console users, their tokens and the audit log from {1} to {2}", users, file, now);
+        try (Database database = Database.open(source)) {
+            int users = AccessCopy.run(database, target);
+            LOG.log(Level.INFO, "Copied {0} console users, their tokens and the audit log from {1} to {2}", users, file, target);
         } catch (DatabaseException e) {
             LOG.log(Level.WARNING, "The console users cannot be copied from {0}, so a new administrator is created: {1}", file, e.getMessage());
         }

@@ -22,7 +22,7 @@ import org.milena.broker.api.operation.NameLimits;
 import org.milena.broker.api.operation.OffsetTarget;
 import org.milena.broker.api.operation.Page;
 
-/** Consumer groups, for those inside the server. */
+/** Exposes the operations on consumer groups to components in the same application server. */
 @Startup
 @Singleton(name = "GroupOperations")
 @DependsOn("NetworkListener")

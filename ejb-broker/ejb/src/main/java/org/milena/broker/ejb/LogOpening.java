@@ -15,8 +15,8 @@ import org.milena.broker.platform.JvmPlatform;
 import org.milena.broker.time.BrokerClock;
 
 /**
- * Makes the broker and opens its logs. Where the metadata database can be shared, that happens after the database is open, as it says which broker
- * this is; else beside it.
+ * Creates the broker and opens its logs. If the metadata database can be shared, this waits until the database is open, because the database
+ * determines the broker id. Otherwise the logs are opened without waiting for the database.
  */
 final class LogOpening {
 
@@ -28,26 +28,26 @@ final class LogOpening {
     private FixedContextThreadFactory brokerThreads;
     private Broker broker;
 
-    /** @param transactions of the server */
+    /** @param transactions the application server's registry */
     LogOpening(Parts parts, ThreadFactory threads, TransactionSynchronizationRegistry transactions) {
         this.parts = parts;
         this.threads = threads;
         this.transactions = transactions;
     }
 
-    /** Whether this server may have others beside it, and learns from the database which broker it is. */
+    /** Returns whether this server may be one of several, and therefore needs the metadata database to determine its broker id. */
     static boolean needsDatabase(Settings settings) {
         return settings.databaseMayBeShared();
     }
 
-    /** The first of two calls, as soon as there are settings. */
+    /** The first of two steps, called as soon as the settings are loaded. Opens the logs unless the database is needed first. */
     void begin() {
         if (!needsDatabase(parts.get(Settings.class))) {
             open(() -> { });
         }
     }
 
-    /** The second, when the metadata database is open. */
+    /** The second step, called once the metadata database is open. Opens the logs unless {@link #begin} has done so. */
     Broker complete() {
         if (broker == null) {
             open(this::identify);
@@ -55,9 +55,9 @@ final class LogOpening {
         return broker;
     }
 
-    private void open(Runnable first) {
+    private void open(Runnable preparation) {
         StartPhase.run(parts, "logs", () -> {
-            first.run();
+            preparation.run();
             brokerThreads = new FixedContextThreadFactory(threads);
             broker = parts.put(Broker.class, new Broker(new BrokerEnvironment(parts.get(BrokerConfig.class),
                     new JvmPlatform(brokerThreads, BrokerClock.SYSTEM, new NioDisk()), () -> parts.get(MetadataStore.class), this::members,
@@ -66,12 +66,12 @@ final class LogOpening {
         }, this::close);
     }
 
-    /** Empty for a standalone broker. */
+    /** Returns the cluster's member store, or empty for a standalone broker. */
     private Optional<MemberStore> members() {
         return Optional.of(parts.get(MemberStore.class)).filter(MemberStore::shared);
     }
 
-    /** Changes nothing where this server can't be a broker of the database's cluster. */
+    /** Determines the broker id. Throws without changing anything if this server cannot join the database's cluster. */
     private void identify() {
         Settings settings = parts.get(Settings.class);
         NodeIds ids = ids(settings);
@@ -87,9 +87,9 @@ final class LogOpening {
     }
 
     /**
-     * Call it before the broker leads.
+     * Must be called before the broker leads any partition.
      *
-     * @throws org.apache.kafka.common.config.ConfigException the database can't be shared, and is another broker's
+     * @throws org.apache.kafka.common.config.ConfigException if the database cannot be shared and belongs to another broker
      */
     void refuseSecondBroker() {
         Settings settings = parts.get(Settings.class);
@@ -106,7 +106,7 @@ final class LogOpening {
         }
     }
 
-    /** May be called when nothing was opened, and twice. */
+    /** May be called more than once, and even if nothing was opened. */
     void close() {
         try {
             if (broker != null) {

@@ -26,7 +26,7 @@ import org.milena.persistence.PartitionTable.State;
 import org.milena.persistence.Topic;
 import org.milena.persistence.TopicRepository;
 
-/** Reads topics and settings out of their tables, within the transaction of the entity manager. */
+/** Reads topics and configs from the metadata tables, within the transaction of the entity manager. */
 record MetadataRows(EntityManager entities) {
 
     static final String TOPIC = "topic";
@@ -37,22 +37,23 @@ record MetadataRows(EntityManager entities) {
         return new Snapshot(topics(repository.topics(), new PartitionTable(entities).all(), configs), configs, deleted());
     }
 
-    Changes since(long told) {
+    Changes since(long lastSeenChange) {
         ClusterRepository cluster = new ClusterRepository(entities);
-        Controller now = cluster.controller();
-        List<Change> changes = told == 0 ? null : cluster.changesAfter(told, now);
+        Controller controller = cluster.controller();
+        List<Change> changes = lastSeenChange == 0 ? null : cluster.changesAfter(lastSeenChange, controller);
         if (changes == null || changes.stream().anyMatch(change -> change.getTopics() == null)) {
-            return whole(now.getChanges());
+            return whole(controller.getChanges());
         }
         Set<UUID> changed = changes.stream().flatMap(change -> change.getTopics().stream()).collect(Collectors.toSet());
         if (changed.size() > Change.MOST_TOPICS) {
-            return whole(now.getChanges());
+            return whole(controller.getChanges());
         }
         List<TopicRow> topics = changed.isEmpty() ? List.of() : topics(changed);
-        Set<Uuid> gone = changed.stream().map(MetadataRows::kafka).collect(Collectors.toCollection(HashSet::new));
-        topics.forEach(topic -> gone.remove(topic.id()));
-        boolean settings = changes.stream().anyMatch(Change::isSettings);
-        return new Changes(now.getChanges(), false, topics, gone, settings ? settings() : null, deleted(), settings ? Map.of() : acls(gone));
+        Set<Uuid> removedIds = changed.stream().map(MetadataRows::kafka).collect(Collectors.toCollection(HashSet::new));
+        topics.forEach(topic -> removedIds.remove(topic.id()));
+        boolean configsChanged = changes.stream().anyMatch(Change::isSettings);
+        return new Changes(controller.getChanges(), false, topics, removedIds, configsChanged ? settings() : null, deleted(),
+                configsChanged ? Map.of() : acls(removedIds));
     }
 
     /**
@@ -67,9 +68,9 @@ record MetadataRows(EntityManager entities) {
     }
 
     private Changes whole(long changes) {
-        Snapshot all = all();
-        all.configs().remove(TOPIC);
-        return new Changes(changes, true, all.topics(), Set.of(), all.configs(), all.deleted());
+        Snapshot snapshot = all();
+        snapshot.configs().remove(TOPIC);
+        return new Changes(changes, true, snapshot.topics(), Set.of(), snapshot.configs(), snapshot.deleted());
     }
 
     private List<TopicRow> topics(Collection<UUID> ids) {
@@ -82,15 +83,14 @@ record MetadataRows(EntityManager entities) {
                 byResource(new ConfigRepository(entities).configs(TOPIC, topics.stream().map(Topic::getName).toList())));
     }
 
-    private static List<TopicRow> topics(List<Topic> topics, List<State> all, Map<String, Map<String, Map<String, String>>> configs) {
-        Map<UUID, List<PartitionRow>> partitions = all.stream().collect(Collectors.groupingBy(State::topicId,
+    private static List<TopicRow> topics(List<Topic> topics, List<State> states, Map<String, Map<String, Map<String, String>>> configs) {
+        Map<UUID, List<PartitionRow>> partitions = states.stream().collect(Collectors.groupingBy(State::topicId,
             Collectors.mapping(MetadataRows::row, Collectors.toList())));
-        Map<String, Map<String, String>> ofTopics = configs.getOrDefault(TOPIC, Map.of());
+        Map<String, Map<String, String>> topicConfigs = configs.getOrDefault(TOPIC, Map.of());
         return topics.stream().map(t -> new TopicRow(kafka(t.getId()), t.getName(), t.isInternal(), t.isConfigsHeld(),
-            partitions.getOrDefault(t.getId(), List.of()), ofTopics.getOrDefault(t.getName(), Map.of()))).toList();
+            partitions.getOrDefault(t.getId(), List.of()), topicConfigs.getOrDefault(t.getName(), Map.of()))).toList();
     }
 
-    /** All but topics'. */
     private Map<String, Map<String, Map<String, String>>> settings() {
         Map<String, Map<String, Map<String, String>>> configs = byResource(new ConfigRepository(entities).configs());
         configs.remove(TOPIC);
@@ -101,7 +101,7 @@ record MetadataRows(EntityManager entities) {
         return new TopicRepository(entities).deleted().stream().map(t -> kafka(t.getId())).collect(Collectors.toSet());
     }
 
-    /** Type → name → key → value. */
+    /** Groups configs by resource type, resource name and key. */
     private static Map<String, Map<String, Map<String, String>>> byResource(List<Config> configs) {
         Map<String, Map<String, Map<String, String>>> found = new HashMap<>();
         configs.forEach(c -> found.computeIfAbsent(c.getId().type(), t -> new HashMap<>())

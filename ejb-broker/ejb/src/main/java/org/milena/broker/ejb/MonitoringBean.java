@@ -13,7 +13,7 @@ import java.util.List;
 import org.milena.broker.Broker;
 import org.milena.broker.api.Monitoring;
 
-/** How the broker is doing, for those inside the server. */
+/** Exposes the broker's monitoring data to components in the same application server. */
 @Startup
 @Singleton(name = "Monitoring")
 @DependsOn("NetworkListener")

@@ -25,27 +25,27 @@ import org.milena.broker.metadata.MetadataStore.Snapshot;
 import org.milena.common.config.PropertiesFiles;
 
 /**
- * Which broker of the cluster this server is. Without a {@code node.id} it takes the next free one at its first start, and keeps it in its
- * data directory; so copies of one installation become different brokers. A server that is alone is broker 1, as ever.
+ * Determines this server's broker id. Without a configured {@code node.id}, the server takes the next free id at its first start and stores it in its
+ * data directory, so copies of one installation become different brokers. A standalone server is broker 1 by default.
  *
- * <p>Call {@link #choose} before the logs are opened, and {@link #refuseTwin} before the broker registers. Neither changes anything when it
- * refuses.
+ * <p>Call {@link #choose} before the logs are opened, and {@link #refuseTwin} before the broker registers. Neither changes anything when it rejects
+ * the server.
  */
 final class NodeIds {
 
     private static final System.Logger LOG = System.getLogger(NodeIds.class.getName());
 
-    /** Of a broker that shares its database with nobody. */
+    /** The default id of a broker whose metadata database is not shared. */
     static final int ALONE = 1;
 
-    /** Kafka's name and format, in which each log directory says the same of itself. */
+    /** Has the name and format of the file in which Kafka stores the cluster id and broker id in each log directory. */
     private static final String FILE = "meta.properties";
 
-    /** A member that lives has beaten three times by then. */
+    /** A live broker sends three heartbeats during this many pauses of {@link #PAUSE_MS}. */
     private static final int LOOKS = 15;
     static final int PAUSE_MS = 100;
 
-    /** What a directory says of itself. */
+    /** The ids in one directory's {@code meta.properties}. */
     private record Identity(Path file, Optional<String> clusterId, OptionalInt nodeId) {
     }
 
@@ -55,7 +55,7 @@ final class NodeIds {
     private final Path dataDirectory;
     private final List<Path> logDirectories;
 
-    /** @param database as messages name it */
+    /** @param database the name of the metadata database, for use in messages */
     NodeIds(MetadataStore metadata, MemberStore members, String database, Path dataDirectory, List<Path> logDirectories) {
         this.metadata = metadata;
         this.members = members;
@@ -66,37 +66,37 @@ final class NodeIds {
 
     /**
      * @param configured {@code node.id}, if it is set
-     * @throws ConfigException this server can't be a broker of the database's cluster; the message says what to do
-     * @throws org.apache.kafka.common.errors.UnsupportedVersionException its release is too old for that; likewise
+     * @throws ConfigException if this server cannot join the database's cluster; the message states the remedy
+     * @throws org.apache.kafka.common.errors.UnsupportedVersionException if its release is too old for the cluster; the message states the remedy
      */
     int choose(OptionalInt configured) {
         List<Identity> found = identities();
-        OptionalInt kept = found.stream().map(Identity::nodeId).filter(OptionalInt::isPresent).findFirst().orElse(OptionalInt.empty());
-        OptionalInt known = configured.isPresent() ? configured : kept;
+        OptionalInt storedId = found.stream().map(Identity::nodeId).filter(OptionalInt::isPresent).findFirst().orElse(OptionalInt.empty());
+        OptionalInt knownId = configured.isPresent() ? configured : storedId;
         if (!members.shared()) {
-            return known.orElse(ALONE);
+            return knownId.orElse(ALONE);
         }
         members.view().admit(Membership.LEVEL);
-        Optional<Identity> named = found.stream().filter(identity -> identity.clusterId().isPresent()).findFirst();
-        String clusterId = metadata.clusterId(named.flatMap(Identity::clusterId).orElse(null));
-        named.filter(identity -> !identity.clusterId().get().equals(clusterId)).ifPresent(identity -> {
+        Optional<Identity> withClusterId = found.stream().filter(identity -> identity.clusterId().isPresent()).findFirst();
+        String clusterId = metadata.clusterId(withClusterId.flatMap(Identity::clusterId).orElse(null));
+        withClusterId.filter(identity -> !identity.clusterId().get().equals(clusterId)).ifPresent(identity -> {
             throw new ConfigException("This broker has data of cluster " + identity.clusterId().get() + " (see " + identity.file()
                     + "), but the metadata database (" + database + ") belongs to cluster " + clusterId + ". Set milena.datasource.url to the "
                     + "database of the broker's own cluster. To join the other cluster without the data, move " + directories() + " away. To keep "
                     + "the topics, first run the broker with its own database and copy them with MirrorMaker or another Kafka client: see "
                     + "docs/operate/upgrading.md");
         });
-        refuseBesideEarlierRelease(known);
-        if (known.isPresent()) {
-            members.reserve(known.getAsInt());
-            return known.getAsInt();
+        refuseBesideEarlierRelease(knownId);
+        if (knownId.isPresent()) {
+            members.reserve(knownId.getAsInt());
+            return knownId.getAsInt();
         }
-        int next = members.newBroker();
-        keep(clusterId, next);
+        int newId = members.newBroker();
+        keep(clusterId, newId);
         LOG.log(System.Logger.Level.INFO,
                 "This server was assigned broker id {0} in cluster {1}, which is stored in {2}. If it had another id and has lost its data, stop it, "
-                        + "remove that file and set node.id", String.valueOf(next), clusterId, dataDirectory.resolve(FILE));
-        return next;
+                        + "remove that file and set node.id", String.valueOf(newId), clusterId, dataDirectory.resolve(FILE));
+        return newId;
     }
 
     private String directories() {
@@ -104,7 +104,7 @@ final class NodeIds {
                 .collect(Collectors.joining(" and "));
     }
 
-    /** It does not register, and leads every partition that it finds. */
+    /** A broker of an earlier release cannot share its database, because it does not register and leads every partition that it finds. */
     private void refuseBesideEarlierRelease(OptionalInt id) {
         if (!members.view().members().isEmpty()) {
             return;
@@ -128,18 +128,18 @@ final class NodeIds {
     }
 
     /**
-     * Watches for a moment whether another server that runs has the id. One that was stopped is not waited for.
+     * Checks whether another running server has this id, by briefly watching the id's heartbeats. Returns at once if that broker has stopped.
      *
-     * @param pause waits {@link #PAUSE_MS}
-     * @throws ConfigException it has; the message says what to do
+     * @param pause sleeps for {@link #PAUSE_MS}
+     * @throws ConfigException if another server has the id; the message states the remedy
      */
     void refuseTwin(int id, Runnable pause) {
         Optional<Member> before = registered(id);
-        for (int look = 0; look < LOOKS && before.isPresent() && before.get().state() != Member.State.STOPPED; look++) {
+        for (int attempt = 0; attempt < LOOKS && before.isPresent() && before.get().state() != Member.State.STOPPED; attempt++) {
             pause.run();
-            Optional<Member> now = registered(id);
-            if (now.isPresent() && now.get().beats() != before.get().beats()) {
-                throw new ConfigException("Another running server is already broker " + id + " of this cluster" + now.get().addresses().stream()
+            Optional<Member> current = registered(id);
+            if (current.isPresent() && current.get().beats() != before.get().beats()) {
+                throw new ConfigException("Another running server is already broker " + id + " of this cluster" + current.get().addresses().stream()
                         .findFirst()
                     .map(address -> ", at " + address.host() + ":" + address.port()).orElse("") + ". Set another node.id for this server, or remove "
                             + "the key. If its data directory is a copy of the other server's, move " + directories() + " away first");
@@ -153,9 +153,9 @@ final class NodeIds {
     }
 
     /**
-     * For a database that can't be shared, once it is read: a second broker would find partitions there that it can't lead.
+     * Checks that a database that cannot be shared belongs to this broker. A second broker would find partitions there that it cannot lead.
      *
-     * @throws ConfigException it is another broker's; the message says what to do
+     * @throws ConfigException if the database belongs to another broker; the message states the remedy
      */
     void refuseSecond(int id, Snapshot stored) {
         TreeSet<Integer> owners = replicas(stored);
@@ -166,7 +166,7 @@ final class NodeIds {
         }
     }
 
-    /** Log directories first: their files belong to the id. */
+    /** Reads the log directories before the data directory, because the id that their logs were written under takes precedence. */
     private List<Identity> identities() {
         List<Identity> found = new ArrayList<>();
         for (Path directory : Stream.concat(logDirectories.stream(), Stream.of(dataDirectory)).toList()) {
@@ -178,7 +178,7 @@ final class NodeIds {
                     found.add(new Identity(file, Optional.ofNullable(values.getProperty("cluster.id")),
                         id == null ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(id.trim()))));
                 } catch (IOException | IllegalArgumentException e) {
-                    // A disk that fails takes one log directory offline, and not the broker: the others say the same.
+                    // A failed disk takes one log directory offline, not the broker. The other directories hold the same ids.
                     LOG.log(System.Logger.Level.WARNING, "The cluster id and broker id cannot be read from {0}, so the file is ignored: {1}. "
                             + "Check the file and its disk", file, e);
                 }
@@ -189,13 +189,13 @@ final class NodeIds {
 
     private void keep(String clusterId, int id) {
         Path file = dataDirectory.resolve(FILE);
-        Path next = dataDirectory.resolve(FILE + ".tmp");
+        Path temporary = dataDirectory.resolve(FILE + ".tmp");
         try {
-            Files.writeString(next, "version=1\ncluster.id=" + clusterId + "\nnode.id=" + id + "\n", StandardCharsets.UTF_8);
-            try (FileChannel written = FileChannel.open(next, StandardOpenOption.WRITE)) {
+            Files.writeString(temporary, "version=1\ncluster.id=" + clusterId + "\nnode.id=" + id + "\n", StandardCharsets.UTF_8);
+            try (FileChannel written = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
                 written.force(true);
             }
-            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             throw new ConfigException("This server was assigned broker id " + id + ", but cannot store it in " + file + ": " + e
                     + ". Make the directory writable, or set node.id");

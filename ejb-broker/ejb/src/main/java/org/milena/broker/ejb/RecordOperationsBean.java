@@ -15,7 +15,7 @@ import org.milena.broker.Broker;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.RecordOperations;
 
-/** Records, for those inside the server. */
+/** Exposes the operations on records to components in the same application server. */
 @Startup
 @Singleton(name = "RecordOperations")
 @DependsOn("NetworkListener")

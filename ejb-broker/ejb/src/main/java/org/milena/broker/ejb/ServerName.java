@@ -5,15 +5,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.milena.broker.api.Configuration.Setting;
 
-/** What this server is called in XA transactions: the name that the connector takes for those with the broker in its own server. */
+/** Determines this server's name in XA transactions. It is the name that the connector uses for transactions with the broker in its own server. */
 final class ServerName {
 
     private ServerName() {
     }
 
     /**
-     * @param registry the server's own, by which its transaction manager is found
-     * @return null: it has none
+     * @param registry the application server's registry, through which its transaction manager is found
+     * @return the name, or null if the server has none
      */
     static String of(Settings settings, TransactionSynchronizationRegistry registry) {
         return settings.find("milena.connector.server.name").map(Setting::value).or(() -> nodeIdentifier(registry))
@@ -21,13 +21,13 @@ final class ServerName {
                         .filter(name -> name != null).findFirst()).orElse(null);
     }
 
-    /** WildFly's; by reflection, as its classes are not there at compile time. */
+    /** Returns WildFly's node identifier. Uses reflection, because WildFly's classes are not available at compile time. */
     private static Optional<String> nodeIdentifier(TransactionSynchronizationRegistry registry) {
         try {
             Object environment = registry.getClass().getClassLoader().loadClass("com.arjuna.ats.arjuna.common.arjPropertyManager")
                     .getMethod("getCoreEnvironmentBean").invoke(null);
             return Optional.ofNullable((String) environment.getClass().getMethod("getNodeIdentifier").invoke(environment));
-        } catch (ReflectiveOperationException | RuntimeException another) {
+        } catch (ReflectiveOperationException | RuntimeException notWildFly) {
             return Optional.empty();
         }
     }

@@ -23,7 +23,7 @@ import org.milena.broker.api.operation.Setting;
 import org.milena.broker.api.operation.TopicOperations;
 import org.milena.broker.api.operation.TopicQuery;
 
-/** Topics, for those inside the server. */
+/** Exposes the operations on topics to components in the same application server. */
 @Startup
 @Singleton(name = "TopicOperations")
 @DependsOn("NetworkListener")

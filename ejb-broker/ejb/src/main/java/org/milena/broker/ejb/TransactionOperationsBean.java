@@ -20,7 +20,7 @@ import org.milena.broker.api.operation.Page;
 import org.milena.broker.api.operation.TransactionOperations;
 import org.milena.broker.api.operation.UnfinishedTransaction;
 
-/** Transactions and XA branches, for those inside the server. */
+/** Exposes the operations on transactions and XA branches to components in the same application server. */
 @Startup
 @Singleton(name = "TransactionOperations")
 @DependsOn("NetworkListener")

@@ -8,7 +8,10 @@ import org.apache.kafka.common.errors.NotControllerException;
 import org.milena.persistence.ClusterRepository;
 import org.milena.persistence.Controller;
 
-/** One change of topics, partitions or settings, while all others wait. It says itself what it has changed, for the brokers that follow. */
+/**
+ * One update of topics, partitions or configs in the metadata database. It holds the lock on the controller row, so updates run one at a time. It
+ * records what it has changed in the change log, which the other brokers read.
+ */
 final class Turn {
 
     private final EntityManager entities;
@@ -23,11 +26,11 @@ final class Turn {
     }
 
     /**
-     * Waits for those before.
+     * Locks the controller row, which waits for earlier updates to end.
      *
-     * @param controllerEpoch 0: nothing is checked
-     * @param lastChange      of this controller
-     * @throws NotControllerException there is a later controller, or the database has forgotten changes of this one
+     * @param controllerEpoch the caller's controller epoch, or 0 to skip the checks
+     * @param lastChange      the number of the last change that this controller wrote
+     * @throws NotControllerException if there is a newer controller, or the database has lost changes that this controller wrote
      */
     static Turn take(EntityManager entities, long controllerEpoch, long lastChange) {
         Controller controller = new ClusterRepository(entities).takeTurn(true);
@@ -55,12 +58,12 @@ final class Turn {
         changed = true;
     }
 
-    /** What is remembered of deleted topics has changed. */
+    /** Records that the list of deleted topics has changed. */
     void changedDeleted() {
         changed = true;
     }
 
-    /** @return how many changes there were until now */
+    /** Writes the change log entry if anything has changed, and returns the total number of changes so far. */
     long end() {
         if (changed) {
             new ClusterRepository(entities).tell(controller, topics, settings);
@@ -69,7 +72,7 @@ final class Turn {
         return controller.getChanges();
     }
 
-    /** In place of a change: see {@link org.milena.broker.metadata.MetadataStore#countAbove}. */
+    /** Advances the counters instead of making a change, see {@link org.milena.broker.metadata.MetadataStore#countAbove}. */
     void countAbove(long changes, long epoch) {
         controller.countAbove(changes, epoch);
     }

@@ -22,7 +22,7 @@ import org.milena.broker.api.access.User;
 import org.milena.broker.api.access.Users;
 import org.milena.broker.api.operation.Caller;
 
-/** Who may use the console and the REST interface. */
+/** Exposes the login and management of the users of the console and the REST API to components in the same application server. */
 @Startup
 @Singleton(name = "Users")
 @DependsOn("Housekeeping")

@@ -2,7 +2,7 @@ package org.milena.broker.faults;
 
 import java.util.Arrays;
 
-/** The offsets that one producer was told for its records, by their numbers. Eight bytes each: a run may take hours. */
+/** The acknowledged offsets of one producer's records, indexed by record number. Uses only eight bytes per record, because a run may take hours. */
 final class Acknowledged {
 
     private static final long NONE = -1;
@@ -22,12 +22,12 @@ final class Acknowledged {
         offsets[number] = offset;
     }
 
-    /** Negative when the record was not acknowledged. */
+    /** Returns the record's offset, or a negative value if the record was not acknowledged. */
     synchronized long get(int number) {
         return number < offsets.length ? offsets[number] : NONE;
     }
 
-    /** How many records of a partition were acknowledged, which has the numbers that leave this remainder. */
+    /** Returns the number of acknowledged records in a partition. A record's partition is its number modulo the number of partitions. */
     synchronized int count(int partition, int partitions) {
         int count = 0;
         for (int number = partition; number < offsets.length; number += partitions) {

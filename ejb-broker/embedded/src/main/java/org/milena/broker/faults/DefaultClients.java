@@ -26,15 +26,15 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.milena.testing.Wait;
 
 /**
- * Kafka's clients with the settings they have by default, each doing one thing after the other: producers, transactions, members of groups of both
- * protocols, an admin client. No error is caught on their way, so whatever reaches an application ends them and is thrown by {@link #check}. For
- * each the longest time without an answer is measured.
+ * Runs Kafka clients with their default configs, each in a sequential loop: producers, a transactional producer, consumers of both group protocols,
+ * and an admin client. The loops handle no errors, so any error that would reach an application stops that client and is thrown by {@link #check}.
+ * The longest time without a response is measured for each client.
  */
 public final class DefaultClients implements AutoCloseable {
 
     private static final int MEMBERS = 2;
 
-    /** One thing that is done again and again. */
+    /** Counts the completed operations of one client, and measures the longest time between two of them. */
     private static final class Work {
         private final String name;
         private long lastNanos;
@@ -51,7 +51,7 @@ public final class DefaultClients implements AutoCloseable {
             count++;
         }
 
-        /** Up to now, also where the answer has not come yet. */
+        /** Returns the longest wait so far, including the wait for a response that is still outstanding. */
         private synchronized long longest() {
             return count == 0 ? 0 : Math.max(longestNanos, System.nanoTime() - lastNanos);
         }
@@ -80,7 +80,7 @@ public final class DefaultClients implements AutoCloseable {
     private final KafkaProducer<byte[], byte[]> producer;
     private volatile boolean stopping;
 
-    /** Returns when all of them are at work and the groups have settled. */
+    /** Starts the clients, and returns when all of them are making progress and the groups are stable. */
     public DefaultClients(String bootstrap, String topic, int partitions) throws Exception {
         this.bootstrap = bootstrap;
         this.topic = topic;
@@ -88,12 +88,12 @@ public final class DefaultClients implements AutoCloseable {
         this.producer = new KafkaProducer<>(Map.of("bootstrap.servers", bootstrap), new ByteArraySerializer(), new ByteArraySerializer());
         for (int i = 0; i < partitions; i++) {
             int partition = i;
-            start("producer to partition " + i, work -> repeat(work, () -> send(producer, partition).get()));
+            start("producer to partition " + i, progress -> repeat(progress, () -> send(producer, partition).get()));
         }
         start("transactions", this::transact);
         for (String protocol : List.of("classic", "consumer")) {
             for (int i = 0; i < MEMBERS; i++) {
-                start(protocol + " member " + i, work -> consume(work, protocol));
+                start(protocol + " member " + i, progress -> consume(progress, protocol));
             }
         }
         try {
@@ -108,7 +108,7 @@ public final class DefaultClients implements AutoCloseable {
         awaitProgress();
         start("admin client", this::administer);
         int before;
-        do { // members that come one after the other make more than one rebalance
+        do { // members that join one after another cause more than one rebalance
             before = rebalances.get();
             awaitProgress();
         } while (before != rebalances.get() || before < 2 * MEMBERS);
@@ -117,15 +117,15 @@ public final class DefaultClients implements AutoCloseable {
     }
 
     private interface Body {
-        void run(Work work) throws Exception;
+        void run(Work progress) throws Exception;
     }
 
     private void start(String name, Body body) {
-        Work work = new Work(name);
-        all.add(work);
+        Work progress = new Work(name);
+        all.add(progress);
         Thread thread = new Thread(() -> {
             try {
-                body.run(work);
+                body.run(progress);
             } catch (Throwable e) {
                 if (!stopping) {
                     error.compareAndSet(null, new AssertionError(name + ": " + e, e));
@@ -136,23 +136,23 @@ public final class DefaultClients implements AutoCloseable {
         thread.start();
     }
 
-    private void repeat(Work work, Step step) throws Exception {
+    private void repeat(Work progress, Step step) throws Exception {
         while (!stopping) {
             step.run();
-            work.done();
-            TimeUnit.MILLISECONDS.sleep(5); // the machine has others to serve
+            progress.done();
+            TimeUnit.MILLISECONDS.sleep(5); // leaves CPU time for the other clients and the brokers
         }
     }
 
-    private Future<?> send(KafkaProducer<byte[], byte[]> by, int partition) {
-        return by.send(new ProducerRecord<>(topic, partition, null, new byte[100]));
+    private Future<?> send(KafkaProducer<byte[], byte[]> sender, int partition) {
+        return sender.send(new ProducerRecord<>(topic, partition, null, new byte[100]));
     }
 
-    private void transact(Work work) throws Exception {
+    private void transact(Work progress) throws Exception {
         Map<String, Object> properties = new TreeMap<>(Map.of("bootstrap.servers", bootstrap, "transactional.id", "default-clients"));
         try (KafkaProducer<byte[], byte[]> transactional = new KafkaProducer<>(properties, new ByteArraySerializer(), new ByteArraySerializer())) {
             transactional.initTransactions();
-            repeat(work, () -> {
+            repeat(progress, () -> {
                 transactional.beginTransaction();
                 IntStream.range(0, partitions).forEach(partition -> send(transactional, partition));
                 transactional.flush();
@@ -161,7 +161,7 @@ public final class DefaultClients implements AutoCloseable {
         }
     }
 
-    private void consume(Work work, String protocol) throws Exception {
+    private void consume(Work progress, String protocol) throws Exception {
         Map<String, Object> properties = Map.of("bootstrap.servers", bootstrap, "group.id", protocol + "-group", "group.protocol", protocol);
         try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(properties, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
             consumer.subscribe(List.of(topic), new ConsumerRebalanceListener() {
@@ -178,51 +178,51 @@ public final class DefaultClients implements AutoCloseable {
             while (!stopping) {
                 if (!consumer.poll(Duration.ofMillis(100)).isEmpty()) {
                     consumer.commitSync();
-                    work.done();
+                    progress.done();
                 }
             }
         }
     }
 
-    private void administer(Work work) throws Exception {
+    private void administer(Work progress) throws Exception {
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap))) {
             ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
-            repeat(work, () -> {
+            repeat(progress, () -> {
                 admin.describeCluster().nodes().get();
                 admin.listOffsets(Map.of(new TopicPartition(topic, 0), OffsetSpec.latest())).all().get();
                 admin.describeConsumerGroups(List.of("consumer-group", "classic-group")).all().get();
                 admin.incrementalAlterConfigs(Map.of(resource, List.of(new AlterConfigOp(
-                        new ConfigEntry("retention.ms", String.valueOf(1_000_000_000 + work.count())), AlterConfigOp.OpType.SET)))).all().get();
+                        new ConfigEntry("retention.ms", String.valueOf(1_000_000_000 + progress.count())), AlterConfigOp.OpType.SET)))).all().get();
                 TimeUnit.MILLISECONDS.sleep(50);
             });
         }
     }
 
-    /** Waits until each of them has had three answers since now. */
+    /** Waits until each client has completed three more operations. */
     public void awaitProgress() throws Exception {
         List<Long> before = all.stream().map(Work::count).toList();
-        Wait.until("answers to everybody", () -> {
+        Wait.until("every client has received responses", () -> {
             check();
             return IntStream.range(0, all.size()).allMatch(i -> all.get(i).count() >= before.get(i) + 3);
         });
     }
 
-    /** Throws what has reached an application. */
+    /** Throws an {@link AssertionError} if any client has failed. */
     public void check() {
         if (error.get() != null) {
             throw new AssertionError("An error has reached an application", error.get());
         }
     }
 
-    /** How often members have been assigned partitions since the groups had settled. */
+    /** Returns how often members have been assigned partitions since the groups first became stable. */
     public int rebalances() {
         return rebalances.get();
     }
 
-    /** The longest time without an answer since the last {@link #reset}, in milliseconds. */
+    /** Returns each client's longest time without a response since the last {@link #reset}, in milliseconds. */
     public Map<String, Long> longestWaits() {
         Map<String, Long> waits = new TreeMap<>();
-        all.forEach(work -> waits.put(work.name, TimeUnit.NANOSECONDS.toMillis(work.longest())));
+        all.forEach(progress -> waits.put(progress.name, TimeUnit.NANOSECONDS.toMillis(progress.longest())));
         return waits;
     }
 

@@ -7,10 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What the members of a group have read and committed, of topics without transactions, and what of it can't be right. Thread-safe. */
+/**
+ * Records what the members of a consumer group have read and committed, and detects violations. Supports only topics without transactions.
+ * Thread-safe.
+ */
 final class GroupHistory {
 
-    /** Commits of one generation, or member epoch. */
+    /** The owner of a partition and the range of offsets that it committed in one generation or member epoch. */
     private static final class Generation {
         private final String member;
         private long first;
@@ -24,7 +27,7 @@ final class GroupHistory {
     }
 
     private static final class Partition {
-        /** The record's number by its offset. */
+        /** The numbers of the records that were read, indexed by offset. */
         private final Acknowledged read = new Acknowledged();
         private final Map<Integer, Generation> generations = new TreeMap<>();
         /** The offset whose commit was acknowledged last. */
@@ -35,17 +38,17 @@ final class GroupHistory {
     private final List<String> contended = new ArrayList<>();
     private final List<String> wrong = new ArrayList<>();
 
-    GroupHistory(int count) {
-        for (int i = 0; i < count; i++) {
+    GroupHistory(int partitionCount) {
+        for (int i = 0; i < partitionCount; i++) {
             partitions.add(new Partition());
         }
     }
 
-    /** A member's reading of one partition, from when it was given to it until it is taken away. */
+    /** One member's reads of one partition, from its assignment until its revocation. */
     final class Session {
         private final int partition;
         private final String member;
-        /** What it may begin with at the earliest, then what has to come next. */
+        /** Before the first read, the lowest offset that the member may start at. Afterwards, the offset that it must read next. */
         private long next;
         private boolean begun;
 
@@ -73,12 +76,12 @@ final class GroupHistory {
         return new Session(partition, member);
     }
 
-    /** The commit was acknowledged. */
+    /** Records an acknowledged commit. */
     synchronized void committed(int partition, long offset) {
         partitions.get(partition).committed = offset;
     }
 
-    /** Likewise, and the member was in this generation, or had this epoch, from before the commit until after it. */
+    /** Records an acknowledged commit of a member whose generation or member epoch was the same before and after the commit. */
     synchronized void committed(int partition, long offset, int generation, String member) {
         committed(partition, offset);
         Generation known = partitions.get(partition).generations.putIfAbsent(generation, new Generation(member, offset));
@@ -96,7 +99,7 @@ final class GroupHistory {
         return partitions.get(partition).committed;
     }
 
-    /** Commits that only two owners at a time explain. */
+    /** Returns a description of each commit that is possible only if a partition had two owners at the same time. */
     synchronized List<String> contended() {
         List<String> all = new ArrayList<>(contended);
         for (int partition = 0; partition < partitions.size(); partition++) {
@@ -112,11 +115,11 @@ final class GroupHistory {
         return all;
     }
 
-    /** @param sent the offsets of the records that were acknowledged; the partition of each is what its number leaves when divided by their count */
-    synchronized void verify(Acknowledged sent, int numbers) {
-        assertThat(wrong).as("reading goes on where it was, or from the committed offset").isEmpty();
+    /** @param sent the offsets of the acknowledged records; a record's partition is its number modulo the number of partitions */
+    synchronized void verify(Acknowledged sent, int recordCount) {
+        assertThat(wrong).as("reads that continue neither at the next offset nor from the committed offset").isEmpty();
         List<Integer> skipped = new ArrayList<>();
-        for (int number = 0; number < numbers; number++) {
+        for (int number = 0; number < recordCount; number++) {
             long offset = sent.get(number);
             if (offset >= 0 && partitions.get(number % partitions.size()).read.get((int) offset) != number) {
                 skipped.add(number);

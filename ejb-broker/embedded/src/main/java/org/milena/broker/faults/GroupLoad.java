@@ -28,8 +28,8 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.milena.testing.Wait;
 
 /**
- * A producer that numbers its records, and a group that reads them and commits after each poll, while its members leave and others join. Their
- * settings are Kafka's defaults.
+ * A workload of one producer that numbers its records, and a consumer group that reads them and commits after each poll while members keep leaving
+ * and joining. The clients use Kafka's default timeouts and retries.
  */
 public final class GroupLoad implements AutoCloseable {
 
@@ -49,8 +49,8 @@ public final class GroupLoad implements AutoCloseable {
     private volatile boolean stopping;
 
     /**
-     * @param topic    exists and is empty; the group is called after it
-     * @param members  so many at a time
+     * @param topic    an existing, empty topic; the group id is derived from its name
+     * @param members  the number of concurrent group members
      * @param protocol {@code classic} or {@code consumer}
      */
     public GroupLoad(String bootstrap, String topic, int partitions, int members, String protocol, long seed) {
@@ -95,7 +95,7 @@ public final class GroupLoad implements AutoCloseable {
                     sent.put(numbers, offset);
                     ends[partition] = offset + 1;
                 } catch (ExecutionException e) {
-                    // the outcome is open: it may be read, or not
+                    // the outcome is unknown: the record may or may not be read
                 }
                 numbers++;
             }
@@ -111,7 +111,7 @@ public final class GroupLoad implements AutoCloseable {
             try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(properties, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
                 read(consumer, member, 50 + random.nextInt(200));
             } catch (KafkaException e) {
-                // by its documentation another consumer goes on
+                // as the consumer's documentation advises, continue with a new consumer
             }
         }
     }
@@ -130,28 +130,28 @@ public final class GroupLoad implements AutoCloseable {
             }
         });
         for (int poll = 0; poll < polls && !stopping; poll++) {
-            Map<TopicPartition, OffsetAndMetadata> next = new HashMap<>();
+            Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
             for (ConsumerRecord<byte[], byte[]> record : consumer.poll(Duration.ofMillis(100))) {
                 sessions.get(record.partition()).read(record.offset(), Integer.parseInt(new String(record.value())));
-                next.put(new TopicPartition(topic, record.partition()), new OffsetAndMetadata(record.offset() + 1));
+                offsets.put(new TopicPartition(topic, record.partition()), new OffsetAndMetadata(record.offset() + 1));
                 read.incrementAndGet();
             }
-            if (!next.isEmpty()) {
-                commit(consumer, member, next);
+            if (!offsets.isEmpty()) {
+                commit(consumer, member, offsets);
             }
         }
     }
 
-    private void commit(KafkaConsumer<byte[], byte[]> consumer, String member, Map<TopicPartition, OffsetAndMetadata> next) {
+    private void commit(KafkaConsumer<byte[], byte[]> consumer, String member, Map<TopicPartition, OffsetAndMetadata> offsets) {
         ConsumerGroupMetadata before = consumer.groupMetadata();
         try {
-            consumer.commitSync(next);
+            consumer.commitSync(offsets);
         } catch (KafkaException e) {
-            return; // what was read may be read again
+            return; // the uncommitted records may be read again
         }
-        boolean known = before.generationId() == consumer.groupMetadata().generationId();
-        next.forEach((partition, offset) -> {
-            if (known) {
+        boolean sameGeneration = before.generationId() == consumer.groupMetadata().generationId();
+        offsets.forEach((partition, offset) -> {
+            if (sameGeneration) {
                 history.committed(partition.partition(), offset.offset(), before.generationId(), member);
             } else {
                 history.committed(partition.partition(), offset.offset());
@@ -159,38 +159,38 @@ public final class GroupLoad implements AutoCloseable {
         });
     }
 
-    /** Records that members have read, some of them more than once. */
+    /** Returns the number of records that members have read, including duplicates. */
     public long read() {
         return read.get();
     }
 
-    /** Members that have joined so far. */
+    /** Returns the number of members that have joined so far. */
     public long joined() {
         return joined.get();
     }
 
     /**
-     * Commits that only two owners at a time explain. With the consumer protocol, as Apache Kafka serves it too, a member whose connection breaks may
-     * own a partition for a moment that another has been given.
+     * Returns the number of commits that are possible only if a partition had two owners at the same time. With the consumer protocol, in Apache
+     * Kafka too, a member whose connection breaks may briefly still own a partition that has been assigned to another member.
      */
     public int contended() {
         return history.contended().size();
     }
 
-    /** Waits until records have been sent, read and committed since now. */
+    /** Waits until more records have been sent, read and committed. */
     public void awaitProgress() throws Exception {
-        int number = numbers;
-        awaitCommitted("the group reads on", () -> numbers > number + ends.length);
-        long[] sentNow = ends.clone();
-        awaitCommitted("the group reads what has been sent", () -> hasCommitted(sentNow));
+        int sentBefore = numbers;
+        awaitCommitted("the producer has sent more records", () -> numbers > sentBefore + ends.length);
+        long[] targetOffsets = ends.clone();
+        awaitCommitted("the group reads what has been sent", () -> hasCommitted(targetOffsets));
     }
 
     private interface Condition {
         boolean holds();
     }
 
-    private void awaitCommitted(String what, Condition condition) throws Exception {
-        Wait.until(what, () -> {
+    private void awaitCommitted(String description, Condition condition) throws Exception {
+        Wait.until(description, () -> {
             check();
             return condition.holds();
         });
@@ -211,7 +211,7 @@ public final class GroupLoad implements AutoCloseable {
         }
     }
 
-    /** Stops sending, and the members once they have read everything. */
+    /** Stops the producer, and then stops the members once they have read and committed all records. */
     public void finish() throws Exception {
         complete = true;
         join(producer);
@@ -225,14 +225,17 @@ public final class GroupLoad implements AutoCloseable {
 
     private static void join(Thread thread) throws InterruptedException {
         thread.join(TimeUnit.SECONDS.toMillis(2 * Scene.PATIENCE_S));
-        assertThat(thread.isAlive()).as(thread.getName() + " still waits").isFalse();
+        assertThat(thread.isAlive()).as(thread.getName() + " has not stopped").isFalse();
     }
 
-    /** No acknowledged record was skipped, nor read again by who came after its commit; and with the classic protocol no partition had two owners. */
+    /**
+     * Verifies that no acknowledged record was skipped, or read again by a member that took over after it was committed. With the classic protocol,
+     * also verifies that no partition had two owners.
+     */
     public void verify() {
         history.verify(sent, numbers);
         if (protocol.equals("classic")) {
-            assertThat(history.contended()).as("commits that only two owners at a time explain").isEmpty();
+            assertThat(history.contended()).as("commits that show two concurrent owners of a partition").isEmpty();
         }
     }
 

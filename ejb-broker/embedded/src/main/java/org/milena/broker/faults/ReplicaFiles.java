@@ -15,7 +15,7 @@ import org.apache.kafka.common.record.internal.FileRecords;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
-/** Goes through one replica's batches, or its records, in whatever segments they are, while its broker runs or not. */
+/** A cursor over the batches or records in the segment files of one replica. The replica's broker may be running or stopped. */
 final class ReplicaFiles implements Closeable {
 
     private static final String SEGMENT = "\\d{20}\\.log";
@@ -27,11 +27,11 @@ final class ReplicaFiles implements Closeable {
     private FileRecords open;
     private Iterator<? extends RecordBatch> batches = Collections.emptyIterator();
     private RecordBatch batch;
-    /** Of the batch; null until {@link #nextRecord} is called. */
+    /** The records of the current batch; null until {@link #nextRecord} is called. */
     private Iterator<Record> records;
     private Record record;
 
-    /** Begins with the batch that holds {@code start}, else the next one, and ends before {@code end}. */
+    /** Starts at the batch that contains offset {@code start}, or else at the next batch, and ends before offset {@code end}. */
     ReplicaFiles(int node, Path logDir, TopicPartition partition, long start, long end) throws IOException {
         this.node = node;
         this.start = start;
@@ -46,7 +46,7 @@ final class ReplicaFiles implements Closeable {
         return node;
     }
 
-    /** Where it stands; null after the last one. */
+    /** Returns the current batch, or null after the last one. */
     RecordBatch batch() {
         return batch;
     }
@@ -57,7 +57,7 @@ final class ReplicaFiles implements Closeable {
         return bytes.flip();
     }
 
-    /** Where {@link #nextRecord} has come to; null after the last one. */
+    /** Returns the record that {@link #nextRecord} has advanced to, or null after the last one. */
     Record record() {
         return record;
     }

@@ -25,24 +25,24 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.utils.Utils;
 import org.milena.testing.Wait;
 
-/** Compares what the brokers of a cluster have on their disks: up to the high watermark all replicas of a partition hold the same batches. */
+/** Compares the brokers' segment files, to verify that all replicas of a partition hold the same batches up to the high watermark. */
 public final class Replicas {
 
     private final String bootstrap;
     private final Map<Integer, Path> logDirs;
 
-    /** @param logDirs each node's directory with all its partitions, by node id */
+    /** @param logDirs the log directory that holds all partitions of each broker, by broker id */
     public Replicas(String bootstrap, Map<Integer, Path> logDirs) {
         this.bootstrap = bootstrap;
         this.logDirs = Map.copyOf(logDirs);
     }
 
     /**
-     * Waits until all replicas of the topics are in sync, and compares them from the leader's log start on. Where retention is at work, a follower
-     * may have come before its leader, and seems to lack records.
+     * Waits until all replicas of the topics are in sync, and compares them from the leader's log start offset on. If retention is deleting records,
+     * a follower may delete them before its leader does, and is then reported as missing records.
      *
      * @return the number of batches, or in compacted topics records, that each replica has
-     * @throws AssertionError naming partition, offset and nodes
+     * @throws AssertionError if replicas differ; the message names the partition, the offset and the brokers
      */
     public long verify(Collection<String> topics) throws Exception {
         long compared = 0;
@@ -66,12 +66,12 @@ public final class Replicas {
         return compared;
     }
 
-    private static long offset(Admin admin, TopicPartition partition, OffsetSpec which) throws Exception {
-        return get(admin.listOffsets(Map.of(partition, which)).partitionResult(partition)).offset();
+    private static long offset(Admin admin, TopicPartition partition, OffsetSpec spec) throws Exception {
+        return get(admin.listOffsets(Map.of(partition, spec)).partitionResult(partition)).offset();
     }
 
-    private static <T> T get(KafkaFuture<T> answer) throws Exception {
-        return answer.get(Scene.PATIENCE_S, TimeUnit.SECONDS);
+    private static <T> T get(KafkaFuture<T> future) throws Exception {
+        return future.get(Scene.PATIENCE_S, TimeUnit.SECONDS);
     }
 
     private interface Comparison {
@@ -92,7 +92,7 @@ public final class Replicas {
         }
     }
 
-    /** Of {@code start} to {@code end}, the high watermark. */
+    /** Compares the batches from {@code start} up to {@code end}, which is the high watermark. */
     long compareBatches(TopicPartition partition, List<Integer> nodes, long start, long end) throws IOException {
         return compare(partition, nodes, start, end, replicas -> {
             ReplicaFiles first = replicas.get(0);
@@ -113,32 +113,33 @@ public final class Replicas {
         });
     }
 
-    private static String difference(TopicPartition partition, long offset, ReplicaFiles one, Object here, ReplicaFiles other, Object there) {
-        return "Replicas of " + partition + " differ at offset " + offset + ", below the high watermark: node " + one.node() + " has " + here
-                + ", node " + other.node() + " has " + there;
+    private static String difference(TopicPartition partition, long offset, ReplicaFiles one, Object content, ReplicaFiles other,
+            Object otherContent) {
+        return "Replicas of " + partition + " differ at offset " + offset + ", below the high watermark: node " + one.node() + " has " + content
+                + ", node " + other.node() + " has " + otherContent;
     }
 
     private static String described(RecordBatch batch) {
         return batch == null ? "nothing" : batch + " of leader epoch " + batch.partitionLeaderEpoch() + " and producer " + batch.producerId();
     }
 
-    /** Each broker compacts when it likes: a record that one has and another lacks must be one that compaction removes. */
+    /** Compares a compacted partition. Brokers compact independently, so a replica may lack a record, but only one that compaction may remove. */
     long compareRecords(TopicPartition partition, List<Integer> nodes, long start, long end) throws IOException {
         return compare(partition, nodes, start, end, replicas -> {
             for (ReplicaFiles replica : replicas) {
                 replica.nextRecord();
             }
-            Map<ByteBuffer, String> lacking = new HashMap<>();
+            Map<ByteBuffer, String> missing = new HashMap<>();
             long compared = 0;
             for (ReplicaFiles first = first(replicas); first != null; first = first(replicas), compared++) {
                 Record record = first.record();
-                ByteBuffer key = record.hasKey() ? ByteBuffer.wrap(Utils.toArray(record.key())) : null; // a slice would keep its batch
-                boolean mayGo = !record.hasValue() || first.batch().isTransactional();
-                lacking.remove(key);
+                ByteBuffer key = record.hasKey() ? ByteBuffer.wrap(Utils.toArray(record.key())) : null; // a slice would retain the whole batch
+                boolean removable = !record.hasValue() || first.batch().isTransactional();
+                missing.remove(key);
                 for (ReplicaFiles replica : replicas) {
                     if (replica.record() == null || replica.record().offset() > record.offset()) {
-                        if (!mayGo) {
-                            lacking.put(key, difference(partition, record.offset(), first, "the last record of a key", replica, "not"));
+                        if (!removable) {
+                            missing.put(key, difference(partition, record.offset(), first, "the last record of a key", replica, "not"));
                         }
                     } else if (!same(record, replica.record())) {
                         throw new AssertionError(difference(partition, record.offset(), first, record, replica, replica.record()));
@@ -148,20 +149,20 @@ public final class Replicas {
                 }
                 first.nextRecord();
             }
-            if (!lacking.isEmpty()) {
-                throw new AssertionError(lacking.values().iterator().next());
+            if (!missing.isEmpty()) {
+                throw new AssertionError(missing.values().iterator().next());
             }
             return compared;
         });
     }
 
-    /** The one whose next record has the lowest offset; null after the last one. */
+    /** Returns the replica whose current record has the lowest offset, or null if all replicas are at their end. */
     private static ReplicaFiles first(List<ReplicaFiles> replicas) {
         return replicas.stream().filter(replica -> replica.record() != null).min(Comparator.comparingLong(replica -> replica.record().offset()))
                 .orElse(null);
     }
 
-    /** Compaction may have written the batch around it anew. */
+    /** Compares only the timestamp, key and value, because compaction may have rewritten the enclosing batch. */
     private static boolean same(Record one, Record other) {
         return one.timestamp() == other.timestamp() && Objects.equals(one.key(), other.key()) && Objects.equals(one.value(), other.value());
     }

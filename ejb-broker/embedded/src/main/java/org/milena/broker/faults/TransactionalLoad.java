@@ -12,8 +12,9 @@ import org.milena.broker.history.History;
 import org.milena.broker.history.Workload;
 
 /**
- * Writers that consume from two topics and write to both in one transaction, with the group's offsets, while some of their transactions are aborted.
- * Most settings are Kafka's defaults. One that doesn't learn an outcome is replaced by another with the same transactional id.
+ * A workload of writers that consume from two topics and produce to both, committing the group's offsets in the same transaction. Some transactions
+ * are aborted. Most configs are Kafka's defaults. A writer that does not learn the outcome of a transaction is replaced by a new one with the same
+ * transactional id.
  */
 public final class TransactionalLoad implements AutoCloseable {
 
@@ -21,39 +22,42 @@ public final class TransactionalLoad implements AutoCloseable {
     private History history;
 
     /**
-     * @param first    a topic that exists and is empty, as is {@code second}; nobody else writes to them. Group and transactional ids begin with its
-     *                 name
-     * @param partitions of each of both
-     * @param protocol of the group: {@code classic} or {@code consumer}
+     * @param firstTopic an existing, empty topic that no other client writes to, as is {@code secondTopic}. The group id and the transactional ids
+     *                   begin with its name
+     * @param partitions the number of partitions of each topic
+     * @param protocol   the group protocol: {@code classic} or {@code consumer}
      */
-    public TransactionalLoad(String bootstrap, String first, String second, int partitions, int writers, String protocol, long seed) {
-        List<TopicPartition> all = Stream.of(first, second)
+    public TransactionalLoad(String bootstrap, String firstTopic, String secondTopic, int partitions, int writers, String protocol, long seed) {
+        List<TopicPartition> all = Stream.of(firstTopic, secondTopic)
                 .flatMap(topic -> IntStream.range(0, partitions).mapToObj(partition -> new TopicPartition(topic, partition))).toList();
         this.writers = new Workload(bootstrap, all, writers, protocol, Duration.ofSeconds(Scene.PATIENCE_S), seed);
     }
 
-    /** Waits until transactions have been committed since now, and in them offsets. */
+    /** Waits until more transactions, with offset commits in them, have been committed. */
     public void awaitProgress() throws InterruptedException {
         writers.awaitProgress(20);
     }
 
-    /** Transactions whose commit was acknowledged. */
+    /** Returns the number of transactions whose commit was acknowledged. */
     public long committed() {
         return writers.committed();
     }
 
-    /** Stops the writers, leaves no transaction open, and reads what they have left. */
+    /** Stops the writers, leaves no transaction open, and reads the resulting content of the topics. */
     public void finish() throws Exception {
         history = writers.finish();
     }
 
-    /** Each committed transaction is there whole and once, no other is, and the group's offsets are those that were committed. */
+    /**
+     * Verifies that each committed transaction is visible completely and exactly once, that no other transaction is visible, and that the group's
+     * offsets are those that were committed.
+     */
     public void verify() {
         verify(history);
     }
 
     static void verify(History history) {
-        assertThat(Checker.anomalies(history)).as("what exactly-once forbids").isEmpty();
+        assertThat(Checker.anomalies(history)).as("violations of exactly-once semantics").isEmpty();
     }
 
     History history() {

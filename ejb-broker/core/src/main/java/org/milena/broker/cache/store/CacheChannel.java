@@ -25,7 +25,10 @@ import org.jgroups.util.DefaultThreadFactory;
 import org.jgroups.util.Responses;
 import org.jgroups.util.SocketFactory;
 
-/** Makes the JGroups channel of the segment cache. Its view decides only who shares a cache, so it is patient: leaders don't wait for it. */
+/**
+ * Creates the JGroups channel of the segment cache. Its view determines only which brokers share a cache, and leader elections do not wait for it, so
+ * its timeouts are long.
+ */
 final class CacheChannel implements JGroupsChannelConfigurator {
 
     private static final long SILENCE_MS = 10_000;
@@ -44,7 +47,7 @@ final class CacheChannel implements JGroupsChannelConfigurator {
         this.threads = threads;
     }
 
-    /** Asks the brokers that the metadata names now. */
+    /** A discovery protocol that contacts the brokers of the current metadata image. */
     private final class Brokers extends TCPPING {
 
         Brokers() {
@@ -62,13 +65,13 @@ final class CacheChannel implements JGroupsChannelConfigurator {
     @Override
     public JChannel createChannel(String name) throws Exception {
         PeerTransport transport = new PeerTransport(link);
-        transport.setBindAddress(InetAddress.getLoopbackAddress()); // nothing is bound; without these JGroups searches the interfaces, and warns
+        transport.setBindAddress(InetAddress.getLoopbackAddress()); // nothing is bound; if unset, JGroups searches the interfaces and logs a warning
         transport.setBindPort(1);
         transport.useVirtualThreads(false);
         transport.getThreadPool().setMaxThreads(MOST_THREADS);
         transport.setThreadFactory(new DefaultThreadFactory("jgroups", true) {
             @Override
-            protected Thread newThread(Runnable task, String wanted, String address, String cluster) {
+            protected Thread newThread(Runnable task, String threadName, String address, String cluster) {
                 return threads.newThread(task);
             }
         });

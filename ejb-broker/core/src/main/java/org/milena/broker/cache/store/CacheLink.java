@@ -26,14 +26,14 @@ import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.StructMessage;
 
 /**
- * Carries the packets of JGroups between brokers, as SegmentCachePacket on a connection that has proved the cluster's secret
- * (decision 21). A packet may be lost: JGroups sends it again.
+ * Carries JGroups packets between brokers, as SegmentCachePacket requests on connections that are authenticated with the cluster secret
+ * (decision 21). A packet may be lost, in which case JGroups retransmits it.
  */
 public final class CacheLink {
 
     private static final Logger LOG = System.getLogger(CacheLink.class.getName());
 
-    /** To one broker that doesn't answer; more is dropped. Above the credits of JGroups' flow control. */
+    /** The limit of unacknowledged bytes per broker, above which packets are dropped. It is higher than the credits of JGroups' flow control. */
     private static final long MOST_BYTES_UNDER_WAY = 8 << 20;
 
     private final int self;
@@ -41,10 +41,13 @@ public final class CacheLink {
     private final Supplier<MetadataImage> metadata;
     private final Executor deliveries;
     private final Map<Integer, AtomicLong> underWay = new ConcurrentHashMap<>();
-    /** Null while JGroups doesn't run here. */
+    /** Null while JGroups is not running on this broker. */
     private volatile ObjIntConsumer<byte[]> receiver;
 
-    /** @param deliveries one thread, which is the first to run code of JGroups for a packet: event loops carry replication (rule 5) */
+    /**
+     * @param deliveries a single thread that passes received packets to JGroups. JGroups code must not run on the event loops, which carry
+     * replication (rule 5 in docs/internals/rules-replication.md)
+     */
     public CacheLink(int self, Peers peers, Supplier<MetadataImage> metadata, Executor deliveries) {
         this.deliveries = deliveries;
         this.self = self;
@@ -52,14 +55,14 @@ public final class CacheLink {
         this.metadata = metadata;
     }
 
-    /** The request by which packets come; only brokers of this cluster may send it. */
+    /** Returns the API that receives packets. Only brokers of this cluster may call it. */
     public Api<StructMessage, StructMessage> api() {
         return Api.interBroker(PrivateApiKey.CACHE_PACKET, Routing.addressed(), (context, request) -> {
-            ObjIntConsumer<byte[]> now = receiver;
+            ObjIntConsumer<byte[]> currentReceiver = receiver;
             byte[] packet = Utils.toArray(request.struct().getBytes(PACKET.name));
             int sender = context.member();
-            CompletableFuture<Void> delivered = now == null ? CompletableFuture.completedFuture(null)
-                    : CompletableFuture.runAsync(() -> now.accept(packet, sender), deliveries);
+            CompletableFuture<Void> delivered = currentReceiver == null ? CompletableFuture.completedFuture(null)
+                    : CompletableFuture.runAsync(() -> currentReceiver.accept(packet, sender), deliveries);
             delivered.whenComplete((done, error) -> {
                 if (error != null) {
                     LOG.log(Level.DEBUG, () -> "A cache packet from broker " + sender + " was not delivered; JGroups will retransmit it", error);
@@ -73,14 +76,14 @@ public final class CacheLink {
         return self;
     }
 
-    /** The brokers that live, by the metadata. */
+    /** Returns the ids of the live brokers in the metadata image. */
     List<Integer> brokers() {
         return metadata.get().brokers().stream().map(BrokerImage::id).toList();
     }
 
-    /** @param packets is given each packet and its sender; null: nobody is */
-    void deliverTo(ObjIntConsumer<byte[]> packets) {
-        receiver = packets;
+    /** @param newReceiver is called with each packet and the id of its sender; null to discard packets */
+    void deliverTo(ObjIntConsumer<byte[]> newReceiver) {
+        receiver = newReceiver;
     }
 
     /** Never blocks. The bytes are copied before it returns. */
@@ -89,7 +92,7 @@ public final class CacheLink {
         if (bytes.get() < MOST_BYTES_UNDER_WAY && brokers().contains(broker)) {
             bytes.addAndGet(length);
             peers.send(broker, PrivateApiKey.CACHE_PACKET, new Struct(PACKET_REQUEST).set(PACKET.name, ByteBuffer.wrap(data, offset, length).slice()))
-                    .whenComplete((answer, error) -> bytes.addAndGet(-length));
+                    .whenComplete((response, error) -> bytes.addAndGet(-length));
         }
     }
 }

@@ -9,7 +9,8 @@ import org.milena.broker.cache.ChunkKey;
 import org.milena.broker.cache.ChunkStore;
 
 /**
- * Chunks in direct buffers of this JVM, each freed when it is removed. For a broker that is alone, and for partitions that have no replicated cache.
+ * Stores chunks in direct buffers of this JVM, and frees each buffer when its chunk is removed. Used by a standalone broker, and for partitions that
+ * have no replicated cache.
  */
 public final class DirectStore implements ChunkStore {
 
@@ -17,7 +18,7 @@ public final class DirectStore implements ChunkStore {
     private final long capacity;
     private long bytes;
 
-    /** @param capacity in bytes; the JVM's direct memory is limited, and the network needs it too */
+    /** @param capacity the maximum size in bytes; the JVM's direct memory is limited, and the network layer needs it too */
     public DirectStore(long capacity) {
         this.capacity = capacity;
     }
@@ -36,7 +37,7 @@ public final class DirectStore implements ChunkStore {
     @Override
     public byte[] get(ChunkKey key) {
         byte[][] copy = new byte[1][];
-        buffers.computeIfPresent(key, (same, buffer) -> { // keeps remove from freeing it meanwhile
+        buffers.computeIfPresent(key, (ignored, buffer) -> { // prevents remove() from freeing the buffer during the copy
             copy[0] = new byte[buffer.capacity()];
             buffer.getBytes(0, copy[0]);
             return buffer;

@@ -22,23 +22,29 @@ import org.jgroups.Version;
 import org.jgroups.View;
 import org.jgroups.stack.IpAddress;
 
-/** This broker's Infinispan. Starting and stopping it, and a cache of it, waits for other brokers: one thread does that, and nothing else. */
+/**
+ * This broker's Infinispan cache manager. Starting or stopping the manager or one of its caches waits for other brokers, so it is done on a dedicated
+ * thread.
+ */
 final class Grid implements AutoCloseable {
 
-    /** Of keys and values. Brokers of another format, or of another Infinispan or JGroups, share nothing: they have caches of their own. */
+    /**
+     * The format version of keys and values. It is part of the cluster name, as are the Infinispan and JGroups versions, so brokers that differ in
+     * any of them do not share caches.
+     */
     private static final int FORMAT = 1;
     private static final long ANSWER_SECONDS = 5;
     private static final long TRANSFER_SECONDS = 60;
-    /** Chunks in one message of a state transfer. */
+    /** The number of chunks in one state transfer message. */
     private static final int CHUNKS_AT_ONCE = 8;
 
-    /** Grids in this class loader: more than one only where several brokers share it. */
+    /** The number of running instances in this class loader. It exceeds one only if several brokers share the class loader. */
     private static int running;
 
     private final CacheLink link;
     private final DefaultCacheManager manager;
 
-    /** Infinispan wants to be told that a factory's threads are not for blocking work. */
+    /** Infinispan requires a marker interface on a factory whose threads are for non-blocking work. */
     private record NonBlocking(ThreadFactory threads) implements ThreadFactory, NonBlockingResource {
 
         @Override
@@ -73,9 +79,9 @@ final class Grid implements AutoCloseable {
         }
     }
 
-    /** Infinispan's RxJava has a static thread, which would keep the application's class loader after an undeploy. */
-    private static synchronized void useSchedulers(int change) {
-        running += change;
+    /** Stops RxJava's schedulers with the last instance. Their static thread would retain the application's class loader after an undeploy. */
+    private static synchronized void useSchedulers(int delta) {
+        running += delta;
         if (running == 0) {
             Schedulers.shutdown();
         } else {
@@ -87,7 +93,7 @@ final class Grid implements AutoCloseable {
         return ((JGroupsTransport) manager.getCacheManagerConfiguration().transport().transport()).getChannel();
     }
 
-    /** Where Infinispan doesn't take a channel that it is given, it speaks UDP multicast on the machine's network, and says nothing. */
+    /** If Infinispan ignores the configured channel, it silently falls back to UDP multicast on the host's network. */
     private void ensureNoSockets() {
         if (!(channel().getProtocolStack().getTransport() instanceof PeerTransport)) {
             throw new IllegalStateException("Infinispan created its own JGroups channel instead of using the broker's");
@@ -95,19 +101,19 @@ final class Grid implements AutoCloseable {
     }
 
     /**
-     * Starts this broker's part of the cache of a replica group. Infinispan then brings it what the group's other members hold.
+     * Starts the cache of a replica group on this broker. Infinispan then transfers the chunks that the group's other members hold.
      *
-     * @param mostBytes bounds what comes that way; the segment cache keeps all its stores together within its limit by itself
+     * @param maxBytes limits the size of that transfer; the segment cache enforces its own limit across all stores
      */
-    GroupStore start(List<Integer> brokers, long mostBytes) {
+    GroupStore start(List<Integer> brokers, long maxBytes) {
         String name = brokers.stream().map(String::valueOf).collect(Collectors.joining("-", "replicas-", ""));
         ConfigurationBuilder cache = new ConfigurationBuilder();
-        // One segment: a joiner gets everything from one member, whose chunks follow each other.
+        // With a single hash segment, a joining broker receives everything from one member, whose chunks are consecutive.
         cache.clustering().cacheMode(CacheMode.REPL_SYNC).remoteTimeout(ANSWER_SECONDS, TimeUnit.SECONDS).hash().numSegments(1);
         cache.clustering().stateTransfer().awaitInitialTransfer(false).chunkSize(CHUNKS_AT_ONCE).timeout(TRANSFER_SECONDS, TimeUnit.SECONDS);
         cache.clustering().partitionHandling().whenSplit(PartitionHandling.ALLOW_READ_WRITES).mergePolicy(MergePolicy.NONE);
         cache.encoding().mediaType(MediaType.APPLICATION_OCTET_STREAM_TYPE);
-        cache.memory().storage(StorageType.OFF_HEAP).maxSize(String.valueOf(mostBytes));
+        cache.memory().storage(StorageType.OFF_HEAP).maxSize(String.valueOf(maxBytes));
         cache.expiration().disableReaper();
         manager.defineConfiguration(name, cache.build());
         try {
@@ -127,7 +133,7 @@ final class Grid implements AutoCloseable {
     @Override
     public void close() {
         try {
-            if (isCoordinatorGone()) { // else each cache would wait for its answer
+            if (isCoordinatorGone()) { // otherwise each cache would wait for the JGroups coordinator's response
                 channel().disconnect();
             }
             manager.stop();

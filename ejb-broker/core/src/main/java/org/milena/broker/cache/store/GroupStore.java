@@ -23,20 +23,20 @@ import org.milena.broker.cache.ChunkKey;
 import org.milena.broker.cache.ChunkStore;
 
 /**
- * This broker's own part of the Infinispan cache of one replica group. Chunks go straight into its off-heap container and out of it: each replica has
- * pulled the bytes already, so nothing is sent, and no reader waits for a lock or a topology of the cluster. Infinispan copies that container to a
- * member that joins.
+ * This broker's local part of the Infinispan cache of one replica group. Chunks are written to and read from the off-heap data container directly.
+ * Nothing is sent to other brokers, because each replica has already fetched the bytes, and no reader waits for a cluster lock or topology.
+ * Infinispan copies the container to a member that joins.
  */
 final class GroupStore implements ChunkStore {
 
     private static final Logger LOG = System.getLogger(GroupStore.class.getName());
 
-    /** Shorter than any chunk. Not empty, which a member that joins just then would be sent as null. */
+    /** A placeholder that is shorter than any chunk. It is not empty, because a member that is joining would receive an empty value as null. */
     private static final WrappedBytes REMOVED = new WrappedByteArray(new byte[1]);
 
     private final AdvancedCache<byte[], byte[]> cache;
     private final InternalDataContainer<WrappedBytes, WrappedBytes> container;
-    /** Keeps users out of memory that is being freed. */
+    /** Every access holds the read lock and {@link #shut} takes the write lock, so that no thread accesses memory that is being freed. */
     private final ReadWriteLock use = new ReentrantReadWriteLock();
     private final AtomicBoolean hasComplained = new AtomicBoolean();
     private boolean isShut;
@@ -51,13 +51,13 @@ final class GroupStore implements ChunkStore {
         return cache.getName();
     }
 
-    /** Changes when members have come or gone, and with them maybe the content; -1 while content is on its way. */
+    /** Returns the topology id, or -1 during a state transfer. The id changes when members join or leave, which may also change the content. */
     int settledTopology() {
         LocalizedCacheTopology topology = cache.getDistributionManager().getCacheTopology();
         return topology.getPhase() == CacheTopology.Phase.NO_REBALANCE && topology.isSegmentReadOwner(0) ? topology.getTopologyId() : -1;
     }
 
-    /** The brokers that hold this cache now, this one included. */
+    /** Returns the number of brokers that currently hold this cache, including this one. */
     int members() {
         return cache.getDistributionManager().getCacheTopology().getMembers().size();
     }
@@ -79,15 +79,17 @@ final class GroupStore implements ChunkStore {
         });
     }
 
-    /** Infinispan copies what it removes to the heap, to return it. So the chunk is first overwritten, which frees it unread. */
+    /**
+     * Infinispan copies a removed value to the heap in order to return it. Overwriting the chunk with a placeholder first frees it without a copy.
+     */
     @Override
     public void remove(ChunkKey key) {
-        WrappedBytes name = wrap(key);
+        WrappedBytes wrappedKey = wrap(key);
         @SuppressWarnings("unchecked") // Infinispan's entry classes are raw.
-        InternalCacheEntry<WrappedBytes, WrappedBytes> removed = new ImmortalCacheEntry(name, REMOVED);
+        InternalCacheEntry<WrappedBytes, WrappedBytes> removed = new ImmortalCacheEntry(wrappedKey, REMOVED);
         whileOpen(null, () -> {
-            container.forEachSegment((theOnlyOne, index) -> theOnlyOne.putNoReturn(name, removed));
-            return container.remove(name);
+            container.forEachSegment((segment, index) -> segment.putNoReturn(wrappedKey, removed));
+            return container.remove(wrappedKey);
         });
     }
 
@@ -104,23 +106,23 @@ final class GroupStore implements ChunkStore {
         return new WrappedByteArray(key.encode());
     }
 
-    private <T> T whileOpen(T otherwise, Supplier<T> access) {
-        Lock shared = use.readLock();
-        if (!shared.tryLock()) {
-            return otherwise;
+    private <T> T whileOpen(T fallback, Supplier<T> access) {
+        Lock readLock = use.readLock();
+        if (!readLock.tryLock()) {
+            return fallback;
         }
         try {
-            return isShut ? otherwise : access.get();
+            return isShut ? fallback : access.get();
         } catch (RuntimeException e) {
             LOG.log(hasComplained.getAndSet(true) ? Level.DEBUG : Level.WARNING, "Infinispan cannot access part " + name() + " of the segment cache. "
                     + "Its records are read from the segment files instead, so no data is lost. Further failures are logged at level DEBUG", e);
-            return otherwise;
+            return fallback;
         } finally {
-            shared.unlock();
+            readLock.unlock();
         }
     }
 
-    /** From now on it holds and takes nothing, and Infinispan may free its memory. */
+    /** Makes the store appear empty and refuse writes, after which Infinispan may free its memory. */
     void shut() {
         use.writeLock().lock();
         try {

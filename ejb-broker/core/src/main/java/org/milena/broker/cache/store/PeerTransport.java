@@ -7,7 +7,7 @@ import org.jgroups.PhysicalAddress;
 import org.jgroups.protocols.TP;
 import org.jgroups.stack.IpAddress;
 
-/** The bottom of the JGroups stack. It opens no socket: packets go by the {@link CacheLink}. */
+/** The transport at the bottom of the JGroups stack. It opens no socket, and sends and receives packets through the {@link CacheLink}. */
 final class PeerTransport extends TP {
 
     private static final int LOOPBACK_NET = 127 << 24;
@@ -20,7 +20,7 @@ final class PeerTransport extends TP {
         this.link = link;
     }
 
-    /** JGroups knows members by IP addresses only, so a broker's id is spelled as one. Nothing ever connects to it. */
+    /** Encodes a broker id as an IP address, because JGroups identifies members only by IP address. Nothing ever connects to the address. */
     static IpAddress address(int broker) {
         try {
             byte[] host = ByteBuffer.allocate(Integer.BYTES).putInt(LOOPBACK_NET | broker & HOST_MASK).array();
@@ -59,7 +59,7 @@ final class PeerTransport extends TP {
     @Override
     public void sendUnicast(PhysicalAddress destination, byte[] data, int offset, int length) {
         int broker = broker((IpAddress) destination);
-        if (broker != link.self()) { // else it is meant for an earlier start of this broker
+        if (broker != link.self()) { // a packet for this broker's own address is meant for an earlier incarnation
             link.send(broker, data, offset, length);
         }
     }

@@ -18,21 +18,23 @@ import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 
 /**
- * Keeps one Infinispan cache for each set of brokers that has partitions together with this one, and tells the segment cache which to use. Until a
- * group's cache runs, and for partitions with one replica, chunks stay in a store of this broker alone.
+ * Maintains one Infinispan cache for each replica group, which is a set of brokers, including this one, that hold the replicas of a partition.
+ * Selects
+ * the store that the segment cache uses for each partition. Chunks stay in this broker's local store until their group's cache is ready, and if
+ * their partition has only one replica.
  *
- * <p>Threading: {@link #review} and {@link #close} wait for other brokers, and run on one thread that does nothing else.
+ * <p>Threading: {@link #review} and {@link #close} wait for other brokers, and run on one dedicated thread.
  */
 public final class ReplicaGroups implements SegmentCache.Stores, AutoCloseable {
 
     private static final Logger LOG = System.getLogger(ReplicaGroups.class.getName());
 
-    /** Those with the most partitions; a cache takes a tenth of a second to start, and some memory. */
+    /** Only the groups with the most partitions get a cache, because each cache takes a tenth of a second to start and uses some memory. */
     private static final int MOST_GROUPS = 32;
     /** Infinispan refuses a size that does not hold its own hash table, or that overflows. */
     private static final long MIN_GROUP_BYTES = 1 << 20;
     private static final long MAX_GROUP_BYTES = 1L << 40;
-    /** Reviews that are left out after a failure. */
+    /** The number of calls to {@link #review} that are skipped after a failure. */
     private static final int REST_AFTER_FAILURE = 20;
 
     private final SegmentCache cache;
@@ -42,15 +44,15 @@ public final class ReplicaGroups implements SegmentCache.Stores, AutoCloseable {
     private final SegmentCache.Logs logs;
     private final ThreadFactory threads;
     private final Map<List<Integer>, GroupStore> started = new HashMap<>();
-    /** Those that have got what the other members hold, and are used. */
+    /** The caches that have completed their state transfer and are in use. */
     private final Map<List<Integer>, GroupStore> ready = new ConcurrentHashMap<>();
-    /** The topology under which each was last reconciled. */
+    /** The topology id under which each store was last reconciled. */
     private final Map<GroupStore, Integer> reconciled = new HashMap<>();
-    /** Null until there is a group, and while the cache is off. */
+    /** Null until there is a replica group, and while the segment cache is disabled. */
     private Grid grid;
     private Map<Uuid, TopicImage> seenTopics;
     private List<List<Integer>> wanted = List.of();
-    /** Of the segment cache, when the caches were started. */
+    /** The segment cache's size limit at the time that the Infinispan caches were started. */
     private long limit;
     private int rest;
     private boolean hasFailed;
@@ -72,12 +74,15 @@ public final class ReplicaGroups implements SegmentCache.Stores, AutoCloseable {
         return store == null ? local : store;
     }
 
-    /** One that is moving counts as arrived, so that no cache is started for the replicas that it has on the way. */
+    /** Uses the target replicas of a reassignment, so that no cache is started for the intermediate replica set. */
     private static List<Integer> group(PartitionImage partition) {
         return partition.reassignment().after(partition.replicas()).stream().sorted().toList();
     }
 
-    /** Twice a second: starts and stops caches as partitions come and go, and has the segment cache take what other members have sent. */
+    /**
+     * Must be called twice a second. Starts and stops caches as partitions change, and makes the segment cache adopt the chunks that other members
+     * have sent.
+     */
     public void review() {
         if (rest > 0) {
             rest--;
@@ -95,7 +100,7 @@ public final class ReplicaGroups implements SegmentCache.Stores, AutoCloseable {
         }
     }
 
-    /** A review that fails would be the last one. */
+    /** Must not throw, because no further review is scheduled after an exception. */
     private void closeAfterFailure() {
         try {
             close();
@@ -105,7 +110,7 @@ public final class ReplicaGroups implements SegmentCache.Stores, AutoCloseable {
     }
 
     private void follow() {
-        if (limit != cache.limit()) { // a cache of Infinispan keeps the size that it was started with
+        if (limit != cache.limit()) { // an Infinispan cache cannot be resized after it has started
             stopAllBut(List.of());
             limit = cache.limit();
         }
@@ -123,16 +128,16 @@ public final class ReplicaGroups implements SegmentCache.Stores, AutoCloseable {
         for (Map.Entry<List<Integer>, GroupStore> each : started.entrySet()) {
             isSettled &= reconcile(each.getKey(), each.getValue()) || ready.containsKey(each.getKey());
         }
-        if (isSettled) { // one at a time, as each may be sent as much as the whole limit
+        if (isSettled) { // start one cache at a time, because each may receive as many bytes as the whole limit
             wanted.stream().filter(group -> !started.containsKey(group)).findFirst().ifPresent(group -> start(group, image.clusterId()));
         }
     }
 
     private List<List<Integer>> groups(MetadataImage image) {
-        Map<List<Integer>, Long> sizes = image.topicsById().values().stream().flatMap(topic -> topic.partitions().stream())
+        Map<List<Integer>, Long> partitionCounts = image.topicsById().values().stream().flatMap(topic -> topic.partitions().stream())
                 .map(ReplicaGroups::group).filter(group -> group.size() > 1 && group.contains(link.self()))
                 .collect(Collectors.groupingBy(group -> group, Collectors.counting()));
-        return sizes.keySet().stream().sorted(Comparator.comparing(sizes::get).reversed()).limit(MOST_GROUPS).toList();
+        return partitionCounts.keySet().stream().sorted(Comparator.comparing(partitionCounts::get).reversed()).limit(MOST_GROUPS).toList();
     }
 
     private void start(List<Integer> group, String clusterId) {
@@ -142,7 +147,7 @@ public final class ReplicaGroups implements SegmentCache.Stores, AutoCloseable {
         started.put(group, grid.start(group, 2 * Math.max(MIN_GROUP_BYTES, Math.min(limit, MAX_GROUP_BYTES))));
     }
 
-    /** Returns false while the group's content is on its way. */
+    /** Reconciles the segment cache with the store if the topology has changed. Returns false during the group's state transfer. */
     private boolean reconcile(List<Integer> group, GroupStore store) {
         int topology = store.settledTopology();
         if (topology >= 0 && !Integer.valueOf(topology).equals(reconciled.put(store, topology))) {
@@ -154,12 +159,12 @@ public final class ReplicaGroups implements SegmentCache.Stores, AutoCloseable {
         return topology >= 0;
     }
 
-    private void stopAllBut(List<List<Integer>> kept) {
-        if (ready.keySet().retainAll(kept)) {
+    private void stopAllBut(List<List<Integer>> retained) {
+        if (ready.keySet().retainAll(retained)) {
             cache.rearrange().join();
         }
         for (List<Integer> group : List.copyOf(started.keySet())) {
-            if (!kept.contains(group)) {
+            if (!retained.contains(group)) {
                 GroupStore store = started.remove(group);
                 reconciled.remove(store);
                 grid.stop(store);
@@ -167,7 +172,7 @@ public final class ReplicaGroups implements SegmentCache.Stores, AutoCloseable {
         }
     }
 
-    /** The caches that this broker uses, each by its brokers, with the number of those that hold it now. */
+    /** Returns, for each cache in use, the broker ids of its replica group and the number of brokers that currently hold the cache. */
     public Map<List<Integer>, Integer> members() {
         return ready.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue().members()));
     }

@@ -17,8 +17,8 @@ import org.apache.kafka.common.utils.internals.ByteBufferOutputStream;
 import org.milena.broker.log.validate.BatchCursor;
 
 /**
- * Writes batches without the records that nobody needs. What kafka-clients do the same with holds every record that stays; here a
- * batch that loses some is read twice instead, because one of a few kilobytes may hold gigabytes.
+ * Copies batches without the records that compaction removes. {@code MemoryRecords.filterTo} of kafka-clients holds all retained records of a batch
+ * in memory. This class reads a batch that loses records twice instead, because a batch of a few kilobytes may decompress to gigabytes.
  */
 final class BatchFilter {
 
@@ -35,59 +35,59 @@ final class BatchFilter {
         this.piece = piece;
     }
 
-    /** Appends what stays of the batches, if anything does. */
+    /** Appends the retained part of the batches, if any, to {@code out}. */
     void copy(MemoryRecords batches, ByteBufferOutputStream out) throws IOException {
-        int at = 0;
+        int position = 0;
         for (RecordBatch batch : batches.batches()) {
             int size = batch.sizeInBytes();
             if (batch.magic() < RecordBatch.MAGIC_VALUE_V2) {
                 ByteBuffer scratch = ByteBuffer.allocate(size);
-                out.write(batches.slice(at, size).filterTo(retention, scratch, codecBuffers, Integer.MAX_VALUE).outputBuffer().flip());
+                out.write(batches.slice(position, size).filterTo(retention, scratch, codecBuffers, Integer.MAX_VALUE).outputBuffer().flip());
             } else {
-                copy(batches.buffer().slice(at, size), out);
+                copy(batches.buffer().slice(position, size), out);
             }
-            at += size;
+            position += size;
         }
     }
 
     private void copy(ByteBuffer bytes, ByteBufferOutputStream out) throws IOException {
         DefaultRecordBatch batch = (DefaultRecordBatch) MemoryRecords.readableRecords(bytes).batches().iterator().next();
-        BatchRetentionResult verdict = retention.checkBatchRetention(batch);
-        if (verdict.batchRetention == BatchRetention.DELETE) {
+        BatchRetentionResult retentionResult = retention.checkBatchRetention(batch);
+        if (retentionResult.batchRetention == BatchRetention.DELETE) {
             return;
         }
-        BitSet kept = new BitSet();
-        boolean expires = verdict.containsMarkerForEmptyTxn;
+        BitSet retained = new BitSet();
+        boolean needsDeleteHorizon = retentionResult.containsMarkerForEmptyTxn;
         long largestTimestamp = RecordBatch.NO_TIMESTAMP;
         try (RecordStream records = new RecordStream(batch, codecBuffers, piece)) {
             for (int i = 0; records.next(); i++) {
-                long newest = records.key(keys) ? keys.newest() : RetentionFilter.NO_KEY;
+                long latestOffset = records.key(keys) ? keys.newest() : RetentionFilter.NO_KEY;
                 boolean hasValue = records.hasValue();
-                if (retention.retains(batch, records.offset(), newest, hasValue)) {
-                    kept.set(i);
-                    expires |= !hasValue;
+                if (retention.retains(batch, records.offset(), latestOffset, hasValue)) {
+                    retained.set(i);
+                    needsDeleteHorizon |= !hasValue;
                     largestTimestamp = Math.max(largestTimestamp, records.timestamp());
                 }
             }
         }
-        boolean horizonDue = expires && batch.deleteHorizonMs().isEmpty();
-        if (kept.isEmpty()) {
-            if (verdict.batchRetention == BatchRetention.RETAIN_EMPTY) {
+        boolean setDeleteHorizon = needsDeleteHorizon && batch.deleteHorizonMs().isEmpty();
+        if (retained.isEmpty()) {
+            if (retentionResult.batchRetention == BatchRetention.RETAIN_EMPTY) {
                 writeEmpty(batch, out);
             }
-        } else if (horizonDue || kept.cardinality() < batch.countOrNull()) {
+        } else if (setDeleteHorizon || retained.cardinality() < batch.countOrNull()) {
             int start = out.position();
-            long baseTimestamp = horizonDue ? retention.currentTime + retention.deleteRetentionMs : batch.baseTimestamp();
-            write(batch, kept, baseTimestamp, out);
+            long baseTimestamp = setDeleteHorizon ? retention.currentTime + retention.deleteRetentionMs : batch.baseTimestamp();
+            write(batch, retained, baseTimestamp, out);
             ByteBuffer written = out.buffer().duplicate().flip().position(start).slice();
-            writeHeader(written, bytes, kept.cardinality(), baseTimestamp,
-                    batch.timestampType() == TimestampType.LOG_APPEND_TIME ? batch.maxTimestamp() : largestTimestamp, horizonDue);
+            writeHeader(written, bytes, retained.cardinality(), baseTimestamp,
+                    batch.timestampType() == TimestampType.LOG_APPEND_TIME ? batch.maxTimestamp() : largestTimestamp, setDeleteHorizon);
         } else {
             batch.writeTo(out);
         }
     }
 
-    /** Only the header: its producer, sequence number and offsets are still needed. */
+    /** Writes only the batch header, because its producer id, sequence number and offsets are still needed. */
     private static void writeEmpty(RecordBatch batch, ByteBufferOutputStream out) {
         out.ensureRemaining(DefaultRecordBatch.RECORD_BATCH_OVERHEAD);
         DefaultRecordBatch.writeEmptyHeader(out.buffer(), batch.magic(), batch.producerId(), batch.producerEpoch(), batch.baseSequence(),
@@ -95,24 +95,25 @@ final class BatchFilter {
                 batch.isTransactional(), batch.isControlBatch());
     }
 
-    /** Leaves room for the header, which wants to know what follows it. */
-    private void write(DefaultRecordBatch batch, BitSet kept, long baseTimestamp, ByteBufferOutputStream out) throws IOException {
+    /** Writes the retained records, and leaves room before them for the header, whose length and CRC depend on them. */
+    private void write(DefaultRecordBatch batch, BitSet retained, long baseTimestamp, ByteBufferOutputStream out) throws IOException {
         out.position(out.position() + BatchCursor.RECORDS_OFFSET);
         try (RecordStream records = new RecordStream(batch, codecBuffers, piece);
-             DataOutputStream to = new DataOutputStream(Compression.of(batch.compressionType()).build().wrapForOutput(out, batch.magic()))) {
+             DataOutputStream recordsOut = new DataOutputStream(Compression.of(batch.compressionType()).build().wrapForOutput(out, batch.magic()))) {
             for (int i = 0; records.next(); i++) {
-                if (kept.get(i)) {
-                    records.copyTo(to, baseTimestamp);
+                if (retained.get(i)) {
+                    records.copyTo(recordsOut, baseTimestamp);
                 }
             }
         }
     }
 
-    /** @param horizon the base timestamp is the time when tombstones and an obsolete marker may go (KIP-534) */
-    private static void writeHeader(ByteBuffer batch, ByteBuffer original, int count, long baseTimestamp, long largestTimestamp, boolean horizon) {
+    /** @param setDeleteHorizon whether the base timestamp is the time at which tombstones and an obsolete marker may be removed (KIP-534) */
+    private static void writeHeader(ByteBuffer batch, ByteBuffer original, int count, long baseTimestamp, long largestTimestamp,
+            boolean setDeleteHorizon) {
         batch.put(0, original, original.position(), BatchCursor.RECORDS_OFFSET);
         batch.putInt(BatchCursor.LENGTH_OFFSET, batch.capacity() - BatchCursor.LOG_OVERHEAD);
-        int attributes = batch.getShort(BatchCursor.ATTRIBUTES_OFFSET) | (horizon ? BatchCursor.DELETE_HORIZON_FLAG : 0);
+        int attributes = batch.getShort(BatchCursor.ATTRIBUTES_OFFSET) | (setDeleteHorizon ? BatchCursor.DELETE_HORIZON_FLAG : 0);
         batch.putShort(BatchCursor.ATTRIBUTES_OFFSET, (short) attributes);
         batch.putLong(BatchCursor.BASE_TIMESTAMP_OFFSET, baseTimestamp);
         batch.putLong(BatchCursor.MAX_TIMESTAMP_OFFSET, largestTimestamp);

@@ -10,9 +10,10 @@ import org.apache.kafka.common.utils.internals.BufferSupplier;
 import org.apache.kafka.common.utils.internals.ByteUtils;
 
 /**
- * The records of a batch of version 2, one after the other, while it is being decompressed. It holds none of them: a key goes into the
- * map of keys, a value to where it is written, in pieces. Per record: {@link #next}, then either {@link #key} and {@link #hasValue}, or
- * {@link #copyTo}; what is not asked for is skipped.
+ * Iterates over the records of a batch with magic 2 while decompressing it. No record is held in memory: a key is streamed into the offset map, and a
+ * value to its destination, through a small buffer.
+ *
+ * <p>For each record, call {@link #next}, and then either {@link #key} and {@link #hasValue}, or {@link #copyTo}. Unread parts are skipped.
  */
 final class RecordStream extends InputStream implements Closeable {
 
@@ -37,7 +38,7 @@ final class RecordStream extends InputStream implements Closeable {
         this.count = batch.countOrNull();
     }
 
-    /** Moves to the next record; false when there is none. */
+    /** Advances to the next record. Returns false if there is none. */
     boolean next() throws IOException {
         while (remaining > 0) {
             read(piece, 0, piece.length);
@@ -58,12 +59,12 @@ final class RecordStream extends InputStream implements Closeable {
         return batch.baseOffset() + offsetDelta;
     }
 
-    /** As it was produced, also where the batch bears the time of its append. */
+    /** Returns the timestamp that the producer set, even if the batch uses LogAppendTime. */
     long timestamp() {
         return batch.baseTimestamp() + timestampDelta;
     }
 
-    /** Makes the record's key the one that {@code keys} is asked about; false when it has none. */
+    /** Reads the record's key and makes it the current key of {@code keys}. Returns false if the record has no key. */
     boolean key(OffsetMap keys) throws IOException {
         int length = ByteUtils.readVarint(this);
         if (length < 0) {
@@ -73,12 +74,12 @@ final class RecordStream extends InputStream implements Closeable {
         return true;
     }
 
-    /** After the key. */
+    /** Must be called after {@link #key}. */
     boolean hasValue() throws IOException {
         return ByteUtils.readVarint(this) >= 0;
     }
 
-    /** Writes the record as it is, but for a timestamp that counts from {@code baseTimestamp}. */
+    /** Writes the record unchanged, except that its timestamp delta is relative to {@code baseTimestamp}. */
     void copyTo(DataOutputStream out, long baseTimestamp) throws IOException {
         long delta = timestamp() - baseTimestamp;
         ByteUtils.writeVarint(1 + ByteUtils.sizeOfVarlong(delta) + ByteUtils.sizeOfVarint(offsetDelta) + remaining, out);
@@ -105,7 +106,7 @@ final class RecordStream extends InputStream implements Closeable {
         return b;
     }
 
-    /** At least one byte, and none beyond the record. */
+    /** Reads at least one byte, and never beyond the end of the current record. */
     @Override
     public int read(byte[] into, int from, int length) {
         int read;
@@ -121,7 +122,7 @@ final class RecordStream extends InputStream implements Closeable {
         return read;
     }
 
-    /** Not the disk's failure: it would come again with every attempt. */
+    /** A decompression error is not reported as an I/O error: the disk has not failed, and every retry would fail in the same way. */
     private InvalidRecordException undecodable(IOException e) {
         return new InvalidRecordException("The batch at offset " + batch.baseOffset() + " can't be decompressed: " + e.getMessage(), e);
     }

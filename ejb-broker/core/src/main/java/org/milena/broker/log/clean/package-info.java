@@ -1,5 +1,5 @@
 /**
- * Compaction ({@code cleanup.policy=compact}): keeps at least the newest record of each key, and lets no crash lose one. It sees a log through
- * {@link org.milena.broker.log.clean.CleanableLog} only, and must not know when it is run, or how often.
+ * Log compaction ({@code cleanup.policy=compact}), which retains at least the latest record of each key, even across a crash. It accesses a log only
+ * through {@link org.milena.broker.log.clean.CleanableLog}. It must not depend on when or how often it is run.
  */
 package org.milena.broker.log.clean;

@@ -3,24 +3,30 @@ package org.milena.persistence;
 import java.util.List;
 
 /**
- * Takes users, tokens and the audit along into a new database. Topics and settings need no such thing: they are found beside the logs.
+ * Copies users, their credentials and tokens, shared secrets and the audit log into a new database. Topics and configs need no copy, because they are
+ * recovered from the log directories.
  */
 public final class AccessCopy {
 
-    private static final int AT_A_TIME = 1000;
+    private static final int PAGE_SIZE = 1000;
 
     private AccessCopy() {
     }
 
-    /** Whether the database has never had a user: each first start makes one. */
+    /** Whether the database has no user, which means that no broker has completed a start with it: the first start creates one. */
     public static boolean isWanted(Database to) {
         return to.<Boolean>call(entities -> new AccessRepository(entities).users().isEmpty());
     }
 
-    /** The users come last, and at once: a copy that was interrupted is still wanted, and begins anew. Returns how many users there are. */
+    /**
+     * Copies the audit log first, and then everything else in one transaction. An interrupted copy therefore leaves no users, and is repeated from
+     * the beginning.
+     *
+     * @return the number of users
+     */
     public static int run(Database from, Database to) {
         to.call(entities -> entities.createQuery("delete from AuditEntry").executeUpdate());
-        for (List<AuditEntry> page = audit(from, 0); !page.isEmpty(); page = audit(from, page.get(page.size() - 1).getId())) {
+        for (List<AuditEntry> page = auditPage(from, 0); !page.isEmpty(); page = auditPage(from, page.get(page.size() - 1).getId())) {
             List<AuditEntry> copies = page.stream().map(entry -> new AuditEntry(entry.getChangedAt(), entry.getAuthor(), entry.getChange())).toList();
             to.call(entities -> {
                 new AccessRepository(entities).append(copies);
@@ -49,8 +55,8 @@ public final class AccessCopy {
         });
     }
 
-    private static List<AuditEntry> audit(Database database, long after) {
+    private static List<AuditEntry> auditPage(Database database, long afterId) {
         return database.call(entities -> entities.createQuery("select a from AuditEntry a where a.id > :after order by a.id", AuditEntry.class)
-            .setParameter("after", after).setMaxResults(AT_A_TIME).getResultList());
+            .setParameter("after", afterId).setMaxResults(PAGE_SIZE).getResultList());
     }
 }

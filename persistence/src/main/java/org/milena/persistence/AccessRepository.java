@@ -10,30 +10,30 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.hibernate.Session;
 
-/** Users, their tokens and the audit, within the transaction of the entity manager. */
+/** Reads and writes users, their credentials and tokens, shared secrets and the audit log, within the transaction of the entity manager. */
 public record AccessRepository(EntityManager entities) {
 
-    /** The counter of its entries. */
+    /** The name of the counter that numbers audit entries. */
     public static final String AUDIT = "audit";
 
-    /** The counter of changes to users and tokens. */
+    /** The name of the counter of changes to users and tokens. */
     public static final String USER_CHANGES = "user-changes";
 
-    /** Counts a change to users or tokens. The lock on the counter makes such changes take turns, so call this before reading. */
+    /** Counts a change to users or tokens. The lock on the counter serializes such changes, so call this before reading. */
     public void countUserChange() {
-        withoutBatches();
+        disableBatching();
         Supplier<Counter> find = () -> entities.find(Counter.class, USER_CHANGES, LockModeType.PESSIMISTIC_WRITE);
         new ClusterRepository(entities).begun(find, () -> new Counter(USER_CHANGES, 1)).take(0, 1);
     }
 
-    /** The secret of this name; {@code initial} is stored with the transaction if there is none. */
+    /** Returns the secret of this name. If there is none, {@code initial} is stored with the transaction and returned. */
     public String secret(String name, String initial) {
-        withoutBatches();
+        disableBatching();
         return new ClusterRepository(entities).begun(() -> entities.find(SharedSecret.class, name), () -> new SharedSecret(name, initial))
             .getSecret();
     }
 
-    /** Null if there is none. */
+    /** Returns null if there is no such secret. */
     public String findSecret(String name) {
         SharedSecret stored = entities.find(SharedSecret.class, name);
         return stored == null ? null : stored.getSecret();
@@ -44,7 +44,7 @@ public record AccessRepository(EntityManager entities) {
             .collect(Collectors.toMap(SharedSecret::getName, SharedSecret::getSecret));
     }
 
-    /** Call {@link #countUserChange} first, for its lock. Null deletes the secret. */
+    /** Sets a secret, or deletes it if {@code value} is null. Call {@link #countUserChange} first, which takes the lock. */
     public void setSecret(String name, String value) {
         SharedSecret stored = entities.find(SharedSecret.class, name);
         if (value != null) {
@@ -55,7 +55,7 @@ public record AccessRepository(EntityManager entities) {
     }
 
     /** PostgreSQL's driver quotes the values of a failed batch in its exception, which would put credentials into the log. */
-    private void withoutBatches() {
+    private void disableBatching() {
         entities.unwrap(Session.class).setJdbcBatchSize(1);
     }
 
@@ -63,7 +63,7 @@ public record AccessRepository(EntityManager entities) {
         return Rows.of(UserCredential.class, entities).toList();
     }
 
-    /** Null if the user has none. */
+    /** Returns null if the user has no credential. */
     public UserCredential findCredential(String user) {
         return entities.find(UserCredential.class, user);
     }
@@ -78,7 +78,7 @@ public record AccessRepository(EntityManager entities) {
         return Rows.of(UserIdentity.class, entities).toList();
     }
 
-    /** Null if the user is not bound. */
+    /** Returns null if the user is not bound to an external identity. */
     public UserIdentity findIdentity(String user) {
         return entities.find(UserIdentity.class, user);
     }
@@ -97,7 +97,7 @@ public record AccessRepository(EntityManager entities) {
         }
     }
 
-    /** Null if there is no such user. */
+    /** Returns null if there is no such user. */
     public ConsoleUser findUser(String name) {
         return entities.find(ConsoleUser.class, name);
     }
@@ -106,7 +106,7 @@ public record AccessRepository(EntityManager entities) {
         return Rows.of(ConsoleUser.class, entities).toList();
     }
 
-    /** The user of that name; a new one, stored with the transaction, when there is none. */
+    /** Returns the user of this name. If there is none, a new user is stored with the transaction. */
     public ConsoleUser user(String name) {
         ConsoleUser stored = findUser(name);
         if (stored == null) {
@@ -116,7 +116,7 @@ public record AccessRepository(EntityManager entities) {
         return stored;
     }
 
-    /** With the user's tokens. */
+    /** Deletes a user and the user's tokens. */
     public void deleteUser(String name) {
         entities.createQuery("delete from AccessToken t where t.key.user = :name").setParameter("name", name).executeUpdate();
         entities.createQuery("delete from ConsoleUser u where u.name = :name").setParameter("name", name).executeUpdate();
@@ -137,7 +137,7 @@ public record AccessRepository(EntityManager entities) {
         }
     }
 
-    /** Nothing happens when the token was deleted meanwhile. */
+    /** Records the time of a token's last use. Does nothing if the token has been deleted. */
     public void tokenUsed(AccessToken.Key key, long at) {
         AccessToken stored = entities.find(AccessToken.class, key);
         if (stored != null) {
@@ -145,7 +145,7 @@ public record AccessRepository(EntityManager entities) {
         }
     }
 
-    /** Numbers the entries in their order, behind all that are there: whoever has read up to one misses none that comes later. */
+    /** Appends entries with consecutive ids. The counter stays locked until the commit, so a reader that continues after an id misses no entry. */
     public void append(List<AuditEntry> entries) {
         Counter counter = entities.find(Counter.class, AUDIT, LockModeType.PESSIMISTIC_WRITE);
         if (counter == null) {
@@ -160,19 +160,20 @@ public record AccessRepository(EntityManager entities) {
     }
 
     /**
-     * The newest first.
+     * Returns matching audit entries, the newest first.
      *
-     * @param text   in the user, the operation or the subject, whatever the case of letters; "" for all
-     * @param from   in milliseconds, like {@code until}; both included
-     * @param before only entries with a smaller id
+     * @param text   searched for in the user, the operation and the subject, ignoring case; "" matches all entries
+     * @param from   the earliest time in epoch milliseconds, inclusive
+     * @param until  the latest time in epoch milliseconds, inclusive
+     * @param before only entries with a smaller id are returned
      */
     public List<AuditEntry> audit(String text, long from, long until, long before, int limit) {
-        StringBuilder where = new StringBuilder("select a from AuditEntry a where a.id < :before and a.changedAt between :from and :until");
+        StringBuilder jpql = new StringBuilder("select a from AuditEntry a where a.id < :before and a.changedAt between :from and :until");
         if (!text.isEmpty()) {
-            where.append(" and (lower(a.user) like :text escape '!' or lower(a.operation) like :text escape '!'")
+            jpql.append(" and (lower(a.user) like :text escape '!' or lower(a.operation) like :text escape '!'")
                     .append(" or lower(a.subject) like :text escape '!')");
         }
-        TypedQuery<AuditEntry> query = entities.createQuery(where.append(" order by a.id desc").toString(), AuditEntry.class)
+        TypedQuery<AuditEntry> query = entities.createQuery(jpql.append(" order by a.id desc").toString(), AuditEntry.class)
             .setParameter("before", before).setParameter("from", from).setParameter("until", until).setMaxResults(limit);
         if (!text.isEmpty()) {
             String storable = ColumnText.fit(text, Integer.MAX_VALUE);
@@ -181,12 +182,12 @@ public record AccessRepository(EntityManager entities) {
         return query.getResultList();
     }
 
-    /** Deletes entries that are older than {@code before}, in milliseconds, and the oldest beyond {@code most}. */
-    public void forgetAudit(long before, long most) {
+    /** Deletes the audit entries that are older than {@code before}, in epoch milliseconds, and all but the newest {@code maxEntries}. */
+    public void forgetAudit(long before, long maxEntries) {
         Counter counter = entities.find(Counter.class, AUDIT);
         if (counter != null) {
             entities.createQuery("delete from AuditEntry a where a.changedAt < :before or a.id <= :last")
-                .setParameter("before", before).setParameter("last", counter.last() - most).executeUpdate();
+                .setParameter("before", before).setParameter("last", counter.last() - maxEntries).executeUpdate();
         }
     }
 }

@@ -7,12 +7,12 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.Table;
 import java.io.Serializable;
 
-/** A token by which scripts act as a {@link ConsoleUser}. */
+/** An API token, with which a script authenticates as a {@link ConsoleUser}. */
 @Entity
 @Table(name = "milena_token")
 public class AccessToken {
 
-    /** A user's tokens have names of their own. */
+    /** The primary key. Token names are unique per user. */
     @Embeddable
     public record Key(@Column(name = "user_name", length = 100) String user, @Column(name = "token_name", length = 100) String name)
         implements Serializable {
@@ -37,9 +37,9 @@ public class AccessToken {
     }
 
     /**
-     * @param hash      of the secret, which is not kept
-     * @param expiresAt null for never
-     * @param usedAt    null when it was not used yet
+     * @param hash      the hash of the token's secret; the secret itself is not stored
+     * @param expiresAt null if the token never expires
+     * @param usedAt    the time of the last use; null if the token has not been used
      */
     public AccessToken(Key key, String hash, long createdAt, Long expiresAt, Long usedAt) {
         this.key = key;

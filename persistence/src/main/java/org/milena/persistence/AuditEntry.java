@@ -5,25 +5,25 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 
-/** A change that somebody made, or was refused. */
+/** An entry of the audit log: a change that a principal has made, or has attempted and was refused. */
 @Entity
 @Table(name = "milena_audit")
 public class AuditEntry {
 
-    private static final int SHORT = 100;
-    private static final int NAME = 1000;
-    private static final int LONG_NAME = 4000;
-    private static final int VALUE = 1_000_000;
+    private static final int SHORT_LENGTH = 100;
+    private static final int NAME_LENGTH = 1000;
+    private static final int LONG_NAME_LENGTH = 4000;
+    private static final int VALUE_LENGTH = 1_000_000;
 
-    /** Who made a change, and how: the same for all that one request changed. */
+    /** The principal and the request behind a change. All entries of one request have the same author. */
     public record Author(String user, String address, String origin, String operation) {
     }
 
     /**
-     * What was changed.
+     * The changed resource, its values and the result.
      *
-     * @param before null when it is not known; likewise {@code after}
-     * @param topic  null when no topic was concerned; likewise {@code group}
+     * @param before the previous value, or null if it is unknown; likewise {@code after}
+     * @param topic  the affected topic, or null if there is none; likewise {@code group}
      */
     public record Change(String subject, String before, String after, String result, String topic, String group) {
     }
@@ -34,52 +34,52 @@ public class AuditEntry {
     @Column(name = "changed_at", nullable = false)
     private long changedAt;
 
-    @Column(name = "user_name", nullable = false, length = NAME)
+    @Column(name = "user_name", nullable = false, length = NAME_LENGTH)
     private String user;
 
-    @Column(nullable = false, length = SHORT)
+    @Column(nullable = false, length = SHORT_LENGTH)
     private String address;
 
-    @Column(nullable = false, length = NAME)
+    @Column(nullable = false, length = NAME_LENGTH)
     private String origin;
 
-    @Column(nullable = false, length = SHORT)
+    @Column(nullable = false, length = SHORT_LENGTH)
     private String operation;
 
-    @Column(nullable = false, length = LONG_NAME)
+    @Column(nullable = false, length = LONG_NAME_LENGTH)
     private String subject;
 
-    @Column(name = "value_before", length = VALUE)
+    @Column(name = "value_before", length = VALUE_LENGTH)
     private String before;
 
-    @Column(name = "value_after", length = VALUE)
+    @Column(name = "value_after", length = VALUE_LENGTH)
     private String after;
 
-    @Column(nullable = false, length = SHORT)
+    @Column(nullable = false, length = SHORT_LENGTH)
     private String result;
 
-    @Column(length = NAME)
+    @Column(length = NAME_LENGTH)
     private String topic;
 
-    @Column(name = "consumer_group", length = LONG_NAME)
+    @Column(name = "consumer_group", length = LONG_NAME_LENGTH)
     private String group;
 
     protected AuditEntry() {
     }
 
-    /** {@link AccessRepository#append} gives it its id. Text that a column cannot hold is escaped or truncated. */
+    /** The id is assigned by {@link AccessRepository#append}. Text that a column cannot hold is escaped or truncated. */
     public AuditEntry(long changedAt, Author author, Change change) {
         this.changedAt = changedAt;
-        this.user = required(author.user(), NAME);
-        this.address = required(author.address(), SHORT);
-        this.origin = required(author.origin(), NAME);
-        this.operation = required(author.operation(), SHORT);
-        this.subject = required(change.subject(), LONG_NAME);
-        this.before = ColumnText.fit(change.before(), VALUE);
-        this.after = ColumnText.fit(change.after(), VALUE);
-        this.result = required(change.result(), SHORT);
-        this.topic = ColumnText.fit(change.topic(), NAME);
-        this.group = ColumnText.fit(change.group(), LONG_NAME);
+        this.user = required(author.user(), NAME_LENGTH);
+        this.address = required(author.address(), SHORT_LENGTH);
+        this.origin = required(author.origin(), NAME_LENGTH);
+        this.operation = required(author.operation(), SHORT_LENGTH);
+        this.subject = required(change.subject(), LONG_NAME_LENGTH);
+        this.before = ColumnText.fit(change.before(), VALUE_LENGTH);
+        this.after = ColumnText.fit(change.after(), VALUE_LENGTH);
+        this.result = required(change.result(), SHORT_LENGTH);
+        this.topic = ColumnText.fit(change.topic(), NAME_LENGTH);
+        this.group = ColumnText.fit(change.group(), LONG_NAME_LENGTH);
     }
 
     private static String required(String text, int length) {

@@ -10,15 +10,15 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-/** What one of the last changes was about, for brokers that follow. */
+/** An entry of the metadata change log, which lists what a recent change affected. Other brokers use it to read only the changed metadata. */
 @Entity
 @Table(name = "milena_change")
 public class Change {
 
-    /** Of more topics it is only said that any may have changed. */
+    /** The most topic ids that an entry lists. For a larger change it records only that any topic may have changed. */
     public static final int MOST_TOPICS = 100;
 
-    /** How many changes there were with this one. */
+    /** The change number: the count of all changes up to and including this one. */
     @Id
     private long id;
 
@@ -37,12 +37,12 @@ public class Change {
         this.settings = settings;
     }
 
-    /** Deleted ones too. Null: any. */
+    /** Returns the ids of the changed topics, including deleted ones; null if any topic may have changed. */
     public List<UUID> getTopics() {
         return topics == null ? null : topics.isEmpty() ? List.of() : Arrays.stream(topics.split(",")).map(UUID::fromString).toList();
     }
 
-    /** Whether other settings than topics' have changed. */
+    /** Whether configs of resources other than topics have changed. */
     public boolean isSettings() {
         return settings;
     }

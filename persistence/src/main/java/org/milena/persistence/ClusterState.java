@@ -3,12 +3,12 @@ package org.milena.persistence;
 import java.util.List;
 
 /**
- * What brokers that share the database need to know of each other, at one moment.
+ * A snapshot of the controller and the registered brokers of a cluster, as a heartbeat reads it.
  *
- * @param controller {@link Controller#NONE}, or a broker's id
- * @param changes    of topics, partitions and settings, so far
- * @param level      see {@link ClusterRepository#level}
- * @param members    by id
+ * @param controller the broker id of the controller, or {@link Controller#NONE}
+ * @param changes    the number of changes to topics, partitions and configs so far
+ * @param level      the cluster's feature level; see {@link ClusterRepository#level}
+ * @param members    the registered brokers, sorted by id
  */
 public record ClusterState(int controller, long controllerEpoch, long changes, int level, List<RegisteredMember> members) {
 }

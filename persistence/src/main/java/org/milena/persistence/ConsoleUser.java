@@ -7,7 +7,7 @@ import jakarta.persistence.Table;
 import jakarta.persistence.Version;
 import java.util.List;
 
-/** A user of the console and the REST interface. */
+/** A user of the console and the REST API. */
 @Entity
 @Table(name = "milena_user")
 public class ConsoleUser {
@@ -27,6 +27,7 @@ public class ConsoleUser {
     @Column(name = "consumer_groups", nullable = false, length = 1_000_000)
     private String groups;
 
+    /** Whether a trusted proxy or an OIDC provider authenticates the user. */
     @Column(nullable = false)
     private boolean company;
 
@@ -42,13 +43,13 @@ public class ConsoleUser {
     protected ConsoleUser() {
     }
 
-    /** May nothing yet. */
+    /** Creates a user without any permissions. */
     ConsoleUser(String name) {
         this.name = name;
         permit("", List.of(), List.of());
     }
 
-    /** @param topics prefixes, like {@code groups}; none has a line break */
+    /** Sets the role, and the prefixes of the topics and groups that the user may access. A prefix must not contain a line break. */
     public final void permit(String newRole, List<String> newTopics, List<String> newGroups) {
         role = newRole;
         topics = String.join(SEPARATOR, newTopics);
@@ -56,10 +57,10 @@ public class ConsoleUser {
     }
 
     /**
-     * How the user logs in.
+     * Sets how the user logs in.
      *
-     * @param newCompany  by a trusted proxy
-     * @param newPassword its hash; null when the user has none
+     * @param newCompany  whether a trusted proxy or an OIDC provider authenticates the user
+     * @param newPassword the hash of the password; null if the user has none
      */
     public void identify(boolean newCompany, String newPassword, long changedAt) {
         company = newCompany;

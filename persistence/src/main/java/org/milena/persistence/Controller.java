@@ -5,12 +5,15 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 
-/** The one row that brokers take turns by: which of them decides, and how many changes there were. */
+/**
+ * The single row that holds the cluster's controller, its epoch and the number of metadata changes. Brokers lock this row to serialize their
+ * changes; see {@link ClusterRepository#takeTurn}.
+ */
 @Entity
 @Table(name = "milena_controller")
 public class Controller {
 
-    /** Instead of a broker's id. */
+    /** The broker id that means that there is no controller. */
     public static final int NONE = -1;
 
     static final int ONLY = 1;
@@ -37,17 +40,17 @@ public class Controller {
         return broker;
     }
 
-    /** Grows with each controller; 0 before the first. */
+    /** Returns the controller epoch, which increases with each election; 0 before the first. */
     public long getEpoch() {
         return epoch;
     }
 
-    /** Of topics, partitions and settings. */
+    /** Returns the number of changes to topics, partitions and configs. */
     public long getChanges() {
         return changes;
     }
 
-    /** Null until it is made. */
+    /** Returns the secret with which the brokers authenticate each other; null until it is generated. */
     public String getSecret() {
         return secret;
     }
@@ -56,16 +59,16 @@ public class Controller {
         this.secret = secret;
     }
 
-    /** Begins a new epoch. */
+    /** Makes the broker the controller, in a new epoch. */
     public void appoint(int newBroker) {
         broker = newBroker;
         epoch++;
     }
 
-    /** Goes on counting above these numbers; the present epoch ends. */
-    public void countAbove(long changesSeen, long epochSeen) {
-        changes = Math.max(changes, changesSeen) + 1;
-        epoch = Math.max(epoch, epochSeen) + 1;
+    /** Raises the change number and the epoch above values that brokers have seen before a rollback of the database. This ends the current epoch. */
+    public void countAbove(long seenChanges, long seenEpoch) {
+        changes = Math.max(changes, seenChanges) + 1;
+        epoch = Math.max(epoch, seenEpoch) + 1;
     }
 
     public void resign() {

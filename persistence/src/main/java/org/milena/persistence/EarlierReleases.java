@@ -3,16 +3,18 @@ package org.milena.persistence;
 import jakarta.persistence.EntityManager;
 
 /**
- * Keeps releases out of a cluster's database that think they are alone in it, and would make themselves leader of every partition: the
- * first, release 0.1, and those that keep the history of migrations where it did. They read that before anything else. A migration that
- * is unknown to them makes them ask Flyway; one that failed ends their start, and its description is what the operator reads.
+ * Keeps releases without cluster support from starting on a cluster's database, where they would make themselves the leader of every partition.
+ * These are release 0.1 and all others that keep their migration history in {@code milena_schema_history}.
+ *
+ * <p>Such a release reads that table before anything else, so this class adds two rows to it. An unknown migration makes the release run Flyway. A
+ * failed migration then aborts its start, and the description of that migration is the message that the operator sees.
  */
 final class EarlierReleases {
 
     static final String MESSAGE = "Several Milena servers share this database, and this release can't. Install the one that the others run, or "
         + "set milena.datasource.url to a database of its own";
 
-    private static final String MAKE_HISTORY = """
+    private static final String CREATE_HISTORY = """
         create table if not exists "milena_schema_history" (
             "installed_rank" integer not null primary key,
             "version" varchar(50),
@@ -25,8 +27,8 @@ final class EarlierReleases {
             "execution_time" integer not null,
             "success" boolean not null)""";
 
-    /** Flyway takes a version for a later one's, and passes over it if it failed. It tells only of a failure without a version. */
-    private static final String ADD = """
+    /** The failed row has no version: Flyway would attribute a versioned one to a later release and ignore its failure. */
+    private static final String INSERT_MIGRATIONS = """
         insert into "milena_schema_history"
             ("installed_rank", "version", "description", "type", "script", "installed_by", "execution_time", "success")
         values (1000000, '1000000', 'cluster', 'SQL', 'cluster', 'milena', 0, true), (1000001, null, :message, 'SQL', 'cluster', 'milena', 0, false)
@@ -35,9 +37,9 @@ final class EarlierReleases {
     private EarlierReleases() {
     }
 
-    /** For good, if the transaction commits. */
+    /** Adds the two rows. The effect is permanent once the transaction commits. */
     static void refuse(EntityManager entities) {
-        entities.createNativeQuery(MAKE_HISTORY).executeUpdate();
-        entities.createNativeQuery(ADD).setParameter("message", MESSAGE).executeUpdate();
+        entities.createNativeQuery(CREATE_HISTORY).executeUpdate();
+        entities.createNativeQuery(INSERT_MIGRATIONS).setParameter("message", MESSAGE).executeUpdate();
     }
 }

@@ -6,40 +6,41 @@ import org.h2.jdbc.JdbcConnection;
 import org.h2.mvstore.MVStore;
 
 /**
- * The file of an open H2 database. Each change writes all pages on its way anew, behind those before. H2 would overwrite old ones after 45
- * seconds, and a power cut meanwhile could take changes along that had been synced; and it would rewrite the few that are still in use only
- * when it delays writes, which it must not. So nothing is overwritten here but by {@link #clean}, which syncs at each step.
+ * Controls the compaction of an open H2 database's file. For each change, H2 appends new copies of all affected pages. By default it overwrites old
+ * pages after 45 seconds, and a power failure at that time could lose changes that were already synced. It also rewrites the few old pages that are
+ * still in use only if it delays writes, which Milena must not allow. So this class disables overwriting, and only {@link #clean} reclaims space,
+ * with a sync after each step.
  */
 final class H2File {
 
-    /** A file up to this size is not worth the work. */
-    private static final long SMALL = 1 << 20;
-    private static final int MOST_MS = 200;
+    /** A file up to this size is not worth compacting. */
+    private static final long MIN_COMPACT_BYTES = 1 << 20;
+    private static final int MAX_COMPACT_MS = 200;
 
     private final MVStore store;
-    private long cleanAbove = SMALL;
+    private long compactAboveBytes = MIN_COMPACT_BYTES;
 
     private H2File(MVStore store) {
         this.store = store;
         store.setRetentionTime(Integer.MAX_VALUE);
     }
 
-    /** Null where the database is in another process, with its file. */
+    /** Returns null unless the connection belongs to a database that has a file and runs in this process. */
     static H2File of(Connection connection) {
         return connection instanceof JdbcConnection h2 && h2.getSession() instanceof SessionLocal session && session.getDatabase().isPersistent()
             ? new H2File(session.getDatabase().getStore().getMvStore()) : null;
     }
 
-    /** After a change: rewrites the file once it has grown to twice what is in use. */
+    /** Called after each change. Compacts the file once it has grown to twice its size after the last compaction. */
     void clean() {
-        if (store.getFileStore().size() <= cleanAbove) {
+        if (store.getFileStore().size() <= compactAboveBytes) {
             return;
         }
         try {
-            store.compactFile(MOST_MS);
+            store.compactFile(MAX_COMPACT_MS);
         } finally {
             store.setRetentionTime(Integer.MAX_VALUE);
         }
-        cleanAbove = Math.max(SMALL, 2 * store.getFileStore().size());
+        compactAboveBytes = Math.max(MIN_COMPACT_BYTES, 2 * store.getFileStore().size());
     }
 }

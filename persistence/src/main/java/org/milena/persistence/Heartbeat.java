@@ -10,14 +10,14 @@ import java.util.Optional;
 import javax.sql.DataSource;
 
 /**
- * Says to a PostgreSQL that a member lives, and reads how the others are: all in one statement, as each does so all the time. Its transaction
- * is not waited for until it is on disk.
+ * Writes a broker's heartbeat to PostgreSQL and reads the state of the cluster. Both happen in one statement, because every broker does this
+ * continuously. The commit is asynchronous: it does not wait for the disk.
  *
  * <p>Thread-safe.
  */
 final class Heartbeat {
 
-    private static final String BEAT = """
+    private static final String HEARTBEAT_SQL = """
         with beaten as (update milena_member set beats = beats + 1 where id = ? and incarnation = ? returning id)
         select c.broker, c.epoch, c.changes, m.id, m.incarnation, m.beats, m.member_state, m.addresses, m.rack, m.member_level,
             coalesce((select next_value - 1 from milena_counter where name = 'level'), 1) as cluster_level,
@@ -30,7 +30,7 @@ final class Heartbeat {
         this.source = source;
     }
 
-    /** Empty: this start of the broker is not registered any more. */
+    /** Returns the state of the cluster; empty if this incarnation of the broker is no longer registered. */
     synchronized Optional<ClusterState> beat(int broker, long incarnation) throws SQLException {
         try (Connection connection = source.getConnection()) {
             return beat(connection, broker, incarnation);
@@ -38,7 +38,7 @@ final class Heartbeat {
     }
 
     private static Optional<ClusterState> beat(Connection connection, int broker, long incarnation) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(BEAT)) {
+        try (PreparedStatement statement = connection.prepareStatement(HEARTBEAT_SQL)) {
             statement.setInt(1, broker);
             statement.setLong(2, incarnation);
             try (ResultSet rows = statement.executeQuery()) {
@@ -46,8 +46,7 @@ final class Heartbeat {
                 List<RegisteredMember> members = new ArrayList<>();
                 while (rows.next()) {
                     members.add(new RegisteredMember(rows.getInt("id"), rows.getLong("incarnation"), rows.getLong("beats"),
-                            rows.getString("member_state"),
-                        rows.getString("addresses"), rows.getString("rack"), rows.getInt("member_level")));
+                        rows.getString("member_state"), rows.getString("addresses"), rows.getString("rack"), rows.getInt("member_level")));
                     state = new ClusterState(rows.getInt("broker"), rows.getLong("epoch"), rows.getLong("changes"), rows.getInt("cluster_level"),
                         members);
                 }

@@ -10,9 +10,10 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Connections to one open H2 database, kept after use for whoever comes next. Hibernate asks each new one for its query timeout, and H2
- * answers that by reading the state of the whole file, which takes longer the more has been written. Connections to PostgreSQL are kept in the
- * same way, as each new one costs the database a process.
+ * A minimal pool of JDBC connections to one open database. It limits only the number of idle connections.
+ *
+ * <p>A new connection is expensive with both databases. Hibernate queries its query timeout, for which H2 reads the state of the whole file; that
+ * takes longer the more has been written. PostgreSQL starts a process for each connection.
  *
  * <p>Thread-safe.
  */
@@ -24,69 +25,69 @@ final class KeptConnections {
     }
 
     private final Opener opener;
-    private final int mostKept;
-    private final Deque<Connection> unused = new ArrayDeque<>();
-    private boolean ended;
+    private final int maxIdle;
+    private final Deque<Connection> idle = new ArrayDeque<>();
+    private boolean isClosed;
 
-    KeptConnections(Opener opener, int mostKept) {
+    KeptConnections(Opener opener, int maxIdle) {
         this.opener = opener;
-        this.mostKept = mostKept;
+        this.maxIdle = maxIdle;
     }
 
-    /** A connection in auto-commit mode; closing it gives it back. */
+    /** Returns a connection in auto-commit mode. Closing it returns it to the pool. */
     Connection take() throws SQLException {
-        Connection kept;
+        Connection pooled;
         synchronized (this) {
-            kept = unused.poll();
+            pooled = idle.poll();
         }
-        Connection connection = kept == null ? opener.open() : kept;
+        Connection connection = pooled == null ? opener.open() : pooled;
         return (Connection) Proxy.newProxyInstance(KeptConnections.class.getClassLoader(), new Class<?>[] {Connection.class},
-            new Lent(connection)::call);
+            new BorrowedConnection(connection)::call);
     }
 
-    /** The database is closed, or will be: what is given back from now on is not kept. */
+    /** Ends pooling and drops the idle connections without closing them, for a database that is closed or about to be. */
     synchronized void end() {
-        ended = true;
-        unused.clear();
+        isClosed = true;
+        idle.clear();
     }
 
-    /** As {@link #end}, for a database that stays open: the unused connections are closed. */
+    /** Ends pooling and closes the idle connections, for a database that stays open. */
     void close() {
-        closeUnused(true);
+        closeIdle(true);
     }
 
-    private void closeUnused(boolean end) {
+    private void closeIdle(boolean closePool) {
         List<Connection> closing;
         synchronized (this) {
-            ended |= end;
-            closing = List.copyOf(unused);
-            unused.clear();
+            isClosed |= closePool;
+            closing = List.copyOf(idle);
+            idle.clear();
         }
         for (Connection connection : closing) {
             try {
                 connection.close();
             } catch (SQLException e) {
-                // it was broken already
+                // The connection was already broken.
             }
         }
     }
 
-    private void giveBack(Connection connection) throws SQLException {
-        boolean usable = isReset(connection);
+    private void release(Connection connection) throws SQLException {
+        boolean usable = tryReset(connection);
         synchronized (this) {
-            if (usable && !ended && unused.size() < mostKept) {
-                unused.push(connection);
+            if (usable && !isClosed && idle.size() < maxIdle) {
+                idle.push(connection);
                 return;
             }
         }
-        if (!usable) { // the others lead to the same server, and each could take a timeout to find out
-            closeUnused(false);
+        if (!usable) { // The idle connections go to the same server, and each could take a timeout to fail.
+            closeIdle(false);
         }
         connection.close();
     }
 
-    /** False when its database was closed meanwhile. */
-    private static boolean isReset(Connection connection) {
+    /** Rolls back an open transaction and restores auto-commit. Returns false if the connection is closed or broken. */
+    private static boolean tryReset(Connection connection) {
         try {
             if (!connection.isClosed() && !connection.getAutoCommit()) {
                 connection.rollback();
@@ -98,21 +99,21 @@ final class KeptConnections {
         }
     }
 
-    /** In the hands of one user, until he closes it. */
-    private final class Lent {
+    /** The handler of the proxy that one caller uses. Closing the proxy releases the connection, and the proxy is unusable afterwards. */
+    private final class BorrowedConnection {
 
         private final Connection connection;
         private boolean closed;
 
-        Lent(Connection connection) {
+        BorrowedConnection(Connection connection) {
             this.connection = connection;
         }
 
-        Object call(Object self, Method method, Object[] arguments) throws Throwable {
+        Object call(Object proxy, Method method, Object[] arguments) throws Throwable {
             if (method.getName().equals("close")) {
                 if (!closed) {
                     closed = true;
-                    giveBack(connection);
+                    release(connection);
                 }
                 return null;
             }

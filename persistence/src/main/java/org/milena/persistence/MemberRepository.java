@@ -6,32 +6,32 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The brokers that share the database, within the transaction of the entity manager. */
+/** Reads and writes the registrations of the brokers that share the database, within the transaction of the entity manager. */
 public record MemberRepository(EntityManager entities) {
 
-    /** By id. */
+    /** Returns all registered brokers, sorted by id. */
     public List<RegisteredMember> members() {
         return Rows.of(RegisteredMember.class, entities).sorted(Comparator.comparing(RegisteredMember::getId)).toList();
     }
 
-    /** Null: it has never been registered, or was removed. */
+    /** Returns null if the broker has never registered, or was unregistered. */
     public RegisteredMember member(int id) {
         return entities.find(RegisteredMember.class, id);
     }
 
-    /** Puts a start in place of the broker's earlier one, or says something new of it. */
-    public void register(int id, long incarnation, RegisteredMember.About about) {
+    /** Registers an incarnation of a broker in place of the previous one, or updates the details of the same incarnation. */
+    public void register(int id, long incarnation, RegisteredMember.About details) {
         RegisteredMember member = member(id);
         if (member == null) {
             member = new RegisteredMember(id);
-            member.register(incarnation, about);
+            member.register(incarnation, details);
             entities.persist(member);
         } else {
-            member.register(incarnation, about);
+            member.register(incarnation, details);
         }
     }
 
-    /** Its start is over: it finds itself unregistered with its next beat. */
+    /** Unregisters a broker. If it is still running, it notices that at its next heartbeat. */
     public void remove(RegisteredMember member) {
         entities.remove(member);
     }
@@ -41,22 +41,25 @@ public record MemberRepository(EntityManager entities) {
         return Rows.of(Partition.class, entities).anyMatch(partition -> partition.getReplicas().contains(id));
     }
 
-    /** From now on releases that would take the database for their own don't start on it. Only for PostgreSQL. */
+    /** Permanently keeps releases without cluster support from starting on this database. Only for PostgreSQL. */
     public void refuseEarlierReleases() {
         EarlierReleases.refuse(entities);
     }
 
-    /** Reserves an id above all that were ever registered, or have a replica. Call it in {@linkplain ClusterRepository#takeTurn a turn}. */
+    /**
+     * Reserves a broker id above all that were ever used or that have a replica. The caller must hold the
+     * {@linkplain ClusterRepository#takeTurn controller row's lock}.
+     */
     public int newId() {
-        IntStream started = Rows.of(Broker.class, entities).mapToInt(Broker::getId);
+        IntStream known = Rows.of(Broker.class, entities).mapToInt(Broker::getId);
         IntStream registered = Rows.of(RegisteredMember.class, entities).mapToInt(RegisteredMember::getId);
         IntStream replicas = Rows.of(Partition.class, entities).flatMap(partition -> partition.getReplicas().stream()).mapToInt(Integer::intValue);
-        int id = Stream.of(started, registered, replicas).flatMapToInt(ids -> ids).max().orElse(0) + 1;
+        int id = Stream.of(known, registered, replicas).flatMapToInt(ids -> ids).max().orElse(0) + 1;
         reserve(id);
         return id;
     }
 
-    /** Keeps an id from being given to anybody else. Call it in {@linkplain ClusterRepository#takeTurn a turn}. */
+    /** Keeps an id from being assigned to another broker. The caller must hold the {@linkplain ClusterRepository#takeTurn controller row's lock}. */
     public void reserve(int id) {
         if (entities.find(Broker.class, id) == null) {
             entities.persist(new Broker(id, 0));

@@ -6,16 +6,17 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.util.List;
 
-/** The last start of a broker that shares the database with others. */
+/** The registration of the latest incarnation of a broker in a cluster. */
 @Entity
 @Table(name = "milena_member")
 public class RegisteredMember {
 
     /**
-     * What a broker says of itself.
+     * The details that a broker registers about itself.
      *
-     * @param addresses one a line
-     * @param rack      or null
+     * @param addresses stored one per line, so an address must not contain a line break
+     * @param rack      null if the broker has none
+     * @param level     the feature level of the broker's release
      */
     public record About(String state, List<String> addresses, String rack, int level) {
     }
@@ -26,6 +27,7 @@ public class RegisteredMember {
     @Column(nullable = false)
     private long incarnation;
 
+    /** The heartbeat counter. Other brokers consider this one live while it increases. */
     @Column(nullable = false)
     private long beats;
 
@@ -48,7 +50,7 @@ public class RegisteredMember {
         this.id = id;
     }
 
-    /** As it is in its row. */
+    /** Creates a detached instance from the columns of a row. */
     RegisteredMember(int id, long incarnation, long beats, String state, String addresses, String rack, int level) {
         this.id = id;
         this.incarnation = incarnation;
@@ -59,13 +61,13 @@ public class RegisteredMember {
         this.level = level;
     }
 
-    void register(long newIncarnation, About about) {
+    void register(long newIncarnation, About details) {
         incarnation = newIncarnation;
         beats++;
-        state = about.state();
-        addresses = String.join("\n", about.addresses());
-        rack = about.rack();
-        level = about.level();
+        state = details.state();
+        addresses = String.join("\n", details.addresses());
+        rack = details.rack();
+        level = details.level();
     }
 
     public int getId() {

@@ -9,8 +9,9 @@ import org.h2.store.fs.FilePath;
 import org.h2.store.fs.FilePathWrapper;
 
 /**
- * An H2 file that opens after a power cut. H2 appends each change as one chunk, and takes the last one for whole if its first and last block are
- * there; a disk that lost power may have written these two only. So all that comes before the last block is synced before that one is written.
+ * An H2 file system that keeps the database file recoverable after a power failure. H2 appends each change as one chunk, and considers the last chunk
+ * complete if its first and last blocks are present. But a disk that loses power may have written only those two. So this class syncs the rest of a
+ * chunk before its last block is written.
  */
 public class WholeChunks extends FilePathWrapper {
 
@@ -18,7 +19,7 @@ public class WholeChunks extends FilePathWrapper {
     private static final String FILE_URL = "jdbc:h2:file:";
     private static final int BLOCK = 4096;
 
-    /** The URL by which H2 opens the same file in this way; other URLs stay as they are. */
+    /** Returns the URL that makes H2 open the same file through this file system. A URL that is not an H2 file URL is returned unchanged. */
     static String url(String url) {
         if (!url.startsWith(FILE_URL)) {
             return url;
@@ -34,18 +35,18 @@ public class WholeChunks extends FilePathWrapper {
 
     @Override
     public FileChannel open(String mode) throws IOException {
-        return new Chunks(super.open(mode));
+        return new SyncingChannel(super.open(mode));
     }
 
-    private static final class Chunks extends FileBaseDefault {
+    private static final class SyncingChannel extends FileBaseDefault {
 
         private final FileChannel file;
 
-        private Chunks(FileChannel file) {
+        private SyncingChannel(FileChannel file) {
             this.file = file;
         }
 
-        /** Leaves the last block of a chunk to the next call, which H2 makes for what is left. */
+        /** Writes and syncs all but the last block of a chunk. H2 then calls this method again for the remainder. */
         @Override
         public int write(ByteBuffer source, long position) throws IOException {
             if (source.remaining() <= 2 * BLOCK) {

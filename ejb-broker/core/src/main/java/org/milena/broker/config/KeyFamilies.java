@@ -4,18 +4,18 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.milena.common.config.ConfigKey;
 
-/** Broker keys that set the same thing, the strongest first: another name, another unit. */
+/** Groups of broker config keys that set the same value, under another name or in another unit. Each group is in order of precedence. */
 public final class KeyFamilies {
 
-    private static final List<List<String>> ALL = Stream.concat(
+    private static final List<List<String>> GROUPS = Stream.concat(
             Stream.of(List.of("node.id", "broker.id"), List.of("log.dirs", "log.dir")),
             TopicKeys.KEYS.all().values().stream().map(ConfigKey::synonyms).filter(synonyms -> synonyms.size() > 1)).toList();
 
     private KeyFamilies() {
     }
 
-    /** All keys of which {@code name} is one; itself alone, mostly. */
+    /** Returns {@code name} and its synonyms, in order of precedence. Most keys have no synonym. */
     public static List<String> of(String name) {
-        return ALL.stream().filter(family -> family.contains(name)).findFirst().orElse(List.of(name));
+        return GROUPS.stream().filter(group -> group.contains(name)).findFirst().orElse(List.of(name));
     }
 }

@@ -11,9 +11,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Keys in a {@code server.properties} of Apache Kafka, 3 or 4, that ask for nothing a single node could do or leave undone: about
- * controllers, ZooKeeper, other brokers and Kafka's own threads. They may stay in a copied file. A key that protects or keeps
- * something (TLS, SASL, authorizers, quotas, policies) is never one of them: whoever sets it relies on it.
+ * Keys of a {@code server.properties} of Apache Kafka 3 or 4 that Milena ignores, so that they may stay in a copied file. They configure Kafka's
+ * controller quorum, ZooKeeper, communication between brokers and Kafka's own threads. A key that {@link BrokerKeys} declares takes effect even if
+ * it matches one of the prefixes.
+ *
+ * <p>A key that protects access or data (TLS, SASL, authorizers, quotas, policies) must not be added here, because operators rely on its effect.
  */
 public final class KeysWithoutEffect {
 
@@ -32,8 +34,8 @@ public final class KeysWithoutEffect {
             "fetch.purgatory.purge.interval.requests", "producer.purgatory.purge.interval.requests",
             "delete.records.purgatory.purge.interval.requests", "metric.reporters", "auto.include.jmx.reporter");
 
-    /** The one value of each that asks for what Milena does anyway. */
-    private static final Map<String, String> ONLY_AS = Map.of("log.cleaner.enable", "true", "remote.log.storage.system.enable", "false",
+    /** Keys that are ignored only with this value, which describes what Milena always does. */
+    private static final Map<String, String> SUPPORTED_VALUES = Map.of("log.cleaner.enable", "true", "remote.log.storage.system.enable", "false",
             "transaction.two.phase.commit.enable", "false");
 
     private KeysWithoutEffect() {
@@ -41,10 +43,10 @@ public final class KeysWithoutEffect {
 
     static boolean contains(String name, String value) {
         return NAMES.contains(name) || SaslKeys.hasNoEffect(name) || PREFIXES.stream().anyMatch(name::startsWith)
-                || ONLY_AS.containsKey(name) && ONLY_AS.get(name).equalsIgnoreCase(value.trim());
+                || SUPPORTED_VALUES.containsKey(name) && SUPPORTED_VALUES.get(name).equalsIgnoreCase(value.trim());
     }
 
-    /** Names those among {@code values} in one line, for the operator; empty when there are none. */
+    /** Returns one line for the operator that lists the ignored keys in {@code values}; empty if there are none. */
     public static Optional<String> notice(Map<String, String> values) {
         Set<String> found = new TreeSet<>();
         values.forEach((name, value) -> {
@@ -56,15 +58,15 @@ public final class KeysWithoutEffect {
                 : Optional.of("These Apache Kafka configs have no effect in Milena and are ignored: " + String.join(", ", found));
     }
 
-    /** Takes the listeners out of {@code listeners} and {@code advertised.listeners} that Kafka would open for its controllers. */
-    static void removeControllerListeners(Map<String, String> statics, Function<String, Optional<String>> lookup) {
+    /** Removes the listeners named in {@code controller.listener.names} from {@code listeners} and {@code advertised.listeners}. */
+    static void removeControllerListeners(Map<String, String> staticConfigs, Function<String, Optional<String>> lookup) {
         Optional<String> controllers = lookup.apply("controller.listener.names");
         if (controllers.isEmpty()) {
             return;
         }
         Set<String> names = Stream.of(controllers.get().split(",")).map(KeysWithoutEffect::upper).collect(Collectors.toSet());
         for (String key : List.of("listeners", "advertised.listeners")) {
-            statics.computeIfPresent(key, (same, value) -> Stream.of(value.split(","))
+            staticConfigs.computeIfPresent(key, (ignored, value) -> Stream.of(value.split(","))
                     .filter(listener -> !names.contains(upper(listener.split("://", 2)[0]))).collect(Collectors.joining(",")));
         }
     }

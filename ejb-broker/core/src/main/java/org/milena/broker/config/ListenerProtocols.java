@@ -8,7 +8,7 @@ import java.util.Set;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 
-/** Which security protocol each listener speaks, by its name, as {@code listener.security.protocol.map} says. */
+/** The parsed {@code listener.security.protocol.map}: the security protocol of each listener name. */
 final class ListenerProtocols {
 
     static final String KEY = "listener.security.protocol.map";
@@ -17,7 +17,7 @@ final class ListenerProtocols {
 
     private final Map<String, String> byName = new HashMap<>();
 
-    /** @throws ConfigException an entry isn't of the form NAME:PROTOCOL, or names no protocol of Kafka's */
+    /** @throws ConfigException if an entry does not have the form NAME:PROTOCOL, or its protocol is unknown */
     ListenerProtocols(List<String> entries) {
         for (String entry : entries) {
             String[] parts = entry.split(":", -1);
@@ -29,14 +29,14 @@ final class ListenerProtocols {
         }
     }
 
-    /** Refuses a listener whose protocol is not known. */
+    /** @throws ConfigException if the map has no protocol for the listener {@code name} */
     void check(String key, String listener, String name) {
         if (!byName.containsKey(name)) {
             throw new ConfigException(key, listener, "No security protocol is known for listener " + name + ": add " + name + ":PLAINTEXT to " + KEY);
         }
     }
 
-    /** @param name of a listener that has passed {@link #check} */
+    /** @param name the name of a listener that has passed {@link #check} */
     SecurityProtocol of(String name) {
         return SecurityProtocol.forName(byName.get(name));
     }

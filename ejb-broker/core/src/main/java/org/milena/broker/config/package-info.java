@@ -1,5 +1,5 @@
 /**
- * Every configuration key once, with type, default, bounds and documentation, and the values that hold at the moment. Whoever needs a value asks
- * here; where it was set, in the server, a file or the metadata, nobody else has to know.
+ * Declares every config key once, with its type, default, bounds and documentation, and resolves its current value. Other packages read configs
+ * only through this one. They need not know whether a value was set in the application server, in a file or dynamically in the metadata.
  */
 package org.milena.broker.config;

@@ -5,56 +5,56 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What is still to be done of a partition's way to other replicas (KIP-455). Until it is done, the partition's replicas are the wanted ones in their
- * order, and behind them those that are to leave.
+ * The ongoing reassignment of a partition (KIP-455). Until it completes, the partition's replica list consists of the target replicas in their
+ * order, followed by the replicas that are being removed.
  *
- * @param adding   are to be in sync before it is done
- * @param removing leave when it is done
+ * @param adding   the new replicas, which must join the ISR before the reassignment completes
+ * @param removing the replicas that are removed when the reassignment completes
  */
 public record Reassignment(List<Integer> adding, List<Integer> removing) {
 
-    /** Nothing is to be done. */
+    /** No reassignment is in progress. */
     public static final Reassignment NONE = new Reassignment(List.of(), List.of());
 
     /**
-     * The way from what a partition has to {@code target}. It may be under way to others: of those that were to be added only the ones with all
-     * committed records stay until the end.
+     * Returns the reassignment from the current {@code replicas} to {@code target}, which replaces this one. A replica that this reassignment was
+     * adding and that is not in the new target is dropped at once, unless it has all committed records.
      *
-     * @param holding have all committed records
+     * @param complete the replicas that have all committed records
      */
-    public Reassignment turnTo(List<Integer> target, List<Integer> replicas, Collection<Integer> holding) {
+    public Reassignment turnTo(List<Integer> target, List<Integer> replicas, Collection<Integer> complete) {
         return new Reassignment(target.stream().filter(replica -> !replicas.contains(replica) || adding.contains(replica)).toList(),
-                replicas.stream().filter(replica -> !target.contains(replica) && (!adding.contains(replica) || holding.contains(replica))).toList());
+                replicas.stream().filter(replica -> !target.contains(replica) && (!adding.contains(replica) || complete.contains(replica))).toList());
     }
 
     public boolean isUnderway() {
         return !adding.isEmpty() || !removing.isEmpty();
     }
 
-    /** What a partition has until this is done, if it is to have {@code target} then. */
+    /** Returns the partition's replica list while this reassignment to {@code target} is in progress. */
     public List<Integer> until(List<Integer> target) {
         return Stream.concat(target.stream(), removing.stream()).toList();
     }
 
-    /** What is left of {@code replicas} when this is done. */
+    /** Returns the replicas that remain when this reassignment completes. */
     public List<Integer> after(List<Integer> replicas) {
         return without(replicas, removing);
     }
 
-    /** What is left of {@code replicas} when this is given up. */
+    /** Returns the replicas that remain if this reassignment is cancelled. */
     public List<Integer> before(List<Integer> replicas) {
         return without(replicas, adding);
     }
 
     /**
-     * Whether those that are to leave may do so: all new replicas are in sync, and {@code minInSync} of those that stay, so that no record is on
-     * fewer brokers than it was acknowledged for. Where there are to be fewer replicas than before, all that stay have to be in sync.
+     * Whether the old replicas may be removed. All new replicas must be in the ISR, and so must {@code minIsr} of the target replicas, so that no
+     * record ends up on fewer brokers than it was acknowledged for. If the replication factor decreases, all target replicas must be in the ISR.
      */
-    public boolean canEnd(List<Integer> replicas, List<Integer> inSync, int minInSync) {
-        List<Integer> after = after(replicas);
-        long ready = after.stream().filter(inSync::contains).count();
-        return isUnderway() && inSync.containsAll(adding) && ready >= Math.max(1, Math.min(minInSync, after.size()))
-                && (adding.size() >= removing.size() || ready == after.size());
+    public boolean canEnd(List<Integer> replicas, List<Integer> isr, int minIsr) {
+        List<Integer> remaining = after(replicas);
+        long remainingInIsr = remaining.stream().filter(isr::contains).count();
+        return isUnderway() && isr.containsAll(adding) && remainingInIsr >= Math.max(1, Math.min(minIsr, remaining.size()))
+                && (adding.size() >= removing.size() || remainingInIsr == remaining.size());
     }
 
     private static List<Integer> without(List<Integer> replicas, List<Integer> others) {

@@ -26,36 +26,37 @@ final class TopicKind implements MetadataKind {
     /** Partitions that have never had a leader become planned. Deleted topics stay in the image until their logs are removed. */
     @Override
     public MetadataImage apply(MetadataImage image, Changes changes) {
-        Set<Uuid> allGone = gone(image, changes);
-        boolean otherTopics = !changes.topics().isEmpty() || !allGone.isEmpty();
-        Map<String, TopicImage> byName = otherTopics ? new HashMap<>(image.topicsByName()) : image.topicsByName();
-        Map<Uuid, TopicImage> byId = otherTopics ? new HashMap<>(image.topicsById()) : image.topicsById();
+        Set<Uuid> removedIds = removedTopicIds(image, changes);
+        boolean hasTopicChanges = !changes.topics().isEmpty() || !removedIds.isEmpty();
+        Map<String, TopicImage> byName = hasTopicChanges ? new HashMap<>(image.topicsByName()) : image.topicsByName();
+        Map<Uuid, TopicImage> byId = hasTopicChanges ? new HashMap<>(image.topicsById()) : image.topicsById();
         Map<Uuid, TopicImage> planned = new HashMap<>(image.underway().planned());
         Map<Uuid, TopicImage> deleted = new HashMap<>();
-        for (Uuid id : allGone) {
-            TopicImage gone = byId.remove(id);
-            TopicImage unseen = planned.remove(id);
-            if (gone != null) {
-                byName.remove(gone.name(), gone);
+        for (Uuid id : removedIds) {
+            TopicImage removed = byId.remove(id);
+            TopicImage removedPlanned = planned.remove(id);
+            if (removed != null) {
+                byName.remove(removed.name(), removed);
             }
-            boolean isDeleted = !changes.whole() || changes.deleted().contains(id); // else the store has lost it, and its logs are to stay
-            if (isDeleted && (gone != null || unseen != null)) {
-                deleted.put(id, gone == null ? unseen : gone);
+            // A topic that is missing without a deletion was lost by the store, and its logs must be kept.
+            boolean isDeleted = !changes.whole() || changes.deleted().contains(id);
+            if (isDeleted && (removed != null || removedPlanned != null)) {
+                deleted.put(id, removed == null ? removedPlanned : removed);
             }
         }
         changes.topics().stream().map(MetadataImages::topic).forEach(topic -> {
-            List<PartitionImage> shown = new ArrayList<>(topic.partitions());
-            List<PartitionImage> unled = topic.partitions().stream().filter(partition -> partition.leaderEpoch() < 0).toList();
-            shown.removeAll(unled);
-            if (!shown.isEmpty()) {
-                TopicImage next = MetadataImages.withPartitions(topic, shown);
+            List<PartitionImage> visible = new ArrayList<>(topic.partitions());
+            List<PartitionImage> neverLed = topic.partitions().stream().filter(partition -> partition.leaderEpoch() < 0).toList();
+            visible.removeAll(neverLed);
+            if (!visible.isEmpty()) {
+                TopicImage next = MetadataImages.withPartitions(topic, visible);
                 byId.put(next.id(), next);
                 byName.put(next.name(), next);
             }
-            if (unled.isEmpty()) {
+            if (neverLed.isEmpty()) {
                 planned.remove(topic.id());
             } else {
-                planned.put(topic.id(), MetadataImages.withPartitions(topic, unled));
+                planned.put(topic.id(), MetadataImages.withPartitions(topic, neverLed));
             }
         });
         Underway underway = planned.equals(image.underway().planned()) && deleted.equals(image.underway().deleted()) ? image.underway()
@@ -64,14 +65,14 @@ final class TopicKind implements MetadataKind {
                 image.resources());
     }
 
-    private static Set<Uuid> gone(MetadataImage image, Changes changes) {
+    private static Set<Uuid> removedTopicIds(MetadataImage image, Changes changes) {
         if (!changes.whole()) {
             return changes.gone();
         }
-        Set<Uuid> gone = new HashSet<>(image.topicsById().keySet());
-        gone.addAll(image.underway().planned().keySet());
-        changes.topics().forEach(topic -> gone.remove(topic.id()));
-        return gone;
+        Set<Uuid> removed = new HashSet<>(image.topicsById().keySet());
+        removed.addAll(image.underway().planned().keySet());
+        changes.topics().forEach(topic -> removed.remove(topic.id()));
+        return removed;
     }
 
     @Override

@@ -22,7 +22,7 @@ import org.milena.broker.metadata.MetadataStore.TopicRow;
  */
 final class TopicWriteBack {
 
-    /** More elections than the previous controller can have held without this broker's knowledge. */
+    /** An upper bound of the elections that the previous controller can have held without this broker's knowledge. */
     private static final int UNSEEN_EPOCHS = 1_000;
 
     private final WriteBack writeBack;
@@ -40,32 +40,32 @@ final class TopicWriteBack {
 
     /** @return the summary for the operator */
     String run() {
-        Map<Uuid, TopicRow> stored = stored();
-        Map<Uuid, TopicImage> known = known();
-        known.keySet().removeAll(store.changesSince(0).deleted()); // the next start of each broker removes their logs
+        Map<Uuid, TopicRow> stored = readStoredTopics();
+        Map<Uuid, TopicImage> imageTopics = topicsOfImage();
+        imageTopics.keySet().removeAll(store.changesSince(0).deleted()); // Each broker removes their logs at its next start.
         image.underway().deleted().keySet().stream().filter(stored::containsKey).forEach(store::deleteTopic);
-        Set<String> names = known.values().stream().map(TopicImage::name).collect(Collectors.toSet());
-        stored.values().stream().filter(row -> !known.containsKey(row.id()) && names.contains(row.name()))
+        Set<String> names = imageTopics.values().stream().map(TopicImage::name).collect(Collectors.toSet());
+        stored.values().stream().filter(row -> !imageTopics.containsKey(row.id()) && names.contains(row.name()))
                 .forEach(row -> store.deleteTopic(row.id()));
-        known.values().forEach(topic -> writeTopic(topic, stored.get(topic.id())));
-        writePartitions(known.values(), stored());
-        Set<String> others = stored.values().stream().filter(row -> !known.containsKey(row.id()) && !names.contains(row.name())
+        imageTopics.values().forEach(topic -> writeTopic(topic, stored.get(topic.id())));
+        writePartitions(imageTopics.values(), readStoredTopics());
+        Set<String> reappeared = stored.values().stream().filter(row -> !imageTopics.containsKey(row.id()) && !names.contains(row.name())
                 && !image.underway().deleted().containsKey(row.id())).map(TopicRow::name).collect(Collectors.toCollection(TreeSet::new));
-        return "Topics that were changed: " + changed + ". Topics that have reappeared, and may have been deleted earlier: " + others + ".";
+        return "Topics that were changed: " + changed + ". Topics that have reappeared, and may have been deleted earlier: " + reappeared + ".";
     }
 
-    private Map<Uuid, TopicRow> stored() {
+    private Map<Uuid, TopicRow> readStoredTopics() {
         return store.changesSince(0).topics().stream().collect(Collectors.toMap(TopicRow::id, topic -> topic));
     }
 
-    /** Each topic with all partitions, those that have had no leader yet included. */
-    private Map<Uuid, TopicImage> known() {
+    /** Returns the image's topics with all their partitions, including the planned ones that have had no leader yet. */
+    private Map<Uuid, TopicImage> topicsOfImage() {
         Map<Uuid, TopicImage> all = new HashMap<>(image.topicsById());
-        image.underway().planned().forEach((id, planned) -> all.merge(id, planned, (shown, more) -> {
+        image.underway().planned().forEach((id, planned) -> all.merge(id, planned, (visible, pending) -> {
             Map<Integer, PartitionImage> partitions = new TreeMap<>();
-            more.partitions().forEach(partition -> partitions.put(partition.index(), partition));
-            shown.partitions().forEach(partition -> partitions.put(partition.index(), partition));
-            return MetadataImages.withPartitions(shown, List.copyOf(partitions.values()));
+            pending.partitions().forEach(partition -> partitions.put(partition.index(), partition));
+            visible.partitions().forEach(partition -> partitions.put(partition.index(), partition));
+            return MetadataImages.withPartitions(visible, List.copyOf(partitions.values()));
         }));
         return all;
     }
@@ -92,9 +92,9 @@ final class TopicWriteBack {
     }
 
     /** A partition that is written back has no leader until the live brokers have reported their replicas to the next controller. */
-    private void writePartitions(Iterable<TopicImage> known, Map<Uuid, TopicRow> stored) {
+    private void writePartitions(Iterable<TopicImage> imageTopics, Map<Uuid, TopicRow> stored) {
         List<PartitionUpdate> updates = new ArrayList<>();
-        for (TopicImage topic : known) {
+        for (TopicImage topic : imageTopics) {
             List<PartitionRow> rows = stored.get(topic.id()).partitions();
             for (PartitionImage partition : topic.partitions()) {
                 PartitionRow row = rows.get(partition.index());
@@ -113,7 +113,10 @@ final class TopicWriteBack {
         }
     }
 
-    /** The ISR may have shrunk unseen. Only the leader is certain to have all committed records, so the other replicas become merely eligible. */
+    /**
+     * If the image is incomplete, the ISR may have shrunk without this broker's knowledge. Only a live leader is then certain to have all committed
+     * records, so the other replicas become merely eligible.
+     */
     private PartitionRow leaderless(PartitionImage partition, int epoch, long version) {
         List<Integer> isr = partition.isr();
         List<Integer> eligible = partition.eligible();
@@ -124,9 +127,10 @@ final class TopicWriteBack {
         return new PartitionRow(partition.index(), -1, epoch, partition.replicas(), isr, eligible, version, partition.reassignment());
     }
 
-    private static boolean isSame(PartitionImage known, PartitionRow stored) {
-        PartitionImage now = MetadataImages.partition(stored);
-        return known.leaderEpoch() == now.leaderEpoch() && known.version() == now.version() && known.replicas().equals(now.replicas())
-                && known.isr().equals(now.isr()) && known.eligible().equals(now.eligible()) && known.reassignment().equals(now.reassignment());
+    private static boolean isSame(PartitionImage expected, PartitionRow stored) {
+        PartitionImage actual = MetadataImages.partition(stored);
+        return expected.leaderEpoch() == actual.leaderEpoch() && expected.version() == actual.version()
+                && expected.replicas().equals(actual.replicas()) && expected.isr().equals(actual.isr())
+                && expected.eligible().equals(actual.eligible()) && expected.reassignment().equals(actual.reassignment());
     }
 }

@@ -5,21 +5,22 @@ import java.util.List;
 import java.util.Map;
 import org.milena.broker.metadata.MetadataImage.BrokerImage;
 
-/** Live brokers that are the preferred leader of less than half their share of the partitions, as one is that has just joined. */
+/** Finds live brokers that are the preferred leader of less than half the average number of partitions, such as a broker that has just joined. */
 public final class UnderusedBrokers {
 
     private UnderusedBrokers() {
     }
 
-    /** By id. With fewer than two partitions for each broker there are none. */
+    /** Returns their ids in ascending order. The result is empty if there are fewer than two partitions per broker. */
     public static List<Integer> in(MetadataImage image) {
         if (image.brokers().size() < 2) {
             return List.of();
         }
-        Map<Integer, Integer> led = new HashMap<>();
-        image.topicsById().values().forEach(topic -> topic.partitions().forEach(each -> led.merge(each.replicas().get(0), 1, Integer::sum)));
+        Map<Integer, Integer> leaderCounts = new HashMap<>();
+        image.topicsById().values().forEach(topic -> topic.partitions()
+                .forEach(partition -> leaderCounts.merge(partition.replicas().get(0), 1, Integer::sum)));
         List<Integer> live = image.brokers().stream().map(BrokerImage::id).sorted().toList();
-        int share = live.stream().mapToInt(broker -> led.getOrDefault(broker, 0)).sum() / live.size();
-        return live.stream().filter(broker -> led.getOrDefault(broker, 0) < share / 2).toList();
+        int average = live.stream().mapToInt(broker -> leaderCounts.getOrDefault(broker, 0)).sum() / live.size();
+        return live.stream().filter(broker -> leaderCounts.getOrDefault(broker, 0) < average / 2).toList();
     }
 }

@@ -1,7 +1,7 @@
 /**
  * The cluster's metadata: the immutable {@link org.milena.broker.metadata.MetadataImage} from which every component works, and the
  * {@link org.milena.broker.metadata.MetadataStore} that keeps it in a database. Each kind of metadata is declared once, in
- * {@link org.milena.broker.metadata.MetadataKinds}, while the controller decides what changes. Produce and fetch read the image and never wait for
+ * {@link org.milena.broker.metadata.MetadataKinds}; only the controller decides on changes. Produce and fetch read the image and never wait for
  * the store.
  */
 package org.milena.broker.metadata;

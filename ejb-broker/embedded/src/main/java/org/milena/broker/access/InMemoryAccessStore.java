@@ -5,9 +5,9 @@ import java.util.List;
 /** A {@link MemoryAccessStore} that counts its reads, and can fail like a database. */
 public final class InMemoryAccessStore extends MemoryAccessStore {
 
-    /** How often all users were read. */
+    /** The number of calls of {@link #users}. */
     int reads;
-    /** Each call fails while it is set. */
+    /** While this is set, all store operations fail, except for reading the users and the tokens. */
     volatile boolean down;
 
     /** Returns a store with only {@link #addAdministrator this administrator}. */

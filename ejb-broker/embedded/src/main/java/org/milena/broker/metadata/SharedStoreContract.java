@@ -34,17 +34,17 @@ import org.milena.broker.metadata.MetadataStore.PartitionRow;
 import org.milena.broker.metadata.MetadataStore.PartitionUpdate;
 import org.milena.broker.metadata.MetadataStore.TopicRow;
 
-/** What several brokers rely on that share a store, whichever it is. The store may hold what other tests have left. */
+/** The tests that every store must pass if several brokers share it. The store may contain data left by other tests. */
 public abstract class SharedStoreContract {
 
-    /** One broker's way to the store. */
+    /** One broker's connection to the shared store. */
     public record Access(MetadataStore metadata, MemberStore members) {
     }
 
-    /** One more broker's way to the same store. */
+    /** Returns a connection to the same store for another broker. */
     protected abstract Access access();
 
-    /** Of all members: the tests share a store, and it may have been raised to this. */
+    /** The feature level of all test brokers. The tests share a store, whose level another test may have raised to this value. */
     protected static final int LEVEL = 9;
 
     private Access a;
@@ -66,12 +66,12 @@ public abstract class SharedStoreContract {
         return new TopicRow(id, "t-" + id, false, false, List.of(row(0, 1, 0, 0), row(1, -1, -1, 0)), configs);
     }
 
-    private static long now(Access access) {
+    private static long lastChange(Access access) {
         return access.metadata.changesSince(0).changes();
     }
 
-    /** Registers another start of the broker. */
-    private static Member start(Access access, int id) {
+    /** Registers a new incarnation of the broker. */
+    private static Member startBroker(Access access, int id) {
         Member member = new Member(id, access.metadata.newIncarnation(id, 0), 0, Member.State.STARTING, List.of(), null, LEVEL);
         access.members.register(member);
         return member;
@@ -82,10 +82,10 @@ public abstract class SharedStoreContract {
     }
 
     @Test
-    void eachChangeOfATopicTellsItWhole() {
+    void everyTopicChangeReturnsTheWholeTopic() {
         TopicRow other = topic(Map.of());
         a.metadata.createTopic(other);
-        long before = now(b);
+        long before = lastChange(b);
         TopicRow topic = topic(Map.of("retention.ms", "1"));
         a.metadata.createTopic(topic);
         Changes created = b.metadata.changesSince(before);
@@ -103,28 +103,28 @@ public abstract class SharedStoreContract {
             () -> a.metadata.alterConfigs("topic", topic.name(), Map.of("retention.ms", "2", "cleanup.policy", "compact")),
             () -> a.metadata.alterConfigs("topic", topic.name(), Collections.singletonMap("retention.ms", null)),
             () -> a.metadata.releaseConfigs(topic.id()));
-        long told = created.changes();
+        long position = created.changes();
         for (Runnable change : changes) {
             change.run();
-            Changes next = b.metadata.changesSince(told);
-            assertThat(next.changes()).isGreaterThan(told);
+            Changes next = b.metadata.changesSince(position);
+            assertThat(next.changes()).isGreaterThan(position);
             assertThat(next.topics()).isEqualTo(a.metadata.load().topics().stream().filter(row -> row.id().equals(topic.id())).toList()).hasSize(1);
-            told = next.changes();
+            position = next.changes();
         }
-        assertThat(b.metadata.changesSince(told)).isEqualTo(new Changes(told, false, List.of(), Set.of(), null, a.metadata.load().deleted()));
+        assertThat(b.metadata.changesSince(position)).isEqualTo(new Changes(position, false, List.of(), Set.of(), null, a.metadata.load().deleted()));
     }
 
     @Test
     void aFollowerReadsOnlyTheAclsThatHaveChanged() {
-        a.metadata.createTopic(topic(Map.of())); // the first read of an empty store is a complete one
+        a.metadata.createTopic(topic(Map.of())); // The first read of an empty store would be a full snapshot.
         List<String> keys = List.of(UUID.randomUUID().toString(), UUID.randomUUID().toString());
         Acl acl = Acl.allow("User:app", Acl.Operation.READ, Acl.ResourceType.TOPIC, Acl.PatternType.LITERAL, "orders");
         for (String value : new String[] {StoredAcl.encode(acl), null}) {
             for (String key : keys) {
-                long told = now(b);
+                long position = lastChange(b);
                 Map<String, String> change = Collections.singletonMap(key, value);
                 a.metadata.alterConfigs(AclMetadata.TYPE, AclMetadata.NAME, change);
-                Changes next = b.metadata.changesSince(told);
+                Changes next = b.metadata.changesSince(position);
                 assertThat(next.settings()).isNull();
                 assertThat(next.acls()).isEqualTo(change);
             }
@@ -132,7 +132,7 @@ public abstract class SharedStoreContract {
     }
 
     @Test
-    void aPartitionsVersionGrowsAlsoWhereNothingElseDoes() {
+    void partitionVersionIncreasesEvenIfTheStateIsUnchanged() {
         TopicRow topic = topic(Map.of());
         a.metadata.createTopic(topic);
         for (int version = 0; version < 3; version++) {
@@ -144,13 +144,13 @@ public abstract class SharedStoreContract {
     }
 
     @Test
-    void whoIsEligibleAndWhatIsBeingReassignedIsKeptBesideWhoIsInSync() {
+    void eligibleReplicasAndReassignmentAreStoredWithTheIsr() {
         TopicRow topic = topic(Map.of());
         a.metadata.createTopic(topic);
-        List<List<Integer>> both = List.of(List.of(), List.of(2), List.of(3, 1), List.of(2));
-        for (int version = 0; version < both.size() - 1; version++) {
-            PartitionRow next = new PartitionRow(0, -1, 1, List.of(1, 2, 3), both.get(version), both.get(version + 1), version + 1,
-                new Reassignment(both.get(version + 1), both.get(version)));
+        List<List<Integer>> brokerLists = List.of(List.of(), List.of(2), List.of(3, 1), List.of(2));
+        for (int version = 0; version < brokerLists.size() - 1; version++) {
+            PartitionRow next = new PartitionRow(0, -1, 1, List.of(1, 2, 3), brokerLists.get(version), brokerLists.get(version + 1), version + 1,
+                new Reassignment(brokerLists.get(version + 1), brokerLists.get(version)));
             assertThat(a.metadata.updatePartition(topic.id(), next, version)).isTrue();
             assertThat(b.metadata.changesSince(0).topics()).filteredOn(row -> row.id().equals(topic.id()))
                 .allSatisfy(row -> assertThat(row.partitions().get(0)).isEqualTo(next)).hasSize(1);
@@ -158,24 +158,24 @@ public abstract class SharedStoreContract {
     }
 
     @Test
-    void whatChangedNothingIsNoChange() {
+    void failedWritesDoNotCountAsChanges() {
         TopicRow topic = topic(Map.of());
         a.metadata.createTopic(topic);
-        long before = now(b);
+        long before = lastChange(b);
         assertThat(a.metadata.updatePartition(topic.id(), row(0, 2, 1, 0), 7)).isFalse();
         assertThat(a.metadata.updatePartition(topic.id(), row(9, 2, 1, 0), 0)).isFalse();
         assertThat(a.metadata.updatePartitions(List.of(new PartitionUpdate(topic.id(), row(0, 2, 1, 0), 0),
             new PartitionUpdate(topic.id(), row(1, 2, 1, 0), 7)))).isFalse();
         assertThatThrownBy(() -> a.metadata.createTopic(new TopicRow(Uuid.randomUuid(), topic.name(), false, false, List.of(), Map.of())));
         a.metadata.deleteTopic(Uuid.randomUuid());
-        assertThat(now(b)).isEqualTo(before);
+        assertThat(lastChange(b)).isEqualTo(before);
     }
 
     @Test
-    void aDeletedTopicIsGoneAlsoWhenItsLogsAreForgotten() {
+    void deletionIsStillReportedAfterTheTopicIdIsForgotten() {
         TopicRow topic = topic(Map.of("retention.ms", "1"));
         a.metadata.createTopic(topic);
-        long before = now(b);
+        long before = lastChange(b);
         a.metadata.deleteTopic(topic.id());
         Changes deleted = b.metadata.changesSince(before);
         assertThat(deleted.topics()).isEmpty();
@@ -186,16 +186,16 @@ public abstract class SharedStoreContract {
         assertThat(forgotten.changes()).isGreaterThan(deleted.changes());
         assertThat(forgotten.deleted()).doesNotContain(topic.id());
         assertThat(a.metadata.load().deleted()).doesNotContain(topic.id());
-        assertThat(b.metadata.changesSince(before).gone()).as("to one that was not there").containsExactly(topic.id());
-        TopicRow again = new TopicRow(Uuid.randomUuid(), topic.name(), false, false, List.of(), Map.of());
-        a.metadata.createTopic(again);
-        assertThat(b.metadata.changesSince(before).topics()).containsExactly(again);
+        assertThat(b.metadata.changesSince(before).gone()).as("for a reader that missed the deletion").containsExactly(topic.id());
+        TopicRow recreated = new TopicRow(Uuid.randomUuid(), topic.name(), false, false, List.of(), Map.of());
+        a.metadata.createTopic(recreated);
+        assertThat(b.metadata.changesSince(before).topics()).containsExactly(recreated);
     }
 
     @Test
-    void settingsAreToldAllWhenOneHasChanged() {
+    void allConfigsAreReturnedWhenOneHasChanged() {
         a.metadata.alterConfigs("broker", "", Map.of("log.retention.ms", "1"));
-        long before = now(b);
+        long before = lastChange(b);
         a.metadata.alterConfigs("group", "g", Map.of("consumer.session.timeout.ms", "50000"));
         Changes changed = b.metadata.changesSince(before);
         assertThat(changed.topics()).isEmpty();
@@ -212,32 +212,32 @@ public abstract class SharedStoreContract {
         return epoch;
     }
 
-    /** One of each kind. */
-    private static List<ThrowingCallable> changes(Access by, TopicRow topic, TopicRow deleted) {
+    /** Returns one call of each method that changes metadata. */
+    private static List<ThrowingCallable> allKindsOfChanges(Access access, TopicRow topic, TopicRow deleted) {
         return List.of(
-            () -> by.metadata.createTopic(topic(Map.of())),
-            () -> by.metadata.deleteTopic(topic.id()),
-            () -> by.metadata.forgetDeleted(List.of(deleted.id())),
-            () -> by.metadata.addPartitions(topic.id(), List.of(row(2, -1, -1, 0))),
-            () -> by.metadata.removePartitions(topic.id(), 1),
-            () -> by.metadata.updatePartition(topic.id(), row(0, 2, 1, 0), 0),
-            () -> by.metadata.updatePartitions(List.of(new PartitionUpdate(topic.id(), row(0, 2, 1, 0), 0))),
-            () -> by.metadata.alterConfigs("topic", topic.name(), Map.of("retention.ms", "1")),
-            () -> by.metadata.alterConfigs("broker", "", Map.of("log.retention.ms", "77")),
-            () -> by.metadata.releaseConfigs(topic.id()));
+            () -> access.metadata.createTopic(topic(Map.of())),
+            () -> access.metadata.deleteTopic(topic.id()),
+            () -> access.metadata.forgetDeleted(List.of(deleted.id())),
+            () -> access.metadata.addPartitions(topic.id(), List.of(row(2, -1, -1, 0))),
+            () -> access.metadata.removePartitions(topic.id(), 1),
+            () -> access.metadata.updatePartition(topic.id(), row(0, 2, 1, 0), 0),
+            () -> access.metadata.updatePartitions(List.of(new PartitionUpdate(topic.id(), row(0, 2, 1, 0), 0))),
+            () -> access.metadata.alterConfigs("topic", topic.name(), Map.of("retention.ms", "1")),
+            () -> access.metadata.alterConfigs("broker", "", Map.of("log.retention.ms", "77")),
+            () -> access.metadata.releaseConfigs(topic.id()));
     }
 
     @Test
     void aControllerThatWasReplacedChangesNothing() {
-        long first = takeControl(a, start(a, 1));
+        long first = takeControl(a, startBroker(a, 1));
         TopicRow topic = topic(Map.of());
         a.metadata.createTopic(topic);
         TopicRow deleted = topic(Map.of());
         a.metadata.createTopic(deleted);
         a.metadata.deleteTopic(deleted.id());
-        assertThat(takeControl(b, start(b, 2))).isGreaterThan(first);
+        assertThat(takeControl(b, startBroker(b, 2))).isGreaterThan(first);
         Changes before = b.metadata.changesSince(0);
-        for (ThrowingCallable change : changes(a, topic, deleted)) {
+        for (ThrowingCallable change : allKindsOfChanges(a, topic, deleted)) {
             assertThatThrownBy(change).isInstanceOf(NotControllerException.class);
         }
         assertThat(b.metadata.changesSince(0)).isEqualTo(before);
@@ -246,20 +246,20 @@ public abstract class SharedStoreContract {
     }
 
     @Test
-    void countingGoesOnAboveWhatBrokersHaveSeen() {
-        Member one = start(a, 1);
+    void changeNumbersContinueAboveThoseSeenByBrokers() {
+        Member one = startBroker(a, 1);
         long epoch = takeControl(a, one);
         assertThat(a.metadata.lastChange()).isZero();
         a.metadata.createTopic(topic(Map.of()));
-        long before = now(b);
+        long before = lastChange(b);
         assertThat(a.metadata.lastChange()).isEqualTo(before);
 
         a.metadata.countAbove(before + 50, epoch + 7);
 
         Changes all = b.metadata.changesSince(before);
         assertThat(all.changes()).isGreaterThan(before + 50);
-        assertThat(all.whole()).as("nobody knows what was forgotten").isTrue();
-        assertThat(b.metadata.changesSince(all.changes() + 3).changes()).as("fewer than were asked with").isEqualTo(all.changes());
+        assertThat(all.whole()).as("the lost changes are unknown").isTrue();
+        assertThat(b.metadata.changesSince(all.changes() + 3).changes()).as("lower than the requested change number").isEqualTo(all.changes());
         assertThatThrownBy(() -> a.metadata.createTopic(topic(Map.of()))).isInstanceOf(NotControllerException.class);
         assertThat(takeControl(a, one)).isGreaterThan(epoch + 7);
         TopicRow next = topic(Map.of());
@@ -268,22 +268,22 @@ public abstract class SharedStoreContract {
     }
 
     @Test
-    void whoDecidesNothingChangesNothing() {
+    void aBrokerThatIsNotTheControllerCannotWrite() {
         TopicRow topic = topic(Map.of());
         a.metadata.createTopic(topic);
         Changes before = b.metadata.changesSince(0);
         b.metadata.decideAs(-1);
-        for (ThrowingCallable change : changes(b, topic, topic)) {
+        for (ThrowingCallable change : allKindsOfChanges(b, topic, topic)) {
             assertThatThrownBy(change).isInstanceOf(NotControllerException.class).hasMessage("This broker is not the controller");
         }
         assertThat(b.metadata.changesSince(0)).isEqualTo(before);
-        assertThat(b.metadata.allocateProducerIds(0, 10)).as("ids are everybody's").isPositive();
+        assertThat(b.metadata.allocateProducerIds(0, 10)).as("any broker may allocate producer ids").isPositive();
         b.metadata.decideAs(0);
         b.metadata.deleteTopic(topic.id());
     }
 
     @Test
-    void anIdIsHandedOutThatNobodyHasHad() {
+    void aNewBrokerIdHasNeverBeenUsed() {
         int first = a.members.newBroker();
         assertThat(first).isPositive();
         int second = b.members.newBroker();
@@ -295,7 +295,7 @@ public abstract class SharedStoreContract {
         Uuid id = Uuid.randomUuid();
         a.metadata.createTopic(new TopicRow(id, "t-" + id, false, false, List.of(new PartitionRow(0, 1, 0, List.of(1, assigned), List.of(1), 0)),
                 Map.of()));
-        assertThat(b.members.newBroker()).as("of a release that did not register").isGreaterThan(assigned);
+        assertThat(b.members.newBroker()).as("used by a release that did not register").isGreaterThan(assigned);
     }
 
     @Test
@@ -305,26 +305,26 @@ public abstract class SharedStoreContract {
         ExecutorService threads = Executors.newFixedThreadPool(brokers);
         try {
             for (int round = 0; round < 10; round++) {
-                CyclicBarrier together = new CyclicBarrier(brokers);
+                CyclicBarrier barrier = new CyclicBarrier(brokers);
                 List<Future<Long>> epochs = new ArrayList<>();
                 for (int i = 0; i < brokers; i++) {
                     Access access = accesses.get(i);
-                    Member member = start(access, i + 1);
+                    Member member = startBroker(access, i + 1);
                     epochs.add(threads.submit(() -> {
                         long seen = access.members.beat(member.id(), member.incarnation()).controllerEpoch();
-                        together.await();
+                        barrier.await();
                         return access.members.takeControl(member.id(), member.incarnation(), seen);
                     }));
                 }
-                List<Long> taken = new ArrayList<>();
+                List<Long> results = new ArrayList<>();
                 for (Future<Long> epoch : epochs) {
-                    taken.add(epoch.get());
+                    results.add(epoch.get());
                 }
-                assertThat(taken).filteredOn(epoch -> epoch > 0).hasSize(1);
-                int controller = taken.indexOf(Collections.max(taken)) + 1;
-                ClusterView view = a.members.beat(99, start(a, 99).incarnation());
+                assertThat(results).filteredOn(epoch -> epoch > 0).hasSize(1);
+                int controller = results.indexOf(Collections.max(results)) + 1;
+                ClusterView view = a.members.beat(99, startBroker(a, 99).incarnation());
                 assertThat(view.controller()).isEqualTo(controller);
-                assertThat(view.controllerEpoch()).isEqualTo(Collections.max(taken));
+                assertThat(view.controllerEpoch()).isEqualTo(Collections.max(results));
             }
         } finally {
             threads.shutdownNow();
@@ -333,15 +333,15 @@ public abstract class SharedStoreContract {
 
     @Test
     void membersSeeEachOther() {
-        Member one = start(a, 1);
-        Member two = start(b, 2);
+        Member one = startBroker(a, 1);
+        Member two = startBroker(b, 2);
         List<Address> addresses = List.of(new Address("PLAINTEXT", "one.example", 9092), new Address("SASL_SSL", "::1", 9093));
         BrokerSecurity security = new BrokerSecurity("0123abcd", "SASL_SSL", true, false);
         a.members.register(new Member(1, one.incarnation(), 0, Member.State.ACTIVE, addresses, "rack, \"1\"", LEVEL, security));
         Member seen = registered(b.members.beat(2, two.incarnation()), 1);
         assertThat(seen).usingRecursiveComparison().ignoringFields("beats")
             .isEqualTo(new Member(1, one.incarnation(), 0, Member.State.ACTIVE, addresses, "rack, \"1\"", LEVEL, security));
-        assertThat(a.members.view()).as("without a beat").isEqualTo(a.members.view());
+        assertThat(a.members.view()).as("without a heartbeat").isEqualTo(a.members.view());
         assertThat(registered(a.members.view(), 1)).isEqualTo(seen);
         a.members.beat(1, one.incarnation());
         ClusterView after = b.members.beat(2, two.incarnation());
@@ -352,47 +352,47 @@ public abstract class SharedStoreContract {
     }
 
     @Test
-    void aLevelIsRaisedWhenNobodyWhoLivesIsBelowItAndThenNobodyBelowItJoins() {
-        Member one = start(a, 1);
+    void featureLevelRisesOnlyWithoutOlderBrokersAndThenRefusesThem() {
+        Member one = startBroker(a, 1);
         assertThat(a.members.view().level()).isPositive();
         Member old = new Member(61, b.metadata.newIncarnation(61, 0), 0, Member.State.ACTIVE, List.of(), null, LEVEL - 1);
         b.members.register(old);
         a.members.raiseLevel(LEVEL, Set.of());
-        assertThat(a.members.beat(1, one.incarnation()).level()).as("the older one lives").isLessThan(LEVEL);
+        assertThat(a.members.beat(1, one.incarnation()).level()).as("the older broker is live").isLessThan(LEVEL);
         a.members.raiseLevel(LEVEL, Set.of(old.incarnation()));
         assertThat(a.members.beat(1, one.incarnation()).level()).isEqualTo(LEVEL);
         assertThat(b.members.view().level()).isEqualTo(LEVEL);
         assertThatThrownBy(() -> b.members.beat(61, old.incarnation())).isInstanceOf(StaleBrokerEpochException.class);
         assertThatThrownBy(() -> b.members.register(old)).isInstanceOf(UnsupportedVersionException.class);
         a.members.raiseLevel(LEVEL - 1, Set.of());
-        assertThat(a.members.view().level()).as("it never falls").isEqualTo(LEVEL);
+        assertThat(a.members.view().level()).as("the level never decreases").isEqualTo(LEVEL);
     }
 
     @Test
-    void onlyTheStartThatWasSeenIsUnregisteredAndOnlyWithoutReplicas() {
-        Member holder = start(a, 71);
+    void unregisteringRequiresTheCurrentIncarnationAndNoReplicas() {
+        Member holder = startBroker(a, 71);
         Uuid id = Uuid.randomUuid();
         a.metadata.createTopic(new TopicRow(id, "t-" + id, false, false,
                 List.of(new PartitionRow(0, -1, -1, List.of(71), List.of(71), 0)), Map.of()));
         assertThat(b.members.unregister(71, holder.incarnation())).isFalse();
-        Member earlier = start(a, 72);
-        Member later = start(a, 72);
+        Member earlier = startBroker(a, 72);
+        Member later = startBroker(a, 72);
         assertThat(b.members.unregister(72, earlier.incarnation())).isFalse();
         assertThat(b.members.unregister(72, later.incarnation())).isTrue();
         assertThat(a.members.view().members()).extracting(Member::id).contains(71).doesNotContain(72);
-        assertThat(a.members.newBroker()).as("its id is given to no other").isGreaterThan(72);
+        assertThat(a.members.newBroker()).as("the id is not reused").isGreaterThan(72);
     }
 
     @Test
-    void aLaterStartTakesThePlaceOfAnEarlierOne() {
-        Member first = start(a, 1);
+    void aNewIncarnationFencesThePreviousOne() {
+        Member first = startBroker(a, 1);
         long epoch = takeControl(a, first);
-        Member second = start(b, 1);
+        Member second = startBroker(b, 1);
         assertThatThrownBy(() -> a.members.beat(1, first.incarnation())).isInstanceOf(StaleBrokerEpochException.class);
         assertThatThrownBy(() -> a.members.register(first)).isInstanceOf(StaleBrokerEpochException.class);
         assertThatThrownBy(() -> a.members.takeControl(1, first.incarnation(), epoch)).isInstanceOf(StaleBrokerEpochException.class);
         ClusterView view = b.members.beat(1, second.incarnation());
-        assertThat(view.controller()).as("what the first one was, the second is not").isEqualTo(-1);
+        assertThat(view.controller()).as("the controller role is not inherited").isEqualTo(-1);
         assertThat(takeControl(b, second)).isGreaterThan(epoch);
         a.members.resign(1, first.incarnation());
         assertThat(b.members.beat(1, second.incarnation()).controller()).isEqualTo(1);
@@ -401,21 +401,21 @@ public abstract class SharedStoreContract {
     }
 
     @Test
-    void theSecretIsOneForAll() {
+    void allBrokersGetTheSameSecret() {
         byte[] secret = a.members.secret();
         assertThat(secret).hasSizeGreaterThanOrEqualTo(32);
         assertThat(b.members.secret()).isEqualTo(secret);
     }
 
-    /** Follows the store as a broker does. */
+    /** Reads the store incrementally, as a broker does. */
     private static final class Reader {
         private final Map<Uuid, TopicRow> topics = new HashMap<>();
-        private final Set<Uuid> torn = new HashSet<>();
-        private long told;
+        private final Set<Uuid> partiallyRead = new HashSet<>();
+        private long position;
 
         void read(Access access) {
-            Changes changes = access.metadata.changesSince(told);
-            assertThat(changes.changes()).isGreaterThanOrEqualTo(told);
+            Changes changes = access.metadata.changesSince(position);
+            assertThat(changes.changes()).isGreaterThanOrEqualTo(position);
             if (changes.whole()) {
                 topics.clear();
             }
@@ -423,16 +423,16 @@ public abstract class SharedStoreContract {
                 topics.put(topic.id(), topic);
                 if (topic.partitions().size() < 2 || !topic.configs().containsKey("a") || !topic.configs().get("a")
                         .equals(topic.configs().get("b"))) {
-                    torn.add(topic.id());
+                    partiallyRead.add(topic.id());
                 }
             });
             changes.gone().forEach(topics::remove);
-            told = changes.changes();
+            position = changes.changes();
         }
     }
 
     @Test
-    void nothingIsMissedWhileOthersCommit() throws Exception {
+    void aReaderMissesNoChangeOfConcurrentWriters() throws Exception {
         int writers = 3;
         int rounds = 15;
         ExecutorService threads = Executors.newFixedThreadPool(writers);
@@ -440,7 +440,7 @@ public abstract class SharedStoreContract {
         Access reading = access();
         try {
             Set<Uuid> earlier = new HashSet<>(reading.metadata.load().topics().stream().map(TopicRow::id).toList());
-            reader.told = now(reading);
+            reader.position = lastChange(reading);
             List<Future<Void>> writing = new ArrayList<>();
             for (int i = 0; i < writers; i++) {
                 Access access = access();
@@ -467,7 +467,7 @@ public abstract class SharedStoreContract {
             reader.read(reading);
             assertThat(reader.topics.values()).containsExactlyInAnyOrderElementsOf(
                 reading.metadata.load().topics().stream().filter(topic -> !earlier.contains(topic.id())).toList()).hasSize(writers * rounds * 2 / 3);
-            assertThat(reader.torn).as("half of a change was told").isEmpty();
+            assertThat(reader.partiallyRead).as("topics with a partially visible change").isEmpty();
         } finally {
             threads.shutdownNow();
         }

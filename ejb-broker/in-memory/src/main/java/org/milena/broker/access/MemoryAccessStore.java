@@ -30,7 +30,7 @@ public class MemoryAccessStore implements AccessStore {
         save(new StoredUser(new User(name, Role.ADMINISTRATOR, List.of(), List.of(), false), null, Instant.EPOCH));
     }
 
-    /** Called before each access that would need a database. */
+    /** A hook through which a subclass simulates a database failure. {@link #users} and {@link #tokens} do not call it. */
     void ensureUp() {
         // Memory is always available.
     }
@@ -148,8 +148,8 @@ public class MemoryAccessStore implements AccessStore {
     }
 
     @Override
-    public synchronized void forgetAudit(Instant before, long most) {
+    public synchronized void forgetAudit(Instant before, long maxEntries) {
         ensureUp();
-        audit.removeIf(change -> change.entry().at().isBefore(before) || change.entry().id() <= lastId - most);
+        audit.removeIf(change -> change.entry().at().isBefore(before) || change.entry().id() <= lastId - maxEntries);
     }
 }

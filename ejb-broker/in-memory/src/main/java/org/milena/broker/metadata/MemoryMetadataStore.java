@@ -26,23 +26,24 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
 
     private static final SecureRandom RANDOM = new SecureRandom();
 
-    /** What the brokers share; guarded by itself. */
+    /** The state that the stores of all brokers share; guarded by its own monitor. */
     static final class Data {
         private final Map<Uuid, TopicRow> topics = new LinkedHashMap<>();
         private final Map<String, Map<String, Map<String, String>>> configs = new HashMap<>();
         private final Set<Uuid> deleted = new HashSet<>();
         private final Map<Integer, Long> incarnations = new HashMap<>();
         private final TreeMap<Integer, Member> members = new TreeMap<>();
-        /** By topic, gone ones too: the number of its last change. */
-        private final Map<Uuid, Long> changed = new HashMap<>();
-        /** By key of an ACL, deleted ones too: the number of its last change. */
-        private final Map<String, Long> changedAcls = new HashMap<>();
+        /** The number of the last change of each topic, including deleted topics. */
+        private final Map<Uuid, Long> topicChanges = new HashMap<>();
+        /** The number of the last change of each ACL key, including deleted ACLs. */
+        private final Map<String, Long> aclChanges = new HashMap<>();
         private String clusterId;
         private long nextProducerId;
         private long changes;
         /** A reader whose last change number is below this gets a full snapshot. */
-        private long wholeBefore = 1;
-        private long settingsChanged;
+        private long fullReadBelow = 1;
+        /** The number of the last change of a resource other than a topic or an ACL. */
+        private long lastConfigChange;
         private int controller = -1;
         private long controllerEpoch;
         private int level = 1;
@@ -57,13 +58,13 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
             deleted.addAll(other.deleted);
             replace(incarnations, other.incarnations);
             replace(members, other.members);
-            replace(changed, other.changed);
-            replace(changedAcls, other.changedAcls);
+            replace(topicChanges, other.topicChanges);
+            replace(aclChanges, other.aclChanges);
             clusterId = other.clusterId;
             nextProducerId = other.nextProducerId;
             changes = other.changes;
-            wholeBefore = other.wholeBefore;
-            settingsChanged = other.settingsChanged;
+            fullReadBelow = other.fullReadBelow;
+            lastConfigChange = other.lastConfigChange;
             controller = other.controller;
             controllerEpoch = other.controllerEpoch;
             level = other.level;
@@ -77,7 +78,8 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
     }
 
     final Data data;
-    private long decidesAs;
+    /** The controller epoch of this broker's writes: 0 if it is standalone, -1 if it is not the controller. */
+    private long writeEpoch;
     private long lastChange;
 
     public MemoryMetadataStore() {
@@ -88,43 +90,43 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
         this.data = data;
     }
 
-    /** Called with the lock held, before each access that would need a database. */
+    /** A hook through which a subclass simulates a database failure. Called with the lock held; {@link #load} does not call it. */
     void reach() {
         // Memory is always available.
     }
 
-    /** Before each change of topics, partitions and settings. */
+    /** Called before each change of topics, partitions or configs. Refuses the change if this broker is not the current controller. */
     void decide() {
         reach();
-        if (decidesAs < 0) {
+        if (writeEpoch < 0) {
             throw new NotControllerException("This broker is not the controller");
         }
-        if (decidesAs != 0 && decidesAs != data.controllerEpoch) {
-            throw new NotControllerException("Controller epoch " + decidesAs + " has ended; it is " + data.controllerEpoch + " now");
+        if (writeEpoch != 0 && writeEpoch != data.controllerEpoch) {
+            throw new NotControllerException("Controller epoch " + writeEpoch + " has ended; the current epoch is " + data.controllerEpoch);
         }
-        if (decidesAs != 0 && data.changes < lastChange) {
-            throw new NotControllerException("The store has gone back from change " + lastChange + " to " + data.changes);
+        if (writeEpoch != 0 && data.changes < lastChange) {
+            throw new NotControllerException("The metadata store was rolled back from change " + lastChange + " to " + data.changes);
         }
     }
 
-    private long count() {
+    private long countChange() {
         lastChange = ++data.changes;
         return lastChange;
     }
 
-    private void changed(Uuid topic) {
-        data.changed.put(topic, count());
+    private void recordChange(Uuid topic) {
+        data.topicChanges.put(topic, countChange());
     }
 
     private void put(TopicRow row) {
         data.topics.put(row.id(), row);
-        changed(row.id());
+        recordChange(row.id());
     }
 
     @Override
     public void decideAs(long controllerEpoch) {
         synchronized (data) {
-            decidesAs = controllerEpoch;
+            writeEpoch = controllerEpoch;
             lastChange = 0;
         }
     }
@@ -141,12 +143,12 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
         synchronized (data) {
             decide();
             data.changes = Math.max(data.changes, changes) + 1;
-            data.wholeBefore = data.changes;
+            data.fullReadBelow = data.changes;
             data.controllerEpoch = Math.max(data.controllerEpoch, controllerEpoch) + 1;
         }
     }
 
-    private Map<String, Map<String, Map<String, String>>> settings() {
+    private Map<String, Map<String, Map<String, String>>> copyConfigs() {
         Map<String, Map<String, Map<String, String>>> copy = new HashMap<>();
         data.configs.forEach((type, byName) -> {
             Map<String, Map<String, String>> names = new HashMap<>();
@@ -163,7 +165,7 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
     @Override
     public Snapshot load() {
         synchronized (data) {
-            Map<String, Map<String, Map<String, String>>> copy = settings();
+            Map<String, Map<String, Map<String, String>>> copy = copyConfigs();
             data.topics.values().stream().filter(topic -> !topic.configs().isEmpty())
                     .forEach(topic -> copy.computeIfAbsent("topic", type -> new HashMap<>()).put(topic.name(), topic.configs()));
             return new Snapshot(List.copyOf(data.topics.values()), copy, Set.copyOf(data.deleted));
@@ -174,22 +176,22 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
     public Changes changesSince(long changes) {
         synchronized (data) {
             reach();
-            boolean whole = changes < data.wholeBefore || changes > data.changes;
-            List<TopicRow> topics = data.topics.values().stream().filter(topic -> whole || data.changed.get(topic.id()) > changes).toList();
+            boolean whole = changes < data.fullReadBelow || changes > data.changes;
+            List<TopicRow> topics = data.topics.values().stream().filter(topic -> whole || data.topicChanges.get(topic.id()) > changes).toList();
             Set<Uuid> gone = new HashSet<>();
-            data.changed.forEach((id, change) -> {
+            data.topicChanges.forEach((id, change) -> {
                 if (!whole && change > changes && !data.topics.containsKey(id)) {
                     gone.add(id);
                 }
             });
-            boolean settings = whole || data.settingsChanged > changes;
+            boolean includesConfigs = whole || data.lastConfigChange > changes;
             Map<String, String> acls = new HashMap<>();
-            data.changedAcls.forEach((key, change) -> {
-                if (!settings && change > changes) {
+            data.aclChanges.forEach((key, change) -> {
+                if (!includesConfigs && change > changes) {
                     acls.put(key, data.configs.get(AclMetadata.TYPE).get(AclMetadata.NAME).get(key));
                 }
             });
-            return new Changes(data.changes, whole, topics, gone, settings ? settings() : null, Set.copyOf(data.deleted), acls);
+            return new Changes(data.changes, whole, topics, gone, includesConfigs ? copyConfigs() : null, Set.copyOf(data.deleted), acls);
         }
     }
 
@@ -238,7 +240,7 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
             decide();
             if (data.topics.remove(id) != null) {
                 data.deleted.add(id);
-                changed(id);
+                recordChange(id);
             }
         }
     }
@@ -248,7 +250,7 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
         synchronized (data) {
             decide();
             if (data.deleted.removeAll(ids)) {
-                count();
+                countChange();
             }
         }
     }
@@ -256,12 +258,12 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
     private TopicRow topic(Uuid id) {
         TopicRow row = data.topics.get(id);
         if (row == null) {
-            throw new UnknownTopicIdException("no topic " + id);
+            throw new UnknownTopicIdException("No topic has the id " + id);
         }
         return row;
     }
 
-    private static TopicRow with(TopicRow row, List<PartitionRow> partitions) {
+    private static TopicRow withPartitions(TopicRow row, List<PartitionRow> partitions) {
         return new TopicRow(row.id(), row.name(), row.internal(), row.configsHeld(), List.copyOf(partitions), row.configs());
     }
 
@@ -273,13 +275,13 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
             List<PartitionRow> all = new ArrayList<>(row.partitions());
             for (PartitionRow partition : added) {
                 if (partition.index() > all.size()) {
-                    throw new IllegalArgumentException("partition " + partition.index() + " does not continue " + all.size());
+                    throw new IllegalArgumentException("Cannot add partition " + partition.index() + ": the next index is " + all.size());
                 }
-                if (partition.index() == all.size()) { // else it is there since an attempt whose outcome was not known
+                if (partition.index() == all.size()) { // A lower index was added by an earlier attempt whose outcome was unknown.
                     all.add(partition);
                 }
             }
-            put(with(row, all));
+            put(withPartitions(row, all));
         }
     }
 
@@ -288,7 +290,7 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
         synchronized (data) {
             decide();
             TopicRow row = topic(topicId);
-            put(with(row, row.partitions().stream().filter(p -> p.index() < from || p.leaderEpoch() >= 0).toList()));
+            put(withPartitions(row, row.partitions().stream().filter(p -> p.index() < from || p.leaderEpoch() >= 0).toList()));
         }
     }
 
@@ -314,7 +316,7 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
                 List<PartitionRow> all = new ArrayList<>(row.partitions());
                 all.set(next.index(), new PartitionRow(next.index(), next.leader(), next.leaderEpoch(), next.replicas(), next.isr(), next.eligible(),
                         update.expectedVersion() + 1, next.reassignment()));
-                put(with(row, all));
+                put(withPartitions(row, all));
             }
             return true;
         }
@@ -326,20 +328,20 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
             decide();
             if (type.equals("topic")) {
                 TopicRow row = data.topics.values().stream().filter(t -> t.name().equals(name)).findFirst().orElseThrow();
-                put(new TopicRow(row.id(), row.name(), row.internal(), row.configsHeld(), row.partitions(), changed(row.configs(), changes)));
+                put(new TopicRow(row.id(), row.name(), row.internal(), row.configsHeld(), row.partitions(), withChanges(row.configs(), changes)));
                 return;
             }
-            data.configs.computeIfAbsent(type, t -> new HashMap<>()).compute(name, (n, old) -> changed(old == null ? Map.of() : old, changes));
-            long change = count();
+            data.configs.computeIfAbsent(type, t -> new HashMap<>()).compute(name, (n, old) -> withChanges(old == null ? Map.of() : old, changes));
+            long change = countChange();
             if (type.equals(AclMetadata.TYPE)) {
-                changes.keySet().forEach(key -> data.changedAcls.put(key, change));
+                changes.keySet().forEach(key -> data.aclChanges.put(key, change));
             } else {
-                data.settingsChanged = change;
+                data.lastConfigChange = change;
             }
         }
     }
 
-    private static Map<String, String> changed(Map<String, String> old, Map<String, String> changes) {
+    private static Map<String, String> withChanges(Map<String, String> old, Map<String, String> changes) {
         Map<String, String> result = new TreeMap<>(old);
         changes.forEach((key, value) -> {
             if (value == null) {
@@ -381,8 +383,8 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
             reach();
             IntStream replicas = data.topics.values().stream().flatMap(topic -> topic.partitions().stream())
                     .flatMapToInt(partition -> partition.replicas().stream().mapToInt(Integer::intValue));
-            IntStream started = Stream.concat(data.incarnations.keySet().stream(), data.members.keySet().stream()).mapToInt(Integer::intValue);
-            int id = IntStream.concat(replicas, started).max().orElse(0) + 1;
+            IntStream registered = Stream.concat(data.incarnations.keySet().stream(), data.members.keySet().stream()).mapToInt(Integer::intValue);
+            int id = IntStream.concat(replicas, registered).max().orElse(0) + 1;
             data.incarnations.put(id, 0L);
             return id;
         }
@@ -396,7 +398,7 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
         }
     }
 
-    private ClusterView now() {
+    private ClusterView currentView() {
         return new ClusterView(data.controller, data.controllerEpoch, data.changes, data.level, List.copyOf(data.members.values()));
     }
 
@@ -404,21 +406,21 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
     public ClusterView view() {
         synchronized (data) {
             reach();
-            return now();
+            return currentView();
         }
     }
 
-    /** The registered start, if it is this one. */
+    /** Returns the broker's registration, or throws if this incarnation is not the registered one. */
     private Member member(int broker, long incarnation) {
         Member member = data.members.get(broker);
         if (member == null || member.incarnation() != incarnation) {
-            throw new StaleBrokerEpochException("Start " + incarnation + " of broker " + broker + " is not registered any more");
+            throw new StaleBrokerEpochException("Incarnation " + incarnation + " of broker " + broker + " is no longer registered");
         }
         return member;
     }
 
-    private static Member withHeartbeats(Member member, long beats) {
-        return new Member(member.id(), member.incarnation(), beats, member.state(), member.addresses(), member.rack(), member.level(),
+    private static Member withHeartbeats(Member member, long heartbeats) {
+        return new Member(member.id(), member.incarnation(), heartbeats, member.state(), member.addresses(), member.rack(), member.level(),
                 member.security());
     }
 
@@ -426,10 +428,10 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
     public void register(Member member) {
         synchronized (data) {
             reach();
-            now().admit(member.level());
+            currentView().admit(member.level());
             Member before = data.members.get(member.id());
             if (before != null && before.incarnation() > member.incarnation()) {
-                throw new StaleBrokerEpochException("Broker " + member.id() + " has started again since: " + before.incarnation());
+                throw new StaleBrokerEpochException("Broker " + member.id() + " has since registered with incarnation " + before.incarnation());
             }
             if (data.controller == member.id() && (before == null || before.incarnation() != member.incarnation())) {
                 data.controller = -1;
@@ -444,7 +446,7 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
             reach();
             Member member = member(broker, incarnation);
             data.members.put(broker, withHeartbeats(member, member.beats() + 1));
-            return now();
+            return currentView();
         }
     }
 
@@ -462,12 +464,12 @@ public class MemoryMetadataStore implements MetadataStore, MemberStore {
     }
 
     @Override
-    public void raiseLevel(int level, Set<Long> gone) {
+    public void raiseLevel(int level, Set<Long> deadIncarnations) {
         synchronized (data) {
             reach();
             List<Member> below = data.members.values().stream().filter(member -> member.level() < level && member.state() != Member.State.STOPPED)
                     .toList();
-            if (data.level < level && below.stream().allMatch(member -> gone.contains(member.incarnation()))) {
+            if (data.level < level && below.stream().allMatch(member -> deadIncarnations.contains(member.incarnation()))) {
                 below.forEach(member -> data.members.remove(member.id()));
                 data.level = level;
             }

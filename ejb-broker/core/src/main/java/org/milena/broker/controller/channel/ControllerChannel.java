@@ -16,113 +16,119 @@ import org.milena.broker.time.Timer;
 import org.milena.protocol.PrivateApiKey;
 
 /**
- * What this broker has to tell the controller, whoever that is: told again until it is heard. Who shall count as in sync is told in bundles, one at a
- * time, because a broker that comes back catches up in thousands of partitions at once.
+ * Sends this broker's ISR changes and log reports to the current controller, and retries until they are delivered. ISR changes are sent in batches,
+ * with one request in flight, because a restarted broker catches up in thousands of partitions at once.
  *
  * <p>Thread-safe; nothing blocks.
  */
 public final class ControllerChannel {
 
     private static final long RETRY_MS = 100;
-    private static final int MOST_CHANGES = 1_000;
+    private static final int MAX_CHANGES_PER_REQUEST = 1_000;
 
     private static final System.Logger LOG = System.getLogger(ControllerChannel.class.getName());
 
     private final Peers peers;
     private final Timer timer;
-    private final Function<List<InSyncChange>, CompletableFuture<List<Errors>>> here;
-    private final Consumer<InSyncChange> refused;
-    private final List<InSyncChange> waiting = new ArrayList<>();
-    private boolean underWay;
-    /** Null while nobody is known; this broker's own id while it decides itself. */
+    private final Function<List<InSyncChange>, CompletableFuture<List<Errors>>> localAlterIsr;
+    private final Consumer<InSyncChange> onIsrRefused;
+    private final List<InSyncChange> pendingChanges = new ArrayList<>();
+    private boolean isRequestInFlight;
+    /** The id of the controller, which may be this broker; null while no controller is known. */
     private volatile Integer controller;
     private volatile long controllerEpoch;
-    private final AtomicLong requests = new AtomicLong();
+    private final AtomicLong requestNumbers = new AtomicLong();
     private final int self;
     private final long incarnation;
 
     /**
-     * @param here    decides, where this broker is the controller
-     * @param refused told of what is not going to be done
+     * @param localAlterIsr applies ISR changes while this broker is the controller
+     * @param onIsrRefused  notified of each change that fails with INELIGIBLE_REPLICA. After other errors, the leader waits for a newer state
      */
-    public ControllerChannel(int self, long incarnation, Peers peers, Timer timer, Function<List<InSyncChange>, CompletableFuture<List<Errors>>> here,
-            Consumer<InSyncChange> refused) {
+    public ControllerChannel(int self, long incarnation, Peers peers, Timer timer,
+            Function<List<InSyncChange>, CompletableFuture<List<Errors>>> localAlterIsr, Consumer<InSyncChange> onIsrRefused) {
         this.self = self;
         this.incarnation = incarnation;
         this.peers = peers;
         this.timer = timer;
-        this.here = here;
-        this.refused = refused;
+        this.localAlterIsr = localAlterIsr;
+        this.onIsrRefused = onIsrRefused;
     }
 
+    /** @param newController the id of the controller that receives all further requests, or -1 if there is none */
     public void to(int newController, long epoch) {
         controllerEpoch = epoch;
         controller = newController < 0 ? null : newController;
     }
 
-    /** For the next request whose order matters: see {@link RequestOrder}. */
+    /** Returns the stamp for the next request whose order matters; see {@link RequestOrder}. */
     public Stamp stamp() {
-        return new Stamp(self, incarnation, controllerEpoch, requests.incrementAndGet());
+        return new Stamp(self, incarnation, controllerEpoch, requestNumbers.incrementAndGet());
     }
 
-    /** Sends until it is heard; given up where another controller comes, who asks for all by himself. */
+    /**
+     * Sends a request to the controller, and retries until it is delivered. The request is dropped if there is no controller, if it is this broker,
+     * or if it changes meanwhile: a new controller receives a full report anyway.
+     */
     public void tell(PrivateApiKey api, Struct request) {
-        Integer to = controller;
-        if (to == null || to == self) {
+        Integer destination = controller;
+        if (destination == null || destination == self) {
             return;
         }
-        peers.send(to, api, request).whenComplete((answer, error) -> {
-            boolean isHeard = error == null && !ControllerMessages.errors(answer).contains(Errors.NOT_CONTROLLER); // it may not know yet that it is
-            if (!isHeard && to.equals(controller)) {
+        peers.send(destination, api, request).whenComplete((response, error) -> {
+            // A newly elected broker returns NOT_CONTROLLER until it has become active.
+            boolean isDelivered = error == null && !ControllerMessages.errors(response).contains(Errors.NOT_CONTROLLER);
+            if (!isDelivered && destination.equals(controller)) {
                 timer.schedule(RETRY_MS, () -> tell(api, request));
             }
         });
     }
 
-    // ---- in-sync replicas
+    // ---- ISR changes
 
+    /** Queues an ISR change. It is sent, to any later controller as well, until a controller has accepted or refused it. */
     public void propose(InSyncChange change) {
         synchronized (this) {
-            waiting.add(change);
+            pendingChanges.add(change);
         }
-        next();
+        sendPendingChanges();
     }
 
-    private void next() {
+    private void sendPendingChanges() {
         List<InSyncChange> changes;
-        Integer to = controller;
+        Integer destination = controller;
         synchronized (this) {
-            if (underWay || waiting.isEmpty()) {
+            if (isRequestInFlight || pendingChanges.isEmpty()) {
                 return;
             }
-            underWay = true;
-            changes = List.copyOf(waiting.subList(0, Math.min(MOST_CHANGES, waiting.size())));
+            isRequestInFlight = true;
+            changes = List.copyOf(pendingChanges.subList(0, Math.min(MAX_CHANGES_PER_REQUEST, pendingChanges.size())));
         }
-        CompletableFuture<List<Errors>> decided = to == null ? CompletableFuture.failedFuture(Errors.NOT_CONTROLLER.exception())
-                : to == self ? here.apply(changes)
-                : peers.send(to, PrivateApiKey.ALTER_ISR, ControllerMessages.write(stamp(), changes))
+        CompletableFuture<List<Errors>> results = destination == null ? CompletableFuture.failedFuture(Errors.NOT_CONTROLLER.exception())
+                : destination == self ? localAlterIsr.apply(changes)
+                : peers.send(destination, PrivateApiKey.ALTER_ISR, ControllerMessages.write(stamp(), changes))
                         .thenApply(ControllerMessages::errors);
-        decided.whenComplete((errors, error) -> answered(changes, errors, error));
+        results.whenComplete((errors, error) -> onAlterIsrResponse(changes, errors, error));
     }
 
-    private void answered(List<InSyncChange> changes, List<Errors> errors, Throwable error) {
+    private void onAlterIsrResponse(List<InSyncChange> changes, List<Errors> errors, Throwable error) {
         boolean isDecided = error == null && errors.size() == changes.size() && !errors.contains(Errors.NOT_CONTROLLER);
         synchronized (this) {
-            underWay = false;
+            isRequestInFlight = false;
             if (isDecided) {
-                waiting.subList(0, changes.size()).clear();
+                pendingChanges.subList(0, changes.size()).clear();
             }
         }
-        if (!isDecided) { // it may have been done or not: what is based on an older state is refused the second time
+        if (!isDecided) { // The changes may have been applied. A retry is safe: a change based on an older partition version is refused.
             LOG.log(Level.DEBUG, "The controller did not respond to an ISR change; the request will be retried", error);
-            timer.schedule(RETRY_MS, this::next);
+            timer.schedule(RETRY_MS, this::sendPendingChanges);
             return;
         }
         for (int i = 0; i < changes.size(); i++) {
             if (errors.get(i) == Errors.INELIGIBLE_REPLICA) {
-                refused.accept(changes.get(i));
+                onIsrRefused.accept(changes.get(i));
             }
         }
-        next();
+        sendPendingChanges();
     }
 }

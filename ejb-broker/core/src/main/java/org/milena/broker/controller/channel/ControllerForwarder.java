@@ -23,9 +23,9 @@ import org.milena.broker.time.Timer;
  */
 public final class ControllerForwarder implements ControllerRequests {
 
-    private static final long PAUSE_MS = 100;
-    /** A metadata store that hangs keeps no answer from the client for longer. */
-    private static final long CATCH_UP_MS = 1_000;
+    private static final long RETRY_BACKOFF_MS = 100;
+    /** The longest time for which an unresponsive metadata store delays the response to the client. */
+    private static final long CATCH_UP_TIMEOUT_MS = 1_000;
 
     private final int self;
     private final Supplier<MetadataImage> image;
@@ -34,7 +34,7 @@ public final class ControllerForwarder implements ControllerRequests {
     private final BrokerClock clock;
     private final Supplier<CompletableFuture<Void>> catchUp;
 
-    /** @param catchUp brings the image up to what is in the metadata store by now */
+    /** @param catchUp updates this broker's image to the current content of the metadata store */
     public ControllerForwarder(int self, Supplier<MetadataImage> image, Peers peers, Timer timer, BrokerClock clock,
                        Supplier<CompletableFuture<Void>> catchUp) {
         this.self = self;
@@ -61,16 +61,17 @@ public final class ControllerForwarder implements ControllerRequests {
     }
 
     private CompletableFuture<ApiMessage> send(Peers route, ApiKeys api, short version, ApiMessage request, int timeoutMs) {
-        CompletableFuture<ApiMessage> answer = new CompletableFuture<>();
-        long patience = TimeUnit.MILLISECONDS.toNanos(Math.max(0, Math.min(PATIENCE_MS, timeoutMs)));
-        new Attempt(route, api, version, request, clock.nanoTime() + patience, answer).run();
-        return answer.thenCompose(done -> caughtUp().handle((caughtUp, error) -> done)); // with an old image the client merely has to ask again
+        CompletableFuture<ApiMessage> result = new CompletableFuture<>();
+        long timeoutNanos = TimeUnit.MILLISECONDS.toNanos(Math.max(0, Math.min(PATIENCE_MS, timeoutMs)));
+        new Attempt(route, api, version, request, clock.nanoTime() + timeoutNanos, result).run();
+        // A failure to catch up is ignored: a client that sees stale metadata only has to retry.
+        return result.thenCompose(response -> awaitCatchUp().handle((ignored, error) -> response));
     }
 
-    private CompletableFuture<Void> caughtUp() {
+    private CompletableFuture<Void> awaitCatchUp() {
         CompletableFuture<Void> caughtUp = catchUp.get();
-        Timer.Task patience = timer.schedule(CATCH_UP_MS, () -> caughtUp.complete(null));
-        caughtUp.whenComplete((done, error) -> patience.cancel());
+        Timer.Task timeout = timer.schedule(CATCH_UP_TIMEOUT_MS, () -> caughtUp.complete(null));
+        caughtUp.whenComplete((done, error) -> timeout.cancel());
         return caughtUp;
     }
 
@@ -81,52 +82,52 @@ public final class ControllerForwarder implements ControllerRequests {
         private final short version;
         private final ApiMessage request;
         private final long deadline;
-        private final CompletableFuture<ApiMessage> answer;
+        private final CompletableFuture<ApiMessage> result;
 
-        private Attempt(Peers route, ApiKeys api, short version, ApiMessage request, long deadline, CompletableFuture<ApiMessage> answer) {
+        private Attempt(Peers route, ApiKeys api, short version, ApiMessage request, long deadline, CompletableFuture<ApiMessage> result) {
             this.route = route;
             this.api = api;
             this.version = version;
             this.request = request;
             this.deadline = deadline;
-            this.answer = answer;
+            this.result = result;
         }
 
         @Override
         public void run() {
             int controller = image.get().controllerId();
             if (controller == self) {
-                answer.completeExceptionally(new NotControllerException("This broker has become the controller"));
+                result.completeExceptionally(new NotControllerException("This broker has become the controller"));
             } else if (controller < 0) {
-                again(null);
+                retryLater(null);
             } else {
-                route.send(controller, api, version, request).whenComplete(this::answered);
+                route.send(controller, api, version, request).whenComplete(this::onResponse);
             }
         }
 
-        private void answered(ApiMessage response, Throwable error) {
+        private void onResponse(ApiMessage response, Throwable error) {
             Throwable cause = error == null ? null : Errors.maybeUnwrapException(error);
-            if (cause instanceof RetriableException || error == null && isRefused(api, version, response)) {
-                again(cause);
+            if (cause instanceof RetriableException || error == null && isNotController(api, version, response)) {
+                retryLater(cause);
             } else if (error == null) {
-                answer.complete(response);
+                result.complete(response);
             } else {
-                answer.completeExceptionally(cause);
+                result.completeExceptionally(cause);
             }
         }
 
-        private void again(Throwable why) {
-            if (clock.nanoTime() + TimeUnit.MILLISECONDS.toNanos(PAUSE_MS) > deadline) {
-                answer.completeExceptionally(new NotControllerException("No controller is available", why));
+        private void retryLater(Throwable cause) {
+            if (clock.nanoTime() + TimeUnit.MILLISECONDS.toNanos(RETRY_BACKOFF_MS) > deadline) {
+                result.completeExceptionally(new NotControllerException("No controller is available", cause));
             } else {
-                timer.schedule(PAUSE_MS, this);
+                timer.schedule(RETRY_BACKOFF_MS, this);
             }
         }
     }
 
-    /** Nothing was done, because the broker that was asked is not the controller. */
-    private static boolean isRefused(ApiKeys api, short version, ApiMessage answer) {
-        AbstractResponse response = AbstractResponse.parseResponse(api, MessageUtil.toByteBufferAccessor(answer, version), version);
+    /** Whether every result is NOT_CONTROLLER, which means that the recipient has executed no part of the request. */
+    private static boolean isNotController(ApiKeys api, short version, ApiMessage message) {
+        AbstractResponse response = AbstractResponse.parseResponse(api, MessageUtil.toByteBufferAccessor(message, version), version);
         return response.errorCounts().keySet().equals(Set.of(Errors.NOT_CONTROLLER));
     }
 }

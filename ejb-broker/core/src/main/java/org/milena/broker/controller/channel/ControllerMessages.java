@@ -57,15 +57,26 @@ public final class ControllerMessages {
     private ControllerMessages() {
     }
 
-    /** A ReportReplicas request. */
+    /**
+     * A ReportReplicas request: all logs that a broker has open.
+     *
+     * @param seen      the number of the last metadata change that the broker has read
+     * @param intact    whether the broker's last shutdown has lost no acknowledged record
+     * @param allOnline whether all log directories of the broker are online
+     */
     public record Held(int broker, long incarnation, long seen, boolean intact, boolean allOnline, List<HeldReplica> logs) {
     }
 
-    /** What was deleted of a topic; see {@code PartitionReports}. */
+    /**
+     * Reports that a broker has removed its logs of a deleted topic.
+     *
+     * @param complete false if some logs were in no log directory; they may be on a disk that is not mounted
+     * @param failure  the reason why some logs remain, or null
+     */
     public record Removed(int broker, Uuid topicId, boolean complete, String failure) {
     }
 
-    /** See {@link #SIZE}. */
+    /** A ReportLogSize request: the total size of a broker's logs. */
     public record Size(int broker, long bytes) {
     }
 
@@ -87,10 +98,10 @@ public final class ControllerMessages {
         return new Size(request.getInt(BROKER.name), request.getLong(BYTES.name));
     }
 
-    public static Struct write(Stamp stamp, Held held) {
-        Struct request = stamped(REPLICAS_REQUEST, stamp).set(SEEN.name, held.seen).set(INTACT.name, held.intact)
-                .set(ALL_ONLINE.name, held.allOnline);
-        return request.set(LOGS.name, held.logs.stream().map(log -> request.instance(LOGS.name).set(TOPIC.name, log.topicId())
+    public static Struct write(Stamp stamp, Held report) {
+        Struct request = stamped(REPLICAS_REQUEST, stamp).set(SEEN.name, report.seen).set(INTACT.name, report.intact)
+                .set(ALL_ONLINE.name, report.allOnline);
+        return request.set(LOGS.name, report.logs.stream().map(log -> request.instance(LOGS.name).set(TOPIC.name, log.topicId())
                 .set(PARTITION.name, log.partition()).set(LATEST_EPOCH.name, log.latestEpoch()).set(LOG_END.name, log.logEnd())
                 .set(LED_EPOCH.name, log.ledEpoch()).set(WRITABLE.name, log.writable()).set(COPIES.name, log.copies())).toArray());
     }
@@ -134,38 +145,41 @@ public final class ControllerMessages {
     static Struct write(Stamp stamp, Collection<InSyncChange> changes) {
         Struct request = stamped(ISR_REQUEST, stamp);
         return request.set(CHANGES.name, changes.stream().map(change -> {
-            Struct each = request.instance(CHANGES.name);
-            return each.set(TOPIC.name, change.topicId()).set(NAME.name, change.partition().topic())
+            Struct entry = request.instance(CHANGES.name);
+            return entry.set(TOPIC.name, change.topicId()).set(NAME.name, change.partition().topic())
                     .set(PARTITION.name, change.partition().partition())
                     .set(LEADER_EPOCH.name, change.leaderEpoch()).set(VERSION.name, change.version()).set(REPLICAS.name, change.inSync().stream()
-                            .map(member -> each.instance(REPLICAS.name).set(BROKER.name, member.broker()).set(INCARNATION.name, member.incarnation()))
+                            .map(replica -> entry.instance(REPLICAS.name).set(BROKER.name, replica.broker())
+                                    .set(INCARNATION.name, replica.incarnation()))
                             .toArray());
         }).toArray());
     }
 
     public static List<InSyncChange> inSync(Struct request) {
-        return array(request, CHANGES).map(each -> new InSyncChange(new TopicPartition(each.getString(NAME.name), each.getInt(PARTITION.name)),
-                (Uuid) each.get(TOPIC.name), each.getInt(LEADER_EPOCH.name), each.getLong(VERSION.name),
-                array(each, REPLICAS).map(member -> new Follower(member.getInt(BROKER.name), member.getLong(INCARNATION.name))).toList())).toList();
+        return array(request, CHANGES).map(entry -> new InSyncChange(new TopicPartition(entry.getString(NAME.name), entry.getInt(PARTITION.name)),
+                (Uuid) entry.get(TOPIC.name), entry.getInt(LEADER_EPOCH.name), entry.getLong(VERSION.name),
+                array(entry, REPLICAS).map(replica -> new Follower(replica.getInt(BROKER.name), replica.getLong(INCARNATION.name))).toList()))
+                .toList();
     }
 
-    public static Struct news(int controller) {
-        return new Struct(SENDER_REQUEST).set(BROKER.name, controller);
+    /** A request that holds only the id of its sender: Ping or MetadataChanged. */
+    public static Struct news(int sender) {
+        return new Struct(SENDER_REQUEST).set(BROKER.name, sender);
     }
 
     public static Struct answer(Collection<Errors> errors) {
         return new Struct(RESPONSE).set(ERRORS.name, errors.stream().map(Errors::code).toArray());
     }
 
-    public static List<Errors> errors(Struct answer) {
+    public static List<Errors> errors(Struct response) {
         List<Errors> errors = new ArrayList<>();
-        for (Object code : answer.getArray(ERRORS.name)) {
+        for (Object code : response.getArray(ERRORS.name)) {
             errors.add(Errors.forCode((short) code));
         }
         return errors;
     }
 
     private static Stream<Struct> array(Struct struct, Field field) {
-        return Arrays.stream(struct.getArray(field.name)).map(each -> (Struct) each);
+        return Arrays.stream(struct.getArray(field.name)).map(element -> (Struct) element);
     }
 }

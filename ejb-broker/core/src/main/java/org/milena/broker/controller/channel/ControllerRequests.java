@@ -6,10 +6,10 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.milena.broker.authorizer.Authorization;
 
-/** The way to the controller, for the requests that only it can serve. In a cluster that is {@link ControllerForwarder}. */
+/** Routes the admin requests that only the controller can serve. The implementation for a cluster is {@link ControllerForwarder}. */
 public interface ControllerRequests {
 
-    /** Longer than it takes to replace a controller, and shorter than clients wait for a response. */
+    /** The longest wait for a controller. It is longer than a controller failover takes, and shorter than the request timeout of clients. */
     int PATIENCE_MS = 15_000;
 
     /** A standalone broker is its own controller, and has no other broker to send to. */
@@ -34,8 +34,8 @@ public interface ControllerRequests {
     boolean areHere();
 
     /**
-     * Sends a request of this broker to the controller. When the response arrives, or very soon after, this broker's image has the result: a client
-     * that has created a topic finds it here.
+     * Sends a request of this broker to the controller. When the response arrives, or very soon after, this broker's image includes the change, so
+     * a client that has created a topic finds it in this broker's metadata.
      *
      * @param timeoutMs how long to wait for a controller, up to {@value #PATIENCE_MS}
      * @return fails with {@link NotControllerException}, which clients retry, if there is no controller or this broker has become it

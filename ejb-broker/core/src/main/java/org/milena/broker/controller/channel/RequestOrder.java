@@ -5,19 +5,19 @@ import java.util.Map;
 import org.milena.protocol.PrivateApiKey;
 
 /**
- * Keeps the controller from acting on a request that a later one has overtaken. A broker gives up on a request after a while and sends another on a
- * new connection, but the first may still arrive. It could then let a replica count as in sync after its leader has heard "no" and gone on
- * without it.
+ * Keeps the controller from acting on a request that a later one has overtaken. After a timeout, a broker sends its next request on a new
+ * connection, but the first one may still arrive. It could then add a replica to the ISR although the leader has since received a refusal, and has
+ * committed records without that replica.
  *
- * <p>Lives for one epoch of the controller, on its serial executor.
+ * <p>An instance lives for one controller epoch, and is used only on the serial executor.
  */
 public final class RequestOrder {
 
     /**
-     * Where a request stands among those of its sender.
+     * The position of a request among the requests of its sender.
      *
-     * @param controllerEpoch of the controller that it is meant for
-     * @param number          rises with each request of this start of the broker
+     * @param controllerEpoch the epoch of the controller that the request is meant for
+     * @param number          increases with each request of this incarnation of the broker
      */
     public record Stamp(int broker, long incarnation, long controllerEpoch, long number) {
     }
@@ -32,7 +32,7 @@ public final class RequestOrder {
         this.controllerEpoch = controllerEpoch;
     }
 
-    /** Whether the request is for this controller and its sender's latest of that kind; no earlier one is admitted afterwards. */
+    /** Admits a request if it is meant for this controller epoch and is newer than all admitted requests of the same sender and API. */
     public boolean admit(PrivateApiKey api, Stamp stamp) {
         Sender sender = new Sender(stamp.broker, stamp.incarnation, api);
         if (stamp.controllerEpoch != controllerEpoch || stamp.number <= latest.getOrDefault(sender, -1L)) {

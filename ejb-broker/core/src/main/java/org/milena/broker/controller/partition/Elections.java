@@ -15,8 +15,10 @@ import org.milena.broker.metadata.MetadataStore.PartitionUpdate;
 import org.milena.broker.replication.PartitionReports.Opened;
 
 /**
- * Gives partitions their leader once its log is open: in the metadata store by compare-and-set, before any image shows it. Every leader
- * has an epoch above the stored one and above all that its log was written in: a broker never leads under an epoch of an earlier
+ * Elects the first leader of new partitions, and the leaders of a standalone broker at its start, once their logs are open. An election is written
+ * to the metadata store by compare-and-set before any image shows it.
+ *
+ * <p>The new leader epoch is higher than both the stored epoch and the latest epoch in the log, so a broker never leads in an epoch of an earlier
  * incarnation (rules 2 and 7).
  */
 public final class Elections {
@@ -24,31 +26,32 @@ public final class Elections {
     private final MetadataStore store;
     private final int broker;
 
-    /** @param broker this one */
+    /** @param broker the id of this broker */
     public Elections(MetadataStore store, int broker) {
         this.store = store;
         this.broker = broker;
     }
 
     /**
-     * One transaction for all.
+     * Elects the leaders of all given partitions in one transaction.
      *
-     * @param topics as they are stored
-     * @param opened whoever has the log becomes the leader; other partitions are left without one
-     * @param ahead  by how much epochs grow at least
-     * @return the same topics as they are stored now
-     * @throws IllegalStateException somebody else changed them: nothing is stored
+     * @param topics         the topics as they are stored
+     * @param openedLogs     the broker that has opened a partition's log becomes its leader; a partition without an open log gets no leader
+     * @param epochIncrement the minimum increase of the leader epochs. If it exceeds 1, it also applies to partitions without an open log,
+     *                       unless they have never had a leader
+     * @return the topics as they are stored afterwards
+     * @throws IllegalStateException if another broker has changed one of the partitions; nothing is stored then
      */
-    public List<TopicImage> elect(Collection<TopicImage> topics, Collection<Opened> opened, int ahead) {
-        Map<Uuid, Map<Integer, Opened>> latest = new HashMap<>();
-        opened.forEach(log -> latest.computeIfAbsent(log.topicId(), id -> new HashMap<>()).put(log.partition(), log));
+    public List<TopicImage> elect(Collection<TopicImage> topics, Collection<Opened> openedLogs, int epochIncrement) {
+        Map<Uuid, Map<Integer, Opened>> logsByTopic = new HashMap<>();
+        openedLogs.forEach(log -> logsByTopic.computeIfAbsent(log.topicId(), id -> new HashMap<>()).put(log.partition(), log));
         List<PartitionUpdate> updates = new ArrayList<>();
         List<TopicImage> elected = new ArrayList<>();
         for (TopicImage topic : topics) {
-            Map<Integer, Opened> logs = latest.getOrDefault(topic.id(), Map.of());
+            Map<Integer, Opened> logs = logsByTopic.getOrDefault(topic.id(), Map.of());
             List<PartitionImage> next = new ArrayList<>();
             for (PartitionImage partition : topic.partitions()) {
-                PartitionRow row = elect(partition, logs.get(partition.index()), ahead);
+                PartitionRow row = elect(partition, logs.get(partition.index()), epochIncrement);
                 boolean changed = row.leader() != partition.leader() || row.leaderEpoch() != partition.leaderEpoch();
                 if (changed) {
                     updates.add(new PartitionUpdate(topic.id(), row, partition.version()));
@@ -64,9 +67,9 @@ public final class Elections {
         return elected;
     }
 
-    private static PartitionRow elect(PartitionImage partition, Opened log, int ahead) {
-        boolean raised = log != null || ahead > 1 && partition.leaderEpoch() >= 0;
-        int epoch = raised ? Math.max(partition.leaderEpoch(), log == null ? -1 : log.latestEpoch()) + ahead : partition.leaderEpoch();
+    private static PartitionRow elect(PartitionImage partition, Opened log, int epochIncrement) {
+        boolean bumpsEpoch = log != null || epochIncrement > 1 && partition.leaderEpoch() >= 0;
+        int epoch = bumpsEpoch ? Math.max(partition.leaderEpoch(), log == null ? -1 : log.latestEpoch()) + epochIncrement : partition.leaderEpoch();
         int leader = log == null ? -1 : log.broker();
         return new PartitionRow(partition.index(), leader, epoch, partition.replicas(), partition.isr(), partition.version() + 1);
     }

@@ -24,24 +24,31 @@ import org.milena.broker.replication.HeldReplica;
 import org.milena.broker.replication.InSyncChange;
 
 /**
- * Keeps leaders and in-sync replicas in step with the brokers that live. Only an in-sync replica is elected, and each election has a new epoch, even
- * for the same leader. A broker counts from its report on: it may have come back without some of its logs, or without their last records.
+ * Decides the leaders and ISRs of existing partitions when brokers fail, return or report a disk problem, and applies the ISR changes that leaders
+ * propose. It owns the controller's view of the live brokers and of the replicas that each has reported.
  *
- * <p>Where nobody is in sync of a partition that has had a leader, or a log has a later epoch, the metadata is older than the logs. The partition
- * waits until each of its replicas has been heard; then the one with the latest epoch leads, and of several the one with the longest log.
+ * <ul>
+ * <li>Elections are clean: the leader is a member of the ISR or, if none is available, an eligible replica (KIP-966).
+ * <li>Every election bumps the leader epoch, even if the same broker is elected again.
+ * <li>A broker is elected only after it has reported its replicas, because it may have restarted without some logs or without their last records.
+ * </ul>
  *
- * <p>Lives for one controller epoch, on the serial executor.
+ * <p>The metadata of a partition is older than its logs if a log has a higher leader epoch, or if the partition has no leader, ISR or eligible
+ * replica. Such a partition stays offline until all its replicas are live and have reported. Then the replica with the highest epoch is elected,
+ * and of several the one with the longest log.
+ *
+ * <p>An instance lives for one controller epoch, and is used only on the serial executor.
  */
 public final class Failover {
 
     private static final System.Logger LOG = System.getLogger(Failover.class.getName());
 
     /** The generated {@code equals} and {@code hashCode} are slow until the JIT has compiled them, and a failover cannot wait for that. */
-    private record Replica(Uuid topic, int partition) {
+    private record PartitionKey(Uuid topic, int partition) {
 
         @Override
         public boolean equals(Object other) {
-            return other instanceof Replica replica && partition == replica.partition && topic.equals(replica.topic);
+            return other instanceof PartitionKey key && partition == key.partition && topic.equals(key.topic);
         }
 
         @Override
@@ -50,29 +57,31 @@ public final class Failover {
         }
     }
 
-    /** What a living broker has told. */
-    private static final class Reported {
+    /** The state of a broker's replicas, according to its last accepted report. */
+    private static final class BrokerReplicas {
         private final long incarnation;
-        private final Set<Replica> lacking = new HashSet<>();
-        /** Its disk has no space for what clients write. */
-        private final Set<Replica> full = new HashSet<>();
-        /** It can copy nothing: its disk has no space at all, or has failed. */
-        private final Set<Replica> stuck = new HashSet<>();
-        /** It does not lead in this epoch, nor in any before: an earlier start of it may have. */
-        private final Map<Replica, Integer> notLeading = new HashMap<>();
-        private final Map<Replica, HeldReplica> logs = new HashMap<>();
+        /** Partitions that are assigned to the broker, but of which it has no open log. */
+        private final Set<PartitionKey> missing = new HashSet<>();
+        /** Partitions whose disk has no space for produce requests. */
+        private final Set<PartitionKey> diskFull = new HashSet<>();
+        /** Partitions that the broker cannot even follow, because their disk has no space at all or has failed. */
+        private final Set<PartitionKey> unableToReplicate = new HashSet<>();
+        /** The broker does not lead the partition in this leader epoch or an earlier one, although its previous incarnation may have. */
+        private final Map<PartitionKey, Integer> notLeadingInEpoch = new HashMap<>();
+        /** The logs of those partitions whose metadata is older than the logs. */
+        private final Map<PartitionKey, HeldReplica> newerLogs = new HashMap<>();
 
-        private Reported(long incarnation) {
+        private BrokerReplicas(long incarnation) {
             this.incarnation = incarnation;
         }
     }
 
     private final AdminContext context;
     private final StateChangeLog changeLog;
-    private final Map<Integer, Reported> reported = new HashMap<>();
-    /** By id, with the incarnation of the start. */
-    private Map<Integer, Long> living = Map.of();
-    /** Have started again, and not told yet what they have. */
+    private final Map<Integer, BrokerReplicas> reports = new HashMap<>();
+    /** The incarnation of each live broker, by broker id. */
+    private Map<Integer, Long> liveBrokers = Map.of();
+    /** Brokers that have restarted since their last report, and have not reported again yet. */
     private final Set<Integer> restarted = new HashSet<>();
     /** The live brokers have changed since the last review. */
     private boolean isReviewDue;
@@ -82,24 +91,25 @@ public final class Failover {
         this.changeLog = changeLog;
     }
 
-    /** Whether a start of a broker has told what it has. */
-    private boolean knows(int broker, long incarnation) {
-        Reported known = reported.get(broker);
-        return known != null && known.incarnation == incarnation;
+    /** Whether this incarnation of the broker has reported its replicas. */
+    private boolean hasReported(int broker, long incarnation) {
+        BrokerReplicas replicas = reports.get(broker);
+        return replicas != null && replicas.incarnation == incarnation;
     }
 
     /** Sets the live brokers, each with its incarnation. The next report or {@link #reviewIfDue} acts on a change. */
-    public void lives(Map<Integer, Long> now) {
-        if (now.equals(living)) {
+    public void lives(Map<Integer, Long> brokers) {
+        if (brokers.equals(liveBrokers)) {
             return;
         }
-        living = Map.copyOf(now);
-        reported.entrySet().removeIf(each -> { // one that was only silent for a while has what it had
-            boolean isOver = now.getOrDefault(each.getKey(), each.getValue().incarnation) != each.getValue().incarnation;
-            if (isOver) {
-                restarted.add(each.getKey());
+        liveBrokers = Map.copyOf(brokers);
+        // A report stays valid while its broker is offline. Only a new incarnation invalidates it.
+        reports.entrySet().removeIf(entry -> {
+            boolean hasRestarted = brokers.getOrDefault(entry.getKey(), entry.getValue().incarnation) != entry.getValue().incarnation;
+            if (hasRestarted) {
+                restarted.add(entry.getKey());
             }
-            return isOver;
+            return hasRestarted;
         });
         isReviewDue = true;
     }
@@ -112,115 +122,127 @@ public final class Failover {
     }
 
     /**
-     * A broker says what it has: after its start, and to each new controller.
+     * Records the replicas that a broker reports, and reviews all partitions. A broker reports after its start, to each new controller, and when
+     * the state of a log directory changes.
      *
-     * @param isCurrent it had read all changes of the metadata. Else it may have made a log since, and is not believed that it lacks one
-     * @return false where it has to tell again
+     * @param isCurrent whether the broker had read all metadata changes. If not, it may have created a log since, so the report is refused if it
+     *                  lacks a partition for which the broker is in the ISR or eligible
+     * @return false if the report is refused and the broker has to send another
      */
     public boolean report(Held report, boolean isCurrent) {
         int broker = report.broker();
         long incarnation = report.incarnation();
-        if (!Long.valueOf(incarnation).equals(living.get(broker))) {
-            return false; // it has started again, or is not seen yet
+        if (!Long.valueOf(incarnation).equals(liveBrokers.get(broker))) {
+            return false; // The broker has restarted since, or the controller has not seen its heartbeat yet.
         }
-        Reported now = new Reported(incarnation);
-        Map<Replica, HeldReplica> held = new HashMap<>();
-        report.logs().forEach(log -> held.put(new Replica(log.topicId(), log.partition()), log));
+        BrokerReplicas replicas = new BrokerReplicas(incarnation);
+        Map<PartitionKey, HeldReplica> logs = new HashMap<>();
+        report.logs().forEach(log -> logs.put(new PartitionKey(log.topicId(), log.partition()), log));
         context.image().topicsById().values().forEach(topic -> topic.partitions().stream().filter(p -> p.replicas().contains(broker)).forEach(p -> {
-            Replica replica = new Replica(topic.id(), p.index());
-            HeldReplica log = held.get(replica);
+            PartitionKey key = new PartitionKey(topic.id(), p.index());
+            HeldReplica log = logs.get(key);
             if (log == null) {
-                now.lacking.add(replica);
-                if (!report.allOnline()) { // It makes no such log anew, though the leader may have last heard that it has everything.
-                    now.stuck.add(replica);
+                replicas.missing.add(key);
+                // With an offline log directory, the broker does not re-create the log. The leader may still consider it caught up.
+                if (!report.allOnline()) {
+                    replicas.unableToReplicate.add(key);
                 }
                 return;
             }
             if (!log.writable()) {
-                now.full.add(replica);
+                replicas.diskFull.add(key);
             }
             if (!log.copies()) {
-                now.stuck.add(replica);
+                replicas.unableToReplicate.add(key);
             }
             if (log.ledEpoch() != p.leaderEpoch()) {
-                now.notLeading.put(replica, p.leaderEpoch());
+                replicas.notLeadingInEpoch.put(key, p.leaderEpoch());
             }
-            if (log.latestEpoch() > p.leaderEpoch() || all(p).isEmpty()) { // the database has gone back in time
-                now.logs.put(replica, log);
+            if (log.latestEpoch() > p.leaderEpoch() || isrAndEligible(p).isEmpty()) { // The metadata is older than the log.
+                replicas.newerLogs.put(key, log);
             }
         }));
-        if (!isCurrent && now.lacking.stream().anyMatch(log -> all(context.image().topic(log.topic).partitions().get(log.partition))
-                .contains(broker))) {
+        if (!isCurrent && replicas.missing.stream()
+                .anyMatch(key -> isrAndEligible(context.image().topic(key.topic).partitions().get(key.partition)).contains(broker))) {
             return false;
         }
-        boolean isDoubtful = !report.intact() && !knows(broker, incarnation); // Once is enough: it may have caught up since.
-        reported.put(broker, now);
+        // An unclean shutdown counts only in the first report of an incarnation: the broker may have caught up since.
+        boolean mayLackRecords = !report.intact() && !hasReported(broker, incarnation);
+        reports.put(broker, replicas);
         restarted.remove(broker);
-        review(isDoubtful ? broker : -1);
+        review(mayLackRecords ? broker : -1);
         return true;
     }
 
     /**
-     * Does what leaders ask for, as far as they are right.
+     * Validates the ISR changes that leaders propose, stores the valid ones in one transaction, and publishes the image.
      *
-     * @return for each wish the error, or NONE; the image has the new state then
+     * @return the error of each proposal, or NONE
      */
-    public List<Errors> change(List<InSyncChange> wishes) {
-        List<Errors> answers = new ArrayList<>();
+    public List<Errors> change(List<InSyncChange> proposals) {
+        List<Errors> results = new ArrayList<>();
         StateChanges changes = new StateChanges(context, this, ChangeReason.REPLICATION);
-        for (InSyncChange wish : wishes) {
-            TopicImage topic = changes.topic(wish.topicId());
-            Errors error = check(topic, wish);
-            answers.add(error);
+        for (InSyncChange proposal : proposals) {
+            TopicImage topic = changes.topic(proposal.topicId());
+            Errors error = validate(topic, proposal);
+            results.add(error);
             if (error == Errors.NONE) {
-                PartitionImage now = topic.partitions().get(wish.partition().partition());
-                List<Integer> isr = wish.inSync().stream().map(Follower::broker).toList();
-                wish.inSync().forEach(member -> reported.get(member.broker()).lacking.remove(new Replica(topic.id(), now.index())));
-                changes.change(topic, now, now.leader(), now.leaderEpoch(), now.replicas(), isr, all(now));
+                PartitionImage current = topic.partitions().get(proposal.partition().partition());
+                List<Integer> isr = proposal.inSync().stream().map(Follower::broker).toList();
+                proposal.inSync().forEach(member -> reports.get(member.broker()).missing.remove(new PartitionKey(topic.id(), current.index())));
+                changes.change(topic, current, current.leader(), current.leaderEpoch(), current.replicas(), isr, isrAndEligible(current));
             }
         }
         changes.store();
-        return answers;
+        return results;
     }
 
-    private Errors check(TopicImage topic, InSyncChange wish) {
-        if (topic == null || wish.partition().partition() >= topic.partitions().size()) {
+    private Errors validate(TopicImage topic, InSyncChange proposal) {
+        if (topic == null || proposal.partition().partition() >= topic.partitions().size()) {
             return Errors.UNKNOWN_TOPIC_ID;
         }
-        PartitionImage now = topic.partitions().get(wish.partition().partition());
-        if (wish.version() > now.version() && wish.leaderEpoch() >= now.leaderEpoch()) {
-            return Errors.NOT_CONTROLLER; // This image is behind. After any other error, the leader would wait for a newer state for ever.
+        PartitionImage current = topic.partitions().get(proposal.partition().partition());
+        if (proposal.version() > current.version() && proposal.leaderEpoch() >= current.leaderEpoch()) {
+            return Errors.NOT_CONTROLLER; // This image is stale. After any other error, the leader would wait for a newer state forever.
         }
-        if (now.leaderEpoch() != wish.leaderEpoch()) {
+        if (current.leaderEpoch() != proposal.leaderEpoch()) {
             return Errors.FENCED_LEADER_EPOCH;
         }
-        if (now.version() != wish.version()) {
+        if (current.version() != proposal.version()) {
             return Errors.INVALID_UPDATE_VERSION;
         }
-        Replica replica = new Replica(topic.id(), now.index());
-        boolean eligible = wish.inSync().stream().allMatch(member -> now.replicas().contains(member.broker()) && reported.containsKey(member.broker())
-                && (now.isr().contains(member.broker()) || !isStuck(member.broker(), replica))
-                && (now.isr().contains(member.broker()) || living.containsKey(member.broker()) // and does not just stop
-                && member.incarnation() == reported.get(member.broker()).incarnation));
-        return eligible && wish.inSync().stream().anyMatch(member -> member.broker() == now.leader()) ? Errors.NONE : Errors.INELIGIBLE_REPLICA;
+        PartitionKey key = new PartitionKey(topic.id(), current.index());
+        // A replica that joins the ISR must be able to replicate, must be live and not shutting down, and must not have restarted since it caught up.
+        boolean eligible = proposal.inSync().stream().allMatch(member -> current.replicas().contains(member.broker())
+                && reports.containsKey(member.broker())
+                && (current.isr().contains(member.broker()) || !cannotReplicate(member.broker(), key))
+                && (current.isr().contains(member.broker()) || liveBrokers.containsKey(member.broker())
+                && member.incarnation() == reports.get(member.broker()).incarnation));
+        return eligible && proposal.inSync().stream().anyMatch(member -> member.broker() == current.leader())
+                ? Errors.NONE : Errors.INELIGIBLE_REPLICA;
     }
 
-    /** @param doubtful a broker that may have lost its last records: it leaves every set that has another member; or -1 */
-    private void review(int doubtful) {
+    /**
+     * Adapts the leader and ISR of every partition in one transaction, and logs the partitions that are offline.
+     *
+     * @param uncleanBroker a broker that may have lost its last records in an unclean shutdown, or -1. It is removed from the ISR and the eligible
+     *                      replicas of every partition that has another replica with all committed records
+     */
+    private void review(int uncleanBroker) {
         isReviewDue = false;
         StateChanges changes = new StateChanges(context, this, ChangeReason.failover(this));
         Set<TopicPartition> leaderless = new TreeSet<>((a, b) -> a.toString().compareTo(b.toString()));
         Set<TopicPartition> lost = new TreeSet<>(Comparator.comparing(TopicPartition::toString));
         for (TopicImage topic : context.image().topicsById().values()) {
             for (PartitionImage partition : topic.partitions()) {
-                Replica replica = new Replica(topic.id(), partition.index());
-                if (isHealthy(partition, replica, doubtful)) {
+                PartitionKey key = new PartitionKey(topic.id(), partition.index());
+                if (isHealthy(partition, key, uncleanBroker)) {
                     continue;
                 }
-                PartitionImage reviewed = review(topic, partition, doubtful, changes);
-                if (reviewed.leader() < 0 && all(reviewed).stream().noneMatch(member -> isThere(member, replica))) {
-                    boolean isLost = !all(reviewed).isEmpty()
-                            && all(reviewed).stream().allMatch(member -> living.containsKey(member) && lacks(member, replica));
+                PartitionImage reviewed = review(topic, partition, uncleanBroker, changes);
+                if (reviewed.leader() < 0 && isrAndEligible(reviewed).stream().noneMatch(member -> isAvailable(member, key))) {
+                    boolean isLost = !isrAndEligible(reviewed).isEmpty()
+                            && isrAndEligible(reviewed).stream().allMatch(member -> liveBrokers.containsKey(member) && isLogMissing(member, key));
                     (isLost ? lost : leaderless).add(new TopicPartition(topic.name(), partition.index()));
                 }
             }
@@ -230,159 +252,165 @@ public final class Failover {
     }
 
     /** Whether a review would certainly leave the partition as it is. Every report reviews all partitions, and most of them are healthy. */
-    private boolean isHealthy(PartitionImage partition, Replica replica, int doubtful) {
+    private boolean isHealthy(PartitionImage partition, PartitionKey key, int uncleanBroker) {
         if (!partition.isr().contains(partition.leader()) || !partition.eligible().isEmpty() || partition.reassignment().isUnderway()) {
             return false;
         }
         for (int member : partition.isr()) {
-            if (member == doubtful || !isThere(member, replica) || isStuck(member, replica)) {
+            if (member == uncleanBroker || !isAvailable(member, key) || cannotReplicate(member, key)) {
                 return false;
             }
         }
-        return !isFull(partition.leader(), replica) && isLeading(partition, replica) && latestEpoch(replica) <= partition.leaderEpoch();
+        return !isFull(partition.leader(), key) && isLeading(partition, key) && latestEpoch(key) <= partition.leaderEpoch();
     }
 
-    private PartitionImage review(TopicImage topic, PartitionImage partition, int doubtful, StateChanges changes) {
-        Replica replica = new Replica(topic.id(), partition.index());
+    /** Keeps the leader if it is available, and otherwise elects one. Returns the new state of the partition. */
+    private PartitionImage review(TopicImage topic, PartitionImage partition, int uncleanBroker, StateChanges changes) {
+        PartitionKey key = new PartitionKey(topic.id(), partition.index());
         if (isOlderThanLogs(topic.id(), partition)) {
-            return leadByLongestLog(topic, partition, replica, changes);
+            return electLongestLog(topic, partition, key, changes);
         }
-        Predicate<Integer> isDoubted = member -> member == doubtful || lacks(member, replica);
-        List<Integer> all = all(partition);
-        List<Integer> trusted = all.stream().allMatch(isDoubted) ? all : all.stream().filter(isDoubted.negate()).toList();
-        List<Integer> isr = partition.isr().stream().filter(trusted::contains).toList();
-        List<Integer> here = withSpace(isr.stream().filter(member -> isThere(member, replica)).toList(), replica);
-        boolean goesToSpace = isFull(partition.leader(), replica) && here.stream().anyMatch(member -> hasSpace(member, replica));
-        if (here.contains(partition.leader()) && partition.leader() != doubtful && isLeading(partition, replica) && !goesToSpace) {
-            return changes.change(topic, partition, partition.leader(), partition.leaderEpoch(), partition.replicas(), here, trusted);
+        Predicate<Integer> isIncomplete = member -> member == uncleanBroker || isLogMissing(member, key);
+        List<Integer> members = isrAndEligible(partition);
+        // If every member may lack records, all of them are kept: there is no better candidate.
+        List<Integer> complete = members.stream().allMatch(isIncomplete) ? members : members.stream().filter(isIncomplete.negate()).toList();
+        List<Integer> isr = partition.isr().stream().filter(complete::contains).toList();
+        List<Integer> availableIsr = ableToReplicate(isr.stream().filter(member -> isAvailable(member, key)).toList(), key);
+        boolean movesOffFullDisk = isFull(partition.leader(), key) && availableIsr.stream().anyMatch(member -> hasSpace(member, key));
+        if (availableIsr.contains(partition.leader()) && partition.leader() != uncleanBroker && isLeading(partition, key) && !movesOffFullDisk) {
+            return changes.change(topic, partition, partition.leader(), partition.leaderEpoch(), partition.replicas(), availableIsr, complete);
         }
-        List<Integer> candidates = here.isEmpty() ? trusted.stream().filter(member -> isThere(member, replica)).toList() : here;
-        int leader = partition.replicas().stream().filter(member -> candidates.contains(member) && reported.containsKey(member))
-                .min(Comparator.comparing(member -> isFull(member, replica))).orElse(-1); // the first of those with space
-        if (leader < 0) { // nobody is there, or nobody who has told yet what he has
-            int known = candidates.contains(partition.leader()) ? partition.leader() : -1;
-            return changes.change(topic, partition, known, partition.leaderEpoch(), partition.replicas(), isr, trusted);
+        List<Integer> candidates = availableIsr.isEmpty() ? complete.stream().filter(member -> isAvailable(member, key)).toList() : availableIsr;
+        int leader = partition.replicas().stream().filter(member -> candidates.contains(member) && reports.containsKey(member))
+                .min(Comparator.comparing(member -> isFull(member, key))).orElse(-1); // The first in assignment order; full disks come last.
+        if (leader < 0) { // No candidate is available, or none has reported its replicas yet.
+            int retainedLeader = candidates.contains(partition.leader()) ? partition.leader() : -1;
+            return changes.change(topic, partition, retainedLeader, partition.leaderEpoch(), partition.replicas(), isr, complete);
         }
-        if (leader == doubtful) {
+        if (leader == uncleanBroker) {
             LOG.log(Level.WARNING, "Partition {0}-{1,number,#} is led by broker {2,number,#} again after an unclean shutdown of its machine. "
                     + "No other replica was in the ISR, so the latest records may be lost", topic.name(), partition.index(), leader);
         }
-        int epoch = Math.max(partition.leaderEpoch(), latestEpoch(replica)) + 1;
-        return changes.change(topic, partition, leader, epoch, partition.replicas(), here.isEmpty() ? List.of(leader) : here, trusted);
+        int epoch = Math.max(partition.leaderEpoch(), latestEpoch(key)) + 1;
+        return changes.change(topic, partition, leader, epoch, partition.replicas(), availableIsr.isEmpty() ? List.of(leader) : availableIsr,
+                complete);
     }
 
-    private int latestEpoch(Replica replica) {
+    /** The highest leader epoch in the reported logs of a partition whose metadata is older than its logs; -1 for any other partition. */
+    private int latestEpoch(PartitionKey key) {
         int latest = -1;
-        for (Reported known : reported.values()) {
-            HeldReplica log = known.logs.get(replica);
+        for (BrokerReplicas replicas : reports.values()) {
+            HeldReplica log = replicas.newerLogs.get(key);
             latest = log == null ? latest : Math.max(latest, log.latestEpoch());
         }
         return latest;
     }
 
-    /** By broker; of a partition whose metadata is older than its logs. */
-    private Map<Integer, HeldReplica> logs(Replica replica) {
+    /** Returns the reported logs by broker id, for a partition whose metadata is older than its logs. */
+    private Map<Integer, HeldReplica> newerLogsByBroker(PartitionKey key) {
         Map<Integer, HeldReplica> logs = new TreeMap<>();
-        reported.forEach((broker, known) -> {
-            if (known.logs.containsKey(replica)) {
-                logs.put(broker, known.logs.get(replica));
+        reports.forEach((broker, replicas) -> {
+            if (replicas.newerLogs.containsKey(key)) {
+                logs.put(broker, replicas.newerLogs.get(key));
             }
         });
         return logs;
     }
 
-    private PartitionImage leadByLongestLog(TopicImage topic, PartitionImage partition, Replica replica, StateChanges changes) {
-        Map<Integer, HeldReplica> logs = logs(replica);
+    private PartitionImage electLongestLog(TopicImage topic, PartitionImage partition, PartitionKey key, StateChanges changes) {
+        Map<Integer, HeldReplica> logs = newerLogsByBroker(key);
         logs.keySet().retainAll(partition.replicas());
-        if (logs.isEmpty() || !partition.replicas().stream().allMatch(member -> reported.containsKey(member) && living.containsKey(member))) {
-            return changes.change(topic, partition, -1, partition.leaderEpoch(), partition.replicas(), partition.isr(), all(partition));
+        if (logs.isEmpty() || !partition.replicas().stream().allMatch(member -> reports.containsKey(member) && liveBrokers.containsKey(member))) {
+            return changes.change(topic, partition, -1, partition.leaderEpoch(), partition.replicas(), partition.isr(), isrAndEligible(partition));
         }
         int leader = Collections.max(logs.entrySet(), Comparator.comparingInt((Map.Entry<Integer, HeldReplica> log) -> log.getValue().latestEpoch())
                 .thenComparingLong(log -> log.getValue().logEnd())).getKey();
-        int epoch = Math.max(partition.leaderEpoch(), latestEpoch(replica)) + 1;
+        int epoch = Math.max(partition.leaderEpoch(), latestEpoch(key)) + 1;
         return changes.change(topic, partition, leader, epoch, partition.replicas(), List.of(leader), List.of(leader));
     }
 
-    /** Those that have all committed records. */
-    private static List<Integer> all(PartitionImage partition) {
-        List<Integer> all = new ArrayList<>(partition.isr());
-        all.addAll(partition.eligible());
-        return all;
+    /** The replicas that have all committed records. */
+    private static List<Integer> isrAndEligible(PartitionImage partition) {
+        List<Integer> members = new ArrayList<>(partition.isr());
+        members.addAll(partition.eligible());
+        return members;
     }
 
-    private boolean lacks(int broker, Replica replica) {
-        return reported.containsKey(broker) && reported.get(broker).lacking.contains(replica);
+    private boolean isLogMissing(int broker, PartitionKey key) {
+        return reports.containsKey(broker) && reports.get(broker).missing.contains(key);
     }
 
-    /** Writers would wait for those that can take nothing more. Where nobody can, all stay. */
-    private List<Integer> withSpace(List<Integer> members, Replica replica) {
-        List<Integer> able = members.stream().filter(member -> !isStuck(member, replica)).toList();
+    /** Drops the ISR members that cannot replicate, because producers would wait for them. If no member can replicate, all are kept. */
+    private List<Integer> ableToReplicate(List<Integer> members, PartitionKey key) {
+        List<Integer> able = members.stream().filter(member -> !cannotReplicate(member, key)).toList();
         return able.isEmpty() ? members : able;
     }
 
-    private boolean isStuck(int broker, Replica replica) {
-        return reported.containsKey(broker) && reported.get(broker).stuck.contains(replica);
+    private boolean cannotReplicate(int broker, PartitionKey key) {
+        return reports.containsKey(broker) && reports.get(broker).unableToReplicate.contains(key);
     }
 
-    private boolean isFull(int broker, Replica replica) {
-        return reported.containsKey(broker) && reported.get(broker).full.contains(replica);
+    private boolean isFull(int broker, PartitionKey key) {
+        return reports.containsKey(broker) && reports.get(broker).diskFull.contains(key);
     }
 
-    private boolean hasSpace(int broker, Replica replica) {
-        return reported.containsKey(broker) && !isFull(broker, replica);
+    private boolean hasSpace(int broker, PartitionKey key) {
+        return reports.containsKey(broker) && !isFull(broker, key);
     }
 
-    /** It lives, and has told that clients could write to the partition's log there. */
+    /** Whether the broker can lead the partition, and has reported that its disk has space for produce requests. */
     boolean canTakeRecords(int broker, Uuid topic, int partition) {
-        return canLead(broker, topic, partition) && hasSpace(broker, new Replica(topic, partition));
+        return canLead(broker, topic, partition) && hasSpace(broker, new PartitionKey(topic, partition));
     }
 
-    private boolean isLeading(PartitionImage partition, Replica replica) {
-        return !reported.containsKey(partition.leader())
-                || reported.get(partition.leader()).notLeading.getOrDefault(replica, -1) < partition.leaderEpoch();
+    /** False if the leader has reported that it does not lead in the current leader epoch, as after a restart. It then needs a new election. */
+    private boolean isLeading(PartitionImage partition, PartitionKey key) {
+        return !reports.containsKey(partition.leader())
+                || reports.get(partition.leader()).notLeadingInEpoch.getOrDefault(key, -1) < partition.leaderEpoch();
     }
 
-    /** Lives, and as far as is known with its log. */
-    private boolean isThere(int broker, Replica replica) {
-        return living.containsKey(broker) && !restarted.contains(broker) && !lacks(broker, replica);
+    /** Whether the broker is live and, as far as the controller knows, has the log. A restarted broker must have reported first. */
+    private boolean isAvailable(int broker, PartitionKey key) {
+        return liveBrokers.containsKey(broker) && !restarted.contains(broker) && !isLogMissing(broker, key);
     }
 
-    /** It lives, and has told that it has the partition's log. */
+    /** Whether the broker is live and has reported that it has the partition's log. */
     boolean canLead(int broker, Uuid topic, int partition) {
-        return reported.containsKey(broker) && isThere(broker, new Replica(topic, partition));
+        return reports.containsKey(broker) && isAvailable(broker, new PartitionKey(topic, partition));
     }
 
     /** The broker is live and has reported that its log directories are online and have no log of the partition. */
     boolean canCreateLog(int broker, Uuid topic, int partition) {
-        Replica replica = new Replica(topic, partition);
-        return living.containsKey(broker) && lacks(broker, replica) && !isStuck(broker, replica);
+        PartitionKey key = new PartitionKey(topic, partition);
+        return liveBrokers.containsKey(broker) && isLogMissing(broker, key) && !cannotReplicate(broker, key);
     }
 
-    /** The broker has been elected uncleanly, and creates the log if it has none. */
+    /** Records that the broker has been elected uncleanly, and therefore creates the log if it has none. */
     void createsLog(int broker, Uuid topic, int partition) {
-        reported.get(broker).lacking.remove(new Replica(topic, partition));
+        reports.get(broker).missing.remove(new PartitionKey(topic, partition));
     }
 
     /** The broker is live and has not reported its logs yet. */
     boolean awaitsReport(int broker) {
-        return living.containsKey(broker) && !reported.containsKey(broker);
+        return liveBrokers.containsKey(broker) && !reports.containsKey(broker);
     }
 
     /** Whether the partition's ISR is unknown, because the metadata or the logs of its last members were restored. */
     boolean isOlderThanLogs(Uuid topic, PartitionImage partition) {
-        return partition.leader() < 0 && all(partition).isEmpty() || latestEpoch(new Replica(topic, partition.index())) > partition.leaderEpoch();
+        return partition.leader() < 0 && isrAndEligible(partition).isEmpty()
+                || latestEpoch(new PartitionKey(topic, partition.index())) > partition.leaderEpoch();
     }
 
-    /** Why a review has taken the leadership from a broker, or removed it from the ISR. */
+    /** Describes why a review has taken the leadership from a broker or removed it from the ISR. The text follows "broker N" in the log. */
     String problem(int broker, Uuid topic, int partition) {
-        Replica replica = new Replica(topic, partition);
-        if (!living.containsKey(broker)) {
+        PartitionKey key = new PartitionKey(topic, partition);
+        if (!liveBrokers.containsKey(broker)) {
             return "is offline";
         }
-        if (isStuck(broker, replica) || isFull(broker, replica)) {
-            return isFull(broker, replica) ? "is out of disk space" : "has an offline log directory";
+        if (cannotReplicate(broker, key) || isFull(broker, key)) {
+            return isFull(broker, key) ? "is out of disk space" : "has an offline log directory";
         }
-        return lacks(broker, replica) ? "has lost its log" : "has restarted and may lack records";
+        return isLogMissing(broker, key) ? "has lost its log" : "has restarted and may lack records";
     }
 
     StateChangeLog log() {

@@ -11,8 +11,8 @@ import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 
 /**
- * Changes of leaders that somebody wants, in place of those that a failure asks for, which are {@link Failover}'s. Called on the serial
- * executor of the controller only.
+ * Elects preferred leaders, on an operator's request or for {@code auto.leader.rebalance.enable}. Elections after a failure are held by
+ * {@link Failover}. Called only on the serial executor of the controller.
  */
 public final class LeaderChoices {
 
@@ -25,20 +25,21 @@ public final class LeaderChoices {
     }
 
     /**
-     * Gives partitions back to the first of their replicas, where that is in sync.
+     * Elects the first replica of each requested partition, if it is in the ISR, is live and has disk space.
      *
-     * @return those that have another leader now
+     * @return the partitions whose leader has changed
      */
-    public Set<TopicPartition> prefer(Predicate<TopicPartition> asked) {
+    public Set<TopicPartition> prefer(Predicate<TopicPartition> requested) {
         StateChanges changes = new StateChanges(context, failover, ChangeReason.PREFERRED);
         Set<TopicPartition> changed = new HashSet<>();
         for (TopicImage topic : context.image().topicsById().values()) {
             for (PartitionImage partition : topic.partitions()) {
-                int first = partition.replicas().get(0);
+                int preferred = partition.replicas().get(0);
                 TopicPartition tp = new TopicPartition(topic.name(), partition.index());
-                if (partition.leader() != first && asked.test(tp) && partition.isr().contains(first)
-                        && failover.canTakeRecords(first, topic.id(), partition.index())) {
-                    changes.change(topic, partition, first, partition.leaderEpoch() + 1, partition.replicas(), partition.isr(), trusted(partition));
+                if (partition.leader() != preferred && requested.test(tp) && partition.isr().contains(preferred)
+                        && failover.canTakeRecords(preferred, topic.id(), partition.index())) {
+                    changes.change(topic, partition, preferred, partition.leaderEpoch() + 1, partition.replicas(), partition.isr(),
+                            isrAndEligible(partition));
                     changed.add(tp);
                 }
             }
@@ -47,10 +48,10 @@ public final class LeaderChoices {
         return changed;
     }
 
-    /** Those that have all committed records. */
-    private static List<Integer> trusted(PartitionImage partition) {
-        List<Integer> trusted = new ArrayList<>(partition.isr());
-        trusted.addAll(partition.eligible());
-        return trusted;
+    /** The replicas that have all committed records. */
+    private static List<Integer> isrAndEligible(PartitionImage partition) {
+        List<Integer> members = new ArrayList<>(partition.isr());
+        members.addAll(partition.eligible());
+        return members;
     }
 }

@@ -27,10 +27,13 @@ import org.milena.broker.metadata.MetadataImages;
 import org.milena.broker.replication.PartitionReports;
 
 /**
- * What is decided and brokers have still to do. Planned partitions get their first leader when all logs that were asked for with them
- * are open, and only then do clients see them. What brokers report is taken together: one transaction and one image for all that came
- * meanwhile.
- * Called on the serial executor, but for the reports.
+ * Completes the creation of partitions and the deletion of topics, once brokers have reported that they created or removed the logs.
+ *
+ * <p>New partitions are first stored as planned: they have no leader and are hidden from clients. The planned partitions of a topic get their first
+ * leaders together, when a log of each is open, and only then become visible. A deleted topic is remembered in the metadata store until every
+ * registered broker has removed its logs. Reports that queue up are processed as a batch, with one transaction and one image for all elections.
+ *
+ * <p>The methods of {@link PartitionReports} may be called on any thread, all others only on the serial executor.
  */
 public final class PartitionChanges implements PartitionReports {
 
@@ -39,31 +42,31 @@ public final class PartitionChanges implements PartitionReports {
     private record Removed(int broker, Uuid topicId, boolean complete, Throwable failure) {
     }
 
-    /** Partitions of one topic that are to be led. */
-    private static final class Start {
+    /** The planned partitions of one topic, which wait for their first leaders. */
+    private static final class Creation {
         private final TopicImage planned;
-        private final CompletableFuture<Void> led = new CompletableFuture<>();
-        private final Map<Integer, Opened> reported = new HashMap<>();
+        private final CompletableFuture<Void> elected = new CompletableFuture<>();
+        private final Map<Integer, Opened> openedLogs = new HashMap<>();
 
-        private Start(TopicImage planned) {
+        private Creation(TopicImage planned) {
             this.planned = planned;
         }
 
         private Throwable failure() {
-            return reported.values().stream().filter(each -> each.failure() != null).map(Opened::failure).findFirst().orElse(null);
+            return openedLogs.values().stream().filter(log -> log.failure() != null).map(Opened::failure).findFirst().orElse(null);
         }
     }
 
     private final AdminContext context;
     private final Elections elections;
-    private final Map<Uuid, Start> starts = new HashMap<>();
+    private final Map<Uuid, Creation> creations = new HashMap<>();
     private final Map<Uuid, CompletableFuture<Void>> removals = new HashMap<>();
-    /** By deleted topic the brokers that have told that they have nothing of it. */
-    private final Map<Uuid, Set<Integer>> freeOf = new HashMap<>();
+    /** For each deleted topic, the brokers that have reported that they have no logs of it. */
+    private final Map<Uuid, Set<Integer>> removedBy = new HashMap<>();
     private final RegisteredBrokers registered;
-    private IntToLongFunction bytes = broker -> 0;
-    private final Queue<Opened> opened = new ConcurrentLinkedQueue<>();
-    private final Queue<Removed> removed = new ConcurrentLinkedQueue<>();
+    private IntToLongFunction logBytes = broker -> 0;
+    private final Queue<Opened> openedReports = new ConcurrentLinkedQueue<>();
+    private final Queue<Removed> removedReports = new ConcurrentLinkedQueue<>();
 
     public PartitionChanges(AdminContext context, Elections elections, RegisteredBrokers registered) {
         this.context = context;
@@ -75,71 +78,73 @@ public final class PartitionChanges implements PartitionReports {
         return registered;
     }
 
-    /** @param sizes the bytes in the logs of each broker */
+    /** @param sizes returns the total size of a broker's logs in bytes, which {@link Placement} takes into account in a cluster */
     public void beside(IntToLongFunction sizes) {
-        bytes = sizes;
+        logBytes = sizes;
     }
 
-    /** For the new partitions of one request. */
+    /** Returns the placement to use for all new partitions of one request. */
     public Placement placement() {
-        return new Placement(context.image(), registered.all(), bytes);
+        return new Placement(context.image(), registered.all(), logBytes);
     }
 
     /**
-     * Awaits the reports on partitions that the next image plans.
+     * Begins to wait for the logs of partitions that the next image will show as planned.
      *
-     * @param planned the partitions in question, and no others of their topic
-     * @return completed when clients see a leader of each; when it fails nobody leads them
+     * @param planned the topic with only its new partitions
+     * @return completes when clients see a leader for each partition. If it fails, no broker leads them, unless the failure is a
+     *         {@link LedUnseenException}
      */
     public CompletableFuture<Void> start(TopicImage planned) {
-        Start start = new Start(planned);
-        starts.put(planned.id(), start);
-        return start.led;
+        Creation creation = new Creation(planned);
+        creations.put(planned.id(), creation);
+        return creation.elected;
     }
 
     /**
-     * Takes over partitions that an earlier controller planned. No client waits for them, so a log that cannot be created is awaited again.
+     * Takes over partitions that an earlier controller has planned. No client waits for them, so if a log cannot be created, this method waits for
+     * another report instead of failing.
      *
-     * @param storeFailed called when their first election failed; the metadata store may have it or not
+     * @param onStoreFailure called if the first election could not be written; the metadata store may or may not contain it
      */
-    public void resume(TopicImage planned, Consumer<RuntimeException> storeFailed) {
-        Start start = new Start(planned);
-        starts.put(planned.id(), start);
-        start.led.whenComplete((done, error) -> {
+    public void resume(TopicImage planned, Consumer<RuntimeException> onStoreFailure) {
+        Creation creation = new Creation(planned);
+        creations.put(planned.id(), creation);
+        creation.elected.whenComplete((done, error) -> {
             if (error == null || error instanceof LedUnseenException) {
                 return;
             }
-            if (start.failure() != null) {
-                resume(planned, storeFailed);
+            if (creation.failure() != null) {
+                resume(planned, onStoreFailure);
             } else {
-                storeFailed.accept(new IllegalStateException("The first leaders of topic " + planned.name() + " could not be stored", error));
+                onStoreFailure.accept(new IllegalStateException("The first leaders of topic " + planned.name() + " could not be stored", error));
             }
         });
     }
 
-    /** The image that was to plan them could not be published. */
+    /** Fails a creation because the image with its planned partitions could not be published. */
     public void fail(TopicImage planned, Throwable cause) {
-        Start start = starts.remove(planned.id());
-        if (start != null) {
-            start.led.completeExceptionally(cause);
+        Creation creation = creations.remove(planned.id());
+        if (creation != null) {
+            creation.elected.completeExceptionally(cause);
         }
     }
 
-    /** This broker is the controller no longer: who asked for changes may ask another. */
+    /** Fails all pending creations and deletions because this broker is no longer the controller. The next controller completes them. */
     public void abandon(RuntimeException reason) {
-        List<Start> left = List.copyOf(starts.values());
-        List<CompletableFuture<Void>> gone = List.copyOf(removals.values());
-        starts.clear();
+        List<Creation> abandonedCreations = List.copyOf(creations.values());
+        List<CompletableFuture<Void>> abandonedRemovals = List.copyOf(removals.values());
+        creations.clear();
         removals.clear();
-        freeOf.clear();
-        left.forEach(start -> start.led.completeExceptionally(new LedUnseenException(reason)));
-        gone.forEach(removal -> removal.completeExceptionally(reason));
+        removedBy.clear();
+        abandonedCreations.forEach(creation -> creation.elected.completeExceptionally(new LedUnseenException(reason)));
+        abandonedRemovals.forEach(removal -> removal.completeExceptionally(reason));
     }
 
     /**
-     * Awaits the report on what the next image deletes.
+     * Begins to wait for the removal of the logs that the next image will show as deleted.
      *
-     * @return fails when logs are left, which the next start removes
+     * @return completes with the first report of any broker. It fails if that broker could not remove some logs, which it does at its next start
      */
     public CompletableFuture<Void> remove(TopicImage deleted) {
         return removals.computeIfAbsent(deleted.id(), id -> new CompletableFuture<>());
@@ -147,71 +152,71 @@ public final class PartitionChanges implements PartitionReports {
 
     @Override
     public void opened(List<Opened> logs) {
-        opened.addAll(logs);
-        submit();
+        openedReports.addAll(logs);
+        scheduleProcessing();
     }
 
     @Override
     public void removed(int broker, Uuid topicId, boolean complete, Throwable failure) {
-        removed.add(new Removed(broker, topicId, complete, failure));
-        submit();
+        removedReports.add(new Removed(broker, topicId, complete, failure));
+        scheduleProcessing();
     }
 
-    private void submit() {
+    private void scheduleProcessing() {
         try {
-            context.serial().execute(this::takeReports);
+            context.serial().execute(this::processReports);
         } catch (RejectedExecutionException stopping) {
-            // the next start finds in the database what was decided
+            // Every decision is in the metadata store, where the next start finds it.
         }
     }
 
-    private void takeReports() {
-        takeOpened();
-        takeRemoved();
+    private void processReports() {
+        processOpenedLogs();
+        processRemovedLogs();
     }
 
     // ---- first leaders
 
-    private void takeOpened() {
-        List<Start> done = new ArrayList<>();
-        for (Opened log = opened.poll(); log != null; log = opened.poll()) {
-            Start start = starts.get(log.topicId());
-            if (start != null) {
-                start.reported.put(log.partition(), log);
-                if (start.reported.size() == start.planned.partitions().size()) {
-                    done.add(starts.remove(log.topicId()));
+    private void processOpenedLogs() {
+        List<Creation> fullyReported = new ArrayList<>();
+        for (Opened log = openedReports.poll(); log != null; log = openedReports.poll()) {
+            Creation creation = creations.get(log.topicId());
+            if (creation != null) {
+                creation.openedLogs.put(log.partition(), log);
+                if (creation.openedLogs.size() == creation.planned.partitions().size()) {
+                    fullyReported.add(creations.remove(log.topicId()));
                 }
             }
         }
-        List<Start> ready = done.stream().filter(start -> start.failure() == null).toList();
+        List<Creation> ready = fullyReported.stream().filter(creation -> creation.failure() == null).toList();
         if (!ready.isEmpty()) {
-            lead(ready);
+            electLeaders(ready);
         }
-        done.forEach(start -> {
-            if (start.failure() != null) {
-                start.led.completeExceptionally(start.failure());
+        fullyReported.forEach(creation -> {
+            if (creation.failure() != null) {
+                creation.elected.completeExceptionally(creation.failure());
             }
         });
     }
 
-    private void lead(List<Start> ready) {
-        List<TopicImage> led;
+    private void electLeaders(List<Creation> ready) {
+        List<TopicImage> elected;
         try {
-            led = elections.elect(ready.stream().map(this::withInitialIsr).toList(),
-                    ready.stream().flatMap(start -> start.reported.values().stream()).toList(), 1);
+            elected = elections.elect(ready.stream().map(this::withInitialIsr).toList(),
+                    ready.stream().flatMap(creation -> creation.openedLogs.values().stream()).toList(), 1);
         } catch (RuntimeException | Error e) {
-            if (ready.size() > 1) { // one of them takes no other with it
-                ready.forEach(start -> lead(List.of(start)));
+            if (ready.size() > 1) { // Retry each topic separately, so that one failure does not fail the others.
+                ready.forEach(creation -> electLeaders(List.of(creation)));
             } else {
-                ready.get(0).led.completeExceptionally(e);
+                ready.get(0).elected.completeExceptionally(e);
             }
             return;
         }
         try {
-            publish(led);
-            ready.forEach(start -> start.led.complete(null));
-        } catch (RuntimeException | Error e) { // nobody else hears of it
-            ready.forEach(start -> start.led.completeExceptionally(new LedUnseenException(e)));
+            publish(elected);
+            ready.forEach(creation -> creation.elected.complete(null));
+        } catch (RuntimeException | Error e) { // The futures are the only way to report this failure.
+            ready.forEach(creation -> creation.elected.completeExceptionally(new LedUnseenException(e)));
         }
     }
 
@@ -219,10 +224,10 @@ public final class PartitionChanges implements PartitionReports {
      * Brokers may have failed or returned since the assignment. The first ISR includes the leader and no offline broker: that would delay writes,
      * and would count as a complete replica in later elections although it has no log.
      */
-    private TopicImage withInitialIsr(Start start) {
+    private TopicImage withInitialIsr(Creation creation) {
         Set<Integer> live = context.image().brokers().stream().map(BrokerImage::id).collect(Collectors.toSet());
-        return MetadataImages.withPartitions(start.planned, start.planned.partitions().stream().map(partition -> {
-            Opened log = start.reported.get(partition.index());
+        return MetadataImages.withPartitions(creation.planned, creation.planned.partitions().stream().map(partition -> {
+            Opened log = creation.openedLogs.get(partition.index());
             if (log == null || partition.leaderEpoch() >= 0) {
                 return partition;
             }
@@ -232,7 +237,10 @@ public final class PartitionChanges implements PartitionReports {
         }).toList());
     }
 
-    /** The store knows the leaders, but the image could not be shown to all: what was made is not to be taken back. */
+    /**
+     * A creation has failed for its client but must not be rolled back. Either the leaders are stored and only their image could not be published,
+     * or the controller has resigned and the next one completes the creation.
+     */
     public static final class LedUnseenException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -241,21 +249,21 @@ public final class PartitionChanges implements PartitionReports {
         }
     }
 
-    private void publish(List<TopicImage> led) {
+    private void publish(List<TopicImage> elected) {
         MetadataImage image = context.image();
         Map<Uuid, TopicImage> planned = new HashMap<>(image.underway().planned());
-        List<TopicImage> shown = new ArrayList<>();
-        for (TopicImage topic : led) {
+        List<TopicImage> visible = new ArrayList<>();
+        for (TopicImage topic : elected) {
             planned.remove(topic.id());
-            TopicImage now = image.topic(topic.id()); // its settings may have changed while the logs were made
-            shown.add(now == null ? topic : MetadataImages.withPartitions(now, merge(now.partitions(), topic.partitions())));
+            TopicImage current = image.topic(topic.id()); // The topic's configs may have changed while the logs were created.
+            visible.add(current == null ? topic : MetadataImages.withPartitions(current, merge(current.partitions(), topic.partitions())));
         }
-        context.cache().publish(MetadataImages.with(MetadataImages.withUnderway(image, planned, image.underway().deleted()), shown));
+        context.cache().publish(MetadataImages.with(MetadataImages.withUnderway(image, planned, image.underway().deleted()), visible));
     }
 
-    private static List<PartitionImage> merge(List<PartitionImage> known, List<PartitionImage> led) {
-        List<PartitionImage> all = new ArrayList<>(known);
-        for (PartitionImage partition : led) {
+    private static List<PartitionImage> merge(List<PartitionImage> existing, List<PartitionImage> elected) {
+        List<PartitionImage> all = new ArrayList<>(existing);
+        for (PartitionImage partition : elected) {
             if (partition.index() < all.size()) {
                 all.set(partition.index(), partition);
             } else {
@@ -267,21 +275,22 @@ public final class PartitionChanges implements PartitionReports {
 
     // ---- deletions
 
-    private void takeRemoved() {
-        List<Removed> done = new ArrayList<>();
-        for (Removed report = removed.poll(); report != null; report = removed.poll()) {
-            done.add(report);
+    private void processRemovedLogs() {
+        List<Removed> reports = new ArrayList<>();
+        for (Removed report = removedReports.poll(); report != null; report = removedReports.poll()) {
+            reports.add(report);
         }
-        if (done.isEmpty()) {
+        if (reports.isEmpty()) {
             return;
         }
         MetadataImage image = context.image();
         Map<Uuid, TopicImage> deleted = new HashMap<>(image.underway().deleted());
-        if (deleted.keySet().removeAll(done.stream().map(Removed::topicId).toList())) { // else others have told before
+        if (deleted.keySet().removeAll(reports.stream().map(Removed::topicId).toList())) { // False if another broker has reported first.
             context.cache().publish(MetadataImages.withUnderway(image, image.underway().planned(), deleted));
         }
-        forget(done.stream().filter(report -> report.complete && report.failure == null && isGone(report)).map(Removed::topicId).toList());
-        for (Removed report : done) {
+        forgetDeleted(reports.stream().filter(report -> report.complete && report.failure == null && recordRemoval(report))
+                .map(Removed::topicId).toList());
+        for (Removed report : reports) {
             CompletableFuture<Void> removal = removals.remove(report.topicId);
             if (removal != null && report.failure == null) {
                 removal.complete(null);
@@ -291,22 +300,25 @@ public final class PartitionChanges implements PartitionReports {
         }
     }
 
-    /** A broker that is away learns of the deletion when it is back: until then it is remembered. */
-    private boolean isGone(Removed report) {
-        Set<Integer> told = freeOf.computeIfAbsent(report.topicId, id -> new HashSet<>());
-        told.add(report.broker);
-        return registered.all().stream().allMatch(broker -> told.contains(broker.id())) && freeOf.remove(report.topicId) != null;
+    /**
+     * Records the report, and returns whether every registered broker has now removed its logs of the topic. That includes offline brokers: they
+     * learn of the deletion from the metadata store when they return.
+     */
+    private boolean recordRemoval(Removed report) {
+        Set<Integer> brokers = removedBy.computeIfAbsent(report.topicId, id -> new HashSet<>());
+        brokers.add(report.broker);
+        return registered.all().stream().allMatch(broker -> brokers.contains(broker.id())) && removedBy.remove(report.topicId) != null;
     }
 
-    /** What no directory holds any more need not be known as deleted. */
-    private void forget(List<Uuid> gone) {
-        if (gone.isEmpty()) {
+    /** Removes the ids of deleted topics from the metadata store, once no broker has a log of them. */
+    private void forgetDeleted(List<Uuid> topicIds) {
+        if (topicIds.isEmpty()) {
             return;
         }
         try {
-            context.store().forgetDeleted(gone);
+            context.store().forgetDeleted(topicIds);
         } catch (RuntimeException e) {
-            LOG.log(DEBUG, "Deletions that are done could not be forgotten; the next start tries again", e);
+            LOG.log(DEBUG, "Could not remove the ids of deleted topics from the metadata database; this is retried at the next start", e);
         }
     }
 }

@@ -34,8 +34,10 @@ import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.metadata.Reassignment;
 
 /**
- * Gives partitions other replicas (KIP-455). New ones are added first; those that are to leave do so when the new ones are in sync, which
- * {@link StateChanges} sees. Error texts are Kafka's. Called on the serial executor, but for {@link #list}.
+ * Starts, cancels and lists partition reassignments (KIP-455). A reassignment adds the new replicas first. {@link StateChanges} removes the old
+ * ones in the change that brings the new ones into the ISR. Error messages are copied from Kafka.
+ *
+ * <p>Called on the serial executor, except for {@link #list}.
  */
 public final class Reassignments {
 
@@ -45,14 +47,14 @@ public final class Reassignments {
     private final Failover failover;
     private final RegisteredBrokers registered;
 
-    /** @param failover null where this broker is alone: then there is nothing to reassign to */
+    /** @param failover null on a standalone broker, which has no other broker to reassign to */
     public Reassignments(AdminContext context, Failover failover, RegisteredBrokers registered) {
         this.context = context;
         this.failover = failover;
         this.registered = registered;
     }
 
-    /** One result for each partition; what can be done begins in one transaction. */
+    /** Serves AlterPartitionReassignments, with one result for each partition. All valid changes are stored in one transaction. */
     public AlterPartitionReassignmentsResponseData alter(AlterPartitionReassignmentsRequestData request) {
         AlterPartitionReassignmentsResponseData response = new AlterPartitionReassignmentsResponseData().setErrorMessage(null)
                 .setAllowReplicationFactorChange(request.allowReplicationFactorChange());
@@ -81,7 +83,7 @@ public final class Reassignments {
         return response;
     }
 
-    private void alter(String name, ReassignablePartition target, boolean mayChangeFactor, Placement placement, StateChanges changes) {
+    private void alter(String name, ReassignablePartition target, boolean allowFactorChange, Placement placement, StateChanges changes) {
         TopicImage topic = context.image().topic(name);
         if (topic == null) {
             throw new UnknownTopicOrPartitionException("Unable to find a topic named " + name + ".");
@@ -96,18 +98,22 @@ public final class Reassignments {
         }
         placement.checkManual(target.replicas(), partition.replicas());
         int factor = partition.reassignment().after(partition.replicas()).size();
-        if (!mayChangeFactor && factor != target.replicas().size()) {
+        if (!allowFactorChange && factor != target.replicas().size()) {
             throw new InvalidReplicationFactorException("The replication factor is changed from " + factor + " to " + target.replicas().size());
         }
         if (failover != null) {
             reassign(topic, partition, target.replicas(), changes);
         } else if (!partition.replicas().equals(target.replicas())) {
             throw new InvalidReplicaAssignmentException("The replicas of " + name + "-" + target.partitionIndex() + " are " + partition.replicas()
-                    + " and can't be moved: this broker is alone.");
+                    + " and cannot be reassigned, because this is a standalone broker.");
         }
     }
 
-    /** @param targets replicas by the partition's number */
+    /**
+     * Starts reassignments that the controller has planned itself.
+     *
+     * @param targets the target replicas, by partition index
+     */
     public void reassign(TopicImage topic, Map<Integer, List<Integer>> targets) {
         StateChanges changes = new StateChanges(context, failover, ChangeReason.REASSIGNMENT);
         new TreeMap<>(targets).forEach((index, target) -> reassign(topic, topic.partitions().get(index), target, changes));
@@ -115,14 +121,14 @@ public final class Reassignments {
     }
 
     private void reassign(TopicImage topic, PartitionImage partition, List<Integer> target, StateChanges changes) {
-        List<Integer> trusted = trusted(partition);
-        Reassignment next = partition.reassignment().turnTo(target, partition.replicas(), trusted);
+        List<Integer> complete = isrAndEligible(partition);
+        Reassignment next = partition.reassignment().turnTo(target, partition.replicas(), complete);
         List<Integer> replicas = next.until(target);
         if (next.isUnderway()) {
             LOG.log(Level.INFO, "Reassigning partition {0}-{1} from replicas {3} to {2}", topic.name(), String.valueOf(partition.index()), target,
                     partition.replicas());
         }
-        changes.change(topic, partition, partition.leader(), epoch(partition, replicas), replicas, next, partition.isr(), trusted);
+        changes.change(topic, partition, partition.leader(), nextLeaderEpoch(partition, replicas), replicas, next, partition.isr(), complete);
     }
 
     private void cancel(TopicImage topic, PartitionImage partition, StateChanges changes) {
@@ -145,20 +151,23 @@ public final class Reassignments {
         }
         LOG.log(Level.INFO, "The reassignment of partition {0}-{1} is cancelled. Its replicas remain {2}", topic.name(),
                 String.valueOf(partition.index()), replicas);
-        changes.change(topic, partition, leader, epoch(partition, replicas), replicas, Reassignment.NONE, isr, trusted(partition));
+        changes.change(topic, partition, leader, nextLeaderEpoch(partition, replicas), replicas, Reassignment.NONE, isr, isrAndEligible(partition));
     }
 
-    /** Followers that are not to be there any more are refused by the new epoch, and a leader without any begins to have some. */
-    private static int epoch(PartitionImage partition, List<Integer> replicas) {
+    /**
+     * A change of the replica set bumps the leader epoch. That fences the removed followers, and makes a leader that had no followers begin to
+     * replicate.
+     */
+    private static int nextLeaderEpoch(PartitionImage partition, List<Integer> replicas) {
         return partition.leaderEpoch() + (Set.copyOf(replicas).equals(Set.copyOf(partition.replicas())) ? 0 : 1);
     }
 
-    /** Those that have all committed records. */
-    private static List<Integer> trusted(PartitionImage partition) {
+    /** The replicas that have all committed records. */
+    private static List<Integer> isrAndEligible(PartitionImage partition) {
         return Stream.concat(partition.isr().stream(), partition.eligible().stream()).toList();
     }
 
-    /** Those in progress. */
+    /** Serves ListPartitionReassignments: returns the reassignments that are in progress. */
     public static ListPartitionReassignmentsResponseData list(MetadataImage image, ListPartitionReassignmentsRequestData request) {
         ListPartitionReassignmentsResponseData response = new ListPartitionReassignmentsResponseData().setErrorMessage(null);
         if (request.topics() == null) {

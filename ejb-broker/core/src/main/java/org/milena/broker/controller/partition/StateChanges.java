@@ -17,7 +17,10 @@ import org.milena.broker.metadata.MetadataStore.PartitionRow;
 import org.milena.broker.metadata.MetadataStore.PartitionUpdate;
 import org.milena.broker.metadata.Reassignment;
 
-/** New states of partitions, stored in one transaction and shown in one image. Used on the serial executor. */
+/**
+ * Collects new states of partitions, writes them to the metadata store in one transaction, and publishes them in one image. It also maintains the
+ * eligible replicas (KIP-966), and completes a reassignment as soon as a change allows that. Used only on the serial executor.
+ */
 final class StateChanges {
 
     private static final System.Logger LOG = System.getLogger(StateChanges.class.getName());
@@ -26,19 +29,19 @@ final class StateChanges {
     private final Failover failover;
     /** The changed topics. Their lists of partitions are mutable, so that a topic is copied once and not for each of its partitions. */
     private final Map<Uuid, TopicImage> topics = new HashMap<>();
-    /** Parsing a topic's configs for each of its partitions would dominate a failover. */
-    private final Map<Uuid, Integer> minInSync = new HashMap<>();
+    /** Caches {@code min.insync.replicas}: parsing a topic's configs for each of its partitions would dominate a failover. */
+    private final Map<Uuid, Integer> minIsrByTopic = new HashMap<>();
     private final List<PartitionUpdate> updates = new ArrayList<>();
     private final Level level;
     private final ChangeReason reason;
-    private final List<StateChangeLog.Change> logged = new ArrayList<>();
+    private final List<StateChangeLog.Change> logEntries = new ArrayList<>();
 
-    /** @param failover knows who can lead */
+    /** @param failover determines which brokers can lead */
     StateChanges(AdminContext context, Failover failover, ChangeReason reason) {
         this(context, failover, Level.INFO, reason);
     }
 
-    /** @param level at which the changes are logged once they are stored */
+    /** @param level the level at which the changes are logged once they are stored */
     StateChanges(AdminContext context, Failover failover, Level level, ChangeReason reason) {
         this.level = level;
         this.reason = reason;
@@ -46,70 +49,73 @@ final class StateChanges {
         this.failover = failover;
     }
 
-    /** With what has been decided here; null where there is no such topic. */
+    /** Returns the topic including the changes of this batch, or null if it does not exist. */
     TopicImage topic(Uuid id) {
         return topics.getOrDefault(id, context.image().topic(id));
     }
 
     /**
-     * Decides on a partition. Nothing happens if that is what it is already. Where it lets a reassignment end, the replicas that were to leave do so.
+     * Adds a new state of a partition to the batch, unless it equals the current state. If the new ISR completes a reassignment, the old replicas
+     * are removed in the same change, and the first remaining replica that is in the ISR and can lead becomes the leader.
      *
-     * @param trusted have all that is committed: those that are not in sync any more stay eligible while too few are for anything new to be committed
-     * @return its state
+     * @param complete the replicas that have all committed records. Those outside the ISR stay eligible while the ISR is smaller than
+     *                 {@code min.insync.replicas}, because no new record can be committed then
+     * @return the new state of the partition
      */
-    PartitionImage change(TopicImage topic, PartitionImage now, int leader, int epoch, List<Integer> replicas, List<Integer> isr,
-            List<Integer> trusted) {
-        return change(topic, now, leader, epoch, replicas, now.reassignment(), isr, trusted);
+    PartitionImage change(TopicImage topic, PartitionImage current, int leader, int epoch, List<Integer> replicas, List<Integer> isr,
+            List<Integer> complete) {
+        return change(topic, current, leader, epoch, replicas, current.reassignment(), isr, complete);
     }
 
-    /** The same with another reassignment. */
-    PartitionImage change(TopicImage topic, PartitionImage now, int leader, int epoch, List<Integer> replicas, Reassignment reassignment,
-            List<Integer> isr, List<Integer> trusted) {
-        int minInSync = minInSync(topic);
-        boolean canEnd = leader >= 0 && reassignment.isUnderway() && reassignment.canEnd(replicas, isr, minInSync);
-        List<Integer> left = canEnd ? reassignment.after(replicas) : replicas;
-        int next = canEnd ? leader(topic, now, leader, left, isr) : -1;
-        if (next < 0) {
-            return put(topic, now, new PartitionImage(now.index(), leader, epoch, List.copyOf(replicas), List.copyOf(isr),
-                    eligible(replicas, isr, trusted, minInSync), now.version(), reassignment));
+    /** Like the other overload, but also replaces the partition's reassignment. */
+    PartitionImage change(TopicImage topic, PartitionImage current, int leader, int epoch, List<Integer> replicas, Reassignment reassignment,
+            List<Integer> isr, List<Integer> complete) {
+        int minIsr = minInSync(topic);
+        boolean canComplete = leader >= 0 && reassignment.isUnderway() && reassignment.canEnd(replicas, isr, minIsr);
+        List<Integer> remaining = canComplete ? reassignment.after(replicas) : replicas;
+        int nextLeader = canComplete ? leader(topic, current, leader, remaining, isr) : -1;
+        if (nextLeader < 0) {
+            return add(topic, current, new PartitionImage(current.index(), leader, epoch, List.copyOf(replicas), List.copyOf(isr),
+                    eligible(replicas, isr, complete, minIsr), current.version(), reassignment));
         }
         LOG.log(Level.INFO, "The reassignment of partition {0}-{1} is complete. Its replicas are {2}",
-                topic.name(), String.valueOf(now.index()), left);
-        List<Integer> inSync = isr.stream().filter(left::contains).toList();
-        return put(topic, now, new PartitionImage(now.index(), next, Math.max(epoch, now.leaderEpoch() + 1), left, inSync,
-                eligible(left, inSync, trusted, minInSync), now.version(), Reassignment.NONE));
+                topic.name(), String.valueOf(current.index()), remaining);
+        List<Integer> remainingIsr = isr.stream().filter(remaining::contains).toList();
+        return add(topic, current, new PartitionImage(current.index(), nextLeader, Math.max(epoch, current.leaderEpoch() + 1), remaining,
+                remainingIsr, eligible(remaining, remainingIsr, complete, minIsr), current.version(), Reassignment.NONE));
     }
 
     int minInSync(TopicImage topic) {
-        return minInSync.computeIfAbsent(topic.id(),
+        return minIsrByTopic.computeIfAbsent(topic.id(),
                 id -> LogConfigs.of(context.config().get(), topic.configs(), topic.configsHeld()).minInsyncReplicas());
     }
 
-    private static List<Integer> eligible(List<Integer> replicas, List<Integer> isr, List<Integer> trusted, int minInSync) {
-        return isr.size() >= Math.min(minInSync, replicas.size()) ? List.of()
-                : trusted.stream().filter(member -> replicas.contains(member) && !isr.contains(member)).toList();
+    private static List<Integer> eligible(List<Integer> replicas, List<Integer> isr, List<Integer> complete, int minIsr) {
+        return isr.size() >= Math.min(minIsr, replicas.size()) ? List.of()
+                : complete.stream().filter(member -> replicas.contains(member) && !isr.contains(member)).toList();
     }
 
     /**
-     * The first of {@code replicas} that is in sync and can lead; or -1.
+     * Returns the first of {@code replicas} that is in the ISR and can lead, or -1.
      *
-     * @param leader does so now, or is just elected
+     * @param leader the current or newly elected leader, which is known to be able to lead; or -1
      */
     int leader(TopicImage topic, PartitionImage partition, int leader, List<Integer> replicas, List<Integer> isr) {
         return replicas.stream().filter(replica -> isr.contains(replica)
                 && (replica == leader || failover.canLead(replica, topic.id(), partition.index()))).findFirst().orElse(-1);
     }
 
-    private PartitionImage put(TopicImage topic, PartitionImage now, PartitionImage decided) {
-        if (decided.equals(now)) {
-            return now;
+    private PartitionImage add(TopicImage topic, PartitionImage current, PartitionImage target) {
+        if (target.equals(current)) {
+            return current;
         }
-        PartitionRow row = new PartitionRow(now.index(), decided.leader(), decided.leaderEpoch(), decided.replicas(), decided.isr(),
-                decided.eligible(), now.version() + 1, decided.reassignment());
-        updates.add(new PartitionUpdate(topic.id(), row, now.version()));
+        PartitionRow row = new PartitionRow(current.index(), target.leader(), target.leaderEpoch(), target.replicas(), target.isr(),
+                target.eligible(), current.version() + 1, target.reassignment());
+        updates.add(new PartitionUpdate(topic.id(), row, current.version()));
         PartitionImage next = MetadataImages.partition(row);
-        logged.add(new StateChangeLog.Change(new TopicPartition(topic.name(), now.index()), now, next, level, reason.of(topic.id(), now, next)));
-        topics.computeIfAbsent(topic.id(), this::mutableCopy).partitions().set(now.index(), next);
+        logEntries.add(new StateChangeLog.Change(new TopicPartition(topic.name(), current.index()), current, next, level,
+                reason.of(topic.id(), current, next)));
+        topics.computeIfAbsent(topic.id(), this::mutableCopy).partitions().set(current.index(), next);
         return next;
     }
 
@@ -118,7 +124,11 @@ final class StateChanges {
         return new TopicImage(id, topic.name(), topic.internal(), new ArrayList<>(topic.partitions()), topic.configs(), topic.configsHeld());
     }
 
-    /** All or none; then everybody is shown it. @throws NotControllerException another controller has decided meanwhile */
+    /**
+     * Writes all changes in one transaction, and then publishes the image.
+     *
+     * @throws NotControllerException if another controller has changed one of the partitions; nothing is written then
+     */
     void store() {
         if (updates.isEmpty()) {
             return;
@@ -126,7 +136,7 @@ final class StateChanges {
         if (!context.store().updatePartitions(updates)) {
             throw new NotControllerException("The partition states in the metadata database differ from those of this controller");
         }
-        logged.forEach(failover.log()::add);
+        logEntries.forEach(failover.log()::add);
         context.cache().publish(MetadataImages.with(context.image(),
                 topics.values().stream().map(topic -> MetadataImages.withPartitions(topic, topic.partitions())).toList()));
     }

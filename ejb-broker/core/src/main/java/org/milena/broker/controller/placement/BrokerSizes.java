@@ -15,8 +15,8 @@ import org.milena.broker.time.BrokerClock;
 import org.milena.protocol.PrivateApiKey;
 
 /**
- * How many bytes each broker's logs hold, for {@link Placement}. Every broker tells the controller now and then, and a message that is lost is not
- * repeated. Called on the serial executor only.
+ * Tracks the total size of each broker's logs, for {@link Placement}. Every broker reports its size to the controller every ten seconds; a lost
+ * report is not retried. Called only on the serial executor.
  */
 public final class BrokerSizes {
 
@@ -25,39 +25,39 @@ public final class BrokerSizes {
     private final AdminContext context;
     private final Peers peers;
     private final BrokerClock clock;
-    private final Map<Integer, Long> bytes = new HashMap<>();
-    private long toldNanos;
+    private final Map<Integer, Long> bytesByBroker = new HashMap<>();
+    private long lastReportNanos;
 
     public BrokerSizes(AdminContext context, Peers peers, BrokerClock clock) {
         this.context = context;
         this.peers = peers;
         this.clock = clock;
-        this.toldNanos = clock.nanoTime();
+        this.lastReportNanos = clock.nanoTime();
     }
 
-    /** Tells the controller this broker's size, if it is time. */
+    /** Reports this broker's size to the controller, if the interval has passed. */
     public void tell() {
         int controller = context.image().controllerId();
-        if (controller < 0 || clock.nanoTime() - toldNanos < INTERVAL_NANOS) {
+        if (controller < 0 || clock.nanoTime() - lastReportNanos < INTERVAL_NANOS) {
             return;
         }
-        toldNanos = clock.nanoTime();
+        lastReportNanos = clock.nanoTime();
         Size own = new Size(context.config().get().nodeId(), context.logs().logs().stream().mapToLong(PartitionLog::size).sum());
-        bytes.put(own.broker(), own.bytes());
+        bytesByBroker.put(own.broker(), own.bytes());
         if (controller != own.broker()) {
             peers.send(controller, PrivateApiKey.REPORT_LOG_SIZE, ControllerMessages.write(own));
         }
     }
 
-    /** Answers what another broker tells. */
+    /** Serves the ReportLogSize request of another broker. */
     public Struct take(Struct request) {
         Size size = ControllerMessages.size(request);
-        bytes.put(size.broker(), size.bytes());
+        bytesByBroker.put(size.broker(), size.bytes());
         return ControllerMessages.answer(List.of(Errors.NONE));
     }
 
-    /** Zero for a broker that has not told yet. */
+    /** Returns the size in bytes, or 0 if the broker has not reported yet. */
     public long of(int broker) {
-        return bytes.getOrDefault(broker, 0L);
+        return bytesByBroker.getOrDefault(broker, 0L);
     }
 }

@@ -10,41 +10,41 @@ import org.milena.broker.metadata.MetadataImage.BrokerImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 
 /**
- * Chooses brokers for more replicas of topics that were made when there were fewer brokers. The replicas that they have stay; what is chosen is for
- * AlterPartitionReassignments to carry out.
+ * Plans a higher replication factor for topics that were created when the cluster had fewer brokers. The existing replicas are kept. The caller
+ * carries out the plan as a reassignment.
  */
 public final class MoreReplicas {
 
     private final Placement placement;
-    private final Map<Integer, Integer> led;
+    private final Map<Integer, Integer> leaderCounts;
 
     /**
-     * Choices of one instance are spread over the brokers together.
+     * One instance spreads the replicas of all topics that it plans evenly over the brokers.
      *
-     * @param registered brokers that are not in the image are offline; they are used as for a new topic
+     * @param registered all registered brokers. Those that are not in the image are offline, and are used under the same rules as for a new topic
      */
     public MoreReplicas(MetadataImage image, List<BrokerImage> registered) {
         placement = new Placement(image, registered, broker -> 0);
-        led = new HashMap<>(placement.led());
+        leaderCounts = new HashMap<>(placement.led());
     }
 
-    /** How many replicas a partition of a new topic gets. */
+    /** Returns the replication factor that a new topic gets by default. */
     public int usual(BrokerConfig config) {
         return placement.replicationFactor(config, "default.replication.factor");
     }
 
-    /** @return by partition the replicas that it is to have, where it has fewer than {@code factor}, or is on its way to fewer */
+    /** Returns the target replicas, by partition index, of the partitions that have fewer than {@code factor} after any ongoing reassignment. */
     public Map<Integer, List<Integer>> of(TopicImage topic, int factor) {
-        Map<Integer, List<Integer>> chosen = new TreeMap<>();
+        Map<Integer, List<Integer>> targets = new TreeMap<>();
         topic.partitions().forEach(partition -> {
             List<Integer> replicas = partition.reassignment().after(partition.replicas());
             if (replicas.size() < factor) {
-                List<Integer> more = placement.more(replicas, factor, led);
-                led.merge(replicas.get(0), -1, Integer::sum);
-                led.merge(more.get(0), 1, Integer::sum);
-                chosen.put(partition.index(), more);
+                List<Integer> extended = placement.more(replicas, factor, leaderCounts);
+                leaderCounts.merge(replicas.get(0), -1, Integer::sum);
+                leaderCounts.merge(extended.get(0), 1, Integer::sum);
+                targets.put(partition.index(), extended);
             }
         });
-        return chosen;
+        return targets;
     }
 }

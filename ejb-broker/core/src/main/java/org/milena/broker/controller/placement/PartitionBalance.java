@@ -15,105 +15,107 @@ import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 
 /**
- * Chooses replicas so that partitions are spread over the brokers as if they were made now: each in one of {@link RackLayout}'s groups, and each
- * broker the first of equally many, of every topic and of all together. Partitions count alike, whatever their size. Few replicas are copied, and
- * none where the cluster is spread so already.
+ * Plans reassignments that spread partitions over the brokers as if they were created now. Afterwards, the replicas of each partition are one of
+ * {@link RackLayout}'s replica groups, and each broker is the preferred leader of equally many partitions, both per topic and in total. The size of
+ * a partition is ignored. The plan moves few replicas, and none if the cluster is already balanced.
  */
 public final class PartitionBalance {
 
-    /** A partition, and the group that it is given so far. A group is named by the place of its first broker in the order of the brokers. */
+    /** A partition and the replica group currently chosen for it. A group is identified by the index of its first broker in {@code brokerOrder}. */
     private static final class Choice {
         private final TopicPartition partition;
         private final List<Integer> replicas;
-        /** How many partitions of its topic each group has. */
-        private final int[] ofTopic;
+        /** The number of this topic's partitions in each group; shared by all choices of the topic. */
+        private final int[] topicCounts;
         private int group;
 
-        private Choice(TopicPartition partition, List<Integer> replicas, int[] ofTopic) {
+        private Choice(TopicPartition partition, List<Integer> replicas, int[] topicCounts) {
             this.partition = partition;
             this.replicas = replicas;
-            this.ofTopic = ofTopic;
+            this.topicCounts = topicCounts;
         }
     }
 
     private final RackLayout layout;
-    private final List<Integer> order;
+    private final List<Integer> brokerOrder;
     private final Set<Integer> leaving;
-    /** How many partitions each group has. */
-    private final int[] total;
+    /** The number of partitions of all topics in each group. */
+    private final int[] totalCounts;
 
     private PartitionBalance(MetadataImage image, Set<Integer> leaving) {
         this.layout = new RackLayout(image.brokers().stream().filter(broker -> !leaving.contains(broker.id())).toList(), List.of());
-        this.order = layout.live();
+        this.brokerOrder = layout.live();
         this.leaving = leaving;
-        this.total = new int[order.size()];
+        this.totalCounts = new int[brokerOrder.size()];
     }
 
     /**
-     * The new replicas of the partitions that are to move. One that is moving already counts as having arrived.
+     * Returns the target replicas of the partitions that have to be reassigned. An ongoing reassignment counts as complete.
      *
-     * @param leaving brokers that are to hold nothing afterwards; they may be away
-     * @throws BrokerNotAvailableException       another broker that holds replicas is away, which may be for a restart only
-     * @throws InvalidReplicationFactorException too few brokers stay for a topic
+     * @param leaving the brokers that must have no replicas afterwards; they may be offline
+     * @throws BrokerNotAvailableException       if another broker with replicas is offline, since it may only be restarting
+     * @throws InvalidReplicationFactorException if fewer brokers remain than the replication factor of a topic
      */
     public static Map<TopicPartition, List<Integer>> of(MetadataImage image, List<TopicImage> topics, Set<Integer> leaving) {
         return new PartitionBalance(image, leaving).choose(topics);
     }
 
     private Map<TopicPartition, List<Integer>> choose(List<TopicImage> topics) {
-        List<List<Choice>> byTopic = topics.stream().map(this::nearest).toList();
-        byTopic.forEach(choices -> level(choices, choices.get(0).ofTopic));
+        List<List<Choice>> byTopic = topics.stream().map(this::assignCheapestGroups).toList();
+        byTopic.forEach(choices -> equalize(choices, choices.get(0).topicCounts));
         List<Choice> all = byTopic.stream().flatMap(List::stream).toList();
         if (!all.isEmpty()) {
-            level(all, total);
+            equalize(all, totalCounts);
         }
-        Map<TopicPartition, List<Integer>> moves = new LinkedHashMap<>();
-        all.stream().filter(choice -> cost(choice, choice.group) > 0).forEach(choice -> moves.put(choice.partition, brokers(choice, choice.group)));
-        return moves;
+        Map<TopicPartition, List<Integer>> targets = new LinkedHashMap<>();
+        all.stream().filter(choice -> cost(choice, choice.group) > 0).forEach(choice -> targets.put(choice.partition, brokers(choice, choice.group)));
+        return targets;
     }
 
-    /** Gives each partition the group that it costs least to reach. */
-    private List<Choice> nearest(TopicImage topic) {
-        int[] ofTopic = new int[order.size()];
+    /** Assigns each partition to the group with the lowest {@link #cost}. */
+    private List<Choice> assignCheapestGroups(TopicImage topic) {
+        int[] topicCounts = new int[brokerOrder.size()];
         List<Choice> choices = new ArrayList<>();
         for (PartitionImage partition : topic.partitions()) {
             List<Integer> replicas = partition.reassignment().after(partition.replicas());
-            check(topic.name(), replicas);
-            Choice choice = new Choice(new TopicPartition(topic.name(), partition.index()), replicas, ofTopic);
-            choice.group = IntStream.range(0, order.size()).boxed().min(Comparator.comparingInt((Integer group) -> cost(choice, group))
-                    .thenComparingInt(group -> ofTopic[group]).thenComparingInt(group -> total[group])).orElseThrow();
-            count(choice, 1);
+            checkBrokers(topic.name(), replicas);
+            Choice choice = new Choice(new TopicPartition(topic.name(), partition.index()), replicas, topicCounts);
+            choice.group = IntStream.range(0, brokerOrder.size()).boxed().min(Comparator.comparingInt((Integer group) -> cost(choice, group))
+                    .thenComparingInt(group -> topicCounts[group]).thenComparingInt(group -> totalCounts[group])).orElseThrow();
+            adjustCounts(choice, 1);
             choices.add(choice);
         }
         return choices;
     }
 
-    private void check(String topic, List<Integer> replicas) {
+    private void checkBrokers(String topic, List<Integer> replicas) {
         for (int broker : replicas) {
-            if (!order.contains(broker) && !leaving.contains(broker)) {
+            if (!brokerOrder.contains(broker) && !leaving.contains(broker)) {
                 throw new BrokerNotAvailableException("Broker " + broker + " has replicas but is offline. Start it, or reassign its replicas to "
                         + "other brokers");
             }
         }
-        if (replicas.size() > order.size()) {
-            throw new InvalidReplicationFactorException("Topic " + topic + " has replication factor " + replicas.size() + ", but only " + order.size()
-                    + " broker(s) would remain. Add a broker first");
+        if (replicas.size() > brokerOrder.size()) {
+            throw new InvalidReplicationFactorException("Topic " + topic + " has replication factor " + replicas.size() + ", but only "
+                    + brokerOrder.size() + " broker(s) would remain. Add a broker first");
         }
     }
 
     /**
-     * Moves partitions until no two groups differ by more than one in {@code counts}, without making a topic less even. Groups that give never take
-     * in the same pass, so one pass for the upper bound and one for the lower are enough. Partitions that have to change anyway go first.
+     * Moves partitions between groups until no two {@code counts} differ by more than one, without making any topic less balanced. Within a pass, no
+     * group both loses and gains partitions, so one pass for the upper bound and one for the lower bound are enough. Partitions that have to be
+     * reassigned anyway are moved first.
      */
-    private void level(List<Choice> choices, int[] counts) {
-        List<Choice> inTurn = choices.stream().sorted(Comparator.comparingInt(choice -> -cost(choice, choice.group))).toList();
-        int least = choices.size() / order.size();
-        int most = choices.size() % order.size() == 0 ? least : least + 1;
-        for (int bound : List.of(most, least)) {
-            for (Choice choice : inTurn) {
+    private void equalize(List<Choice> choices, int[] counts) {
+        List<Choice> byCost = choices.stream().sorted(Comparator.comparingInt(choice -> -cost(choice, choice.group))).toList();
+        int lowerBound = choices.size() / brokerOrder.size();
+        int upperBound = choices.size() % brokerOrder.size() == 0 ? lowerBound : lowerBound + 1;
+        for (int bound : List.of(upperBound, lowerBound)) {
+            for (Choice choice : byCost) {
                 if (counts[choice.group] > bound) {
-                    IntStream.range(0, order.size()).filter(to -> counts[to] < bound && choice.ofTopic[to] < choice.ofTopic[choice.group]).boxed()
-                            .min(Comparator.comparingInt((Integer to) -> counts[to]).thenComparingInt(to -> total[to])
+                    IntStream.range(0, brokerOrder.size())
+                            .filter(to -> counts[to] < bound && choice.topicCounts[to] < choice.topicCounts[choice.group]).boxed()
+                            .min(Comparator.comparingInt((Integer to) -> counts[to]).thenComparingInt(to -> totalCounts[to])
                                     .thenComparingInt(to -> cost(choice, to)))
                             .ifPresent(to -> move(choice, to));
                 }
@@ -122,17 +124,17 @@ public final class PartitionBalance {
     }
 
     private void move(Choice choice, int group) {
-        count(choice, -1);
+        adjustCounts(choice, -1);
         choice.group = group;
-        count(choice, 1);
+        adjustCounts(choice, 1);
     }
 
-    private void count(Choice choice, int change) {
-        choice.ofTopic[choice.group] += change;
-        total[choice.group] += change;
+    private void adjustCounts(Choice choice, int delta) {
+        choice.topicCounts[choice.group] += delta;
+        totalCounts[choice.group] += delta;
     }
 
-    /** A replica that has to be copied counts for more than another preferred leader. The order of the followers does not matter. */
+    /** The cost of moving a partition to a group: 2 for each new replica, and 1 for a new preferred leader. The order of followers is ignored. */
     private int cost(Choice choice, int group) {
         List<Integer> brokers = brokers(choice, group);
         int cost = brokers.get(0).equals(choice.replicas.get(0)) ? 0 : 1;

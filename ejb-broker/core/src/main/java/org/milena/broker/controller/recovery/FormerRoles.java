@@ -7,21 +7,25 @@ import org.milena.broker.metadata.MetadataStore.PartitionRow;
 import org.milena.broker.metadata.MetadataStore.TopicRow;
 
 /**
- * What the metadata store says that this broker leads, and means an earlier start of it. A start may have lost records, and leads only where it was
- * elected itself. Before the controller has taken in what it has, that is nowhere: the controller may not even know that there is a new start, and go
- * on giving new epochs to the one before. All those it ends when it hears of the new one.
+ * Keeps a restarted broker from resuming the roles of its previous incarnation. Until the controller has accepted the broker's replica report, this
+ * class hides the leader of two kinds of partitions in the metadata that the broker reads:
  *
- * <p>Nor does it follow, until then, where it counts as having all records and has no log, as after a change of disks. Following would make an empty
- * log, which its report would name and the controller could elect.
+ * <ul>
+ * <li>Partitions that this broker leads according to the store. The new incarnation may have lost records, so it leads only where it was elected
+ * itself. The controller may not know of the restart yet, and may keep assigning new leader epochs to the previous incarnation. It ends all those
+ * epochs when it receives the report.
+ * <li>Partitions for which this broker is in the ISR or eligible but has no log, as after a disk replacement. Following the leader would create an
+ * empty log, which the report would include and the controller could elect.
+ * </ul>
  *
- * <p>Called on the serial executor only.
+ * <p>Called only on the serial executor.
  */
 public final class FormerRoles {
 
     private final int self;
     private final LogManager logs;
-    private boolean areOver;
-    private boolean anyHidden;
+    private boolean isReportAccepted;
+    private boolean hasHiddenLeaders;
 
     public FormerRoles(int self, LogManager logs) {
         this.self = self;
@@ -29,28 +33,29 @@ public final class FormerRoles {
     }
 
     /**
-     * The controller knows what this start has.
+     * Stops hiding leaders, because the controller has accepted the report of this incarnation.
      *
-     * @return whether the store is to be read again: what was hidden may be this start's by now
+     * @return whether the metadata must be read again, because a hidden role may belong to this incarnation by now
      */
     public boolean end() {
-        boolean again = !areOver && anyHidden;
-        areOver = true;
-        return again;
+        boolean needsReload = !isReportAccepted && hasHiddenLeaders;
+        isReportAccepted = true;
+        return needsReload;
     }
 
+    /** Returns the topic with leader -1 for each partition in which this broker must neither lead nor follow yet. */
     public TopicRow without(TopicRow topic) {
-        if (areOver || topic.partitions().stream().noneMatch(partition -> isFormer(topic, partition))) {
+        if (isReportAccepted || topic.partitions().stream().noneMatch(partition -> mustHideLeader(topic, partition))) {
             return topic;
         }
-        anyHidden = true;
-        List<PartitionRow> partitions = topic.partitions().stream().map(partition -> isFormer(topic, partition)
+        hasHiddenLeaders = true;
+        List<PartitionRow> partitions = topic.partitions().stream().map(partition -> mustHideLeader(topic, partition)
                 ? new PartitionRow(partition.index(), -1, partition.leaderEpoch(), partition.replicas(), partition.isr(),
                         partition.eligible(), partition.version(), partition.reassignment()) : partition).toList();
         return new TopicRow(topic.id(), topic.name(), topic.internal(), topic.configsHeld(), partitions, topic.configs());
     }
 
-    private boolean isFormer(TopicRow topic, PartitionRow partition) {
+    private boolean mustHideLeader(TopicRow topic, PartitionRow partition) {
         boolean isElectable = partition.isr().contains(self) || partition.eligible().contains(self);
         return partition.leader() == self || isElectable && !logs.holds(new TopicPartition(topic.name(), partition.index()), topic.id());
     }

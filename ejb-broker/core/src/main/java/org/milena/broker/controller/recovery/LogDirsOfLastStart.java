@@ -12,8 +12,8 @@ import org.milena.broker.controller.context.AdminContext;
 import org.milena.broker.metadata.MetadataStore.Snapshot;
 
 /**
- * Remembers in the metadata store which directories this node's logs were in. When others are named at a start, and none of the node's
- * partitions is there, a setting has gone astray: all topics would be without their records.
+ * Records this broker's log directories in the metadata store, to detect a wrong {@code log.dirs} at the next start. If the directories were replaced
+ * by others that hold none of the broker's partitions, the start fails: all topics would otherwise appear without their records.
  */
 public final class LogDirsOfLastStart {
 
@@ -21,33 +21,34 @@ public final class LogDirsOfLastStart {
     private static final String KEY = "log.dirs";
 
     private final AdminContext context;
-    private final String node;
-    private final List<Path> now;
-    private List<Path> before = List.of();
+    private final String brokerId;
+    private final List<Path> configuredDirs;
+    private List<Path> previousDirs = List.of();
 
     public LogDirsOfLastStart(AdminContext context) {
         this.context = context;
-        this.node = String.valueOf(context.config().get().nodeId());
-        this.now = context.config().get().logDirs();
+        this.brokerId = String.valueOf(context.config().get().nodeId());
+        this.configuredDirs = context.config().get().logDirs();
     }
 
     /**
-     * Directories that were only added or taken away have not moved, nor have those of the same name with nothing in them: a disk was replaced.
+     * Compares the configured directories with those of the last start. It is accepted that directories were only added or only removed, and that
+     * a directory with the same path is empty, as after a disk replacement. The check is skipped while a log directory is offline.
      *
-     * @throws KafkaStorageException the directories have moved, and their partitions have not
+     * @throws KafkaStorageException if directories were both removed and added, and no directory holds any of this broker's partitions
      */
     public void check(Snapshot snapshot) {
-        String saved = snapshot.configs().getOrDefault(TYPE, Map.of()).getOrDefault(node, Map.of()).get(KEY);
-        before = saved == null ? List.of() : Arrays.stream(saved.split(",")).map(Path::of).toList();
-        List<Path> left = without(before, now);
-        List<Path> taken = without(now, before);
-        if (left.isEmpty() || taken.isEmpty() || !context.allOnline()) {
+        String stored = snapshot.configs().getOrDefault(TYPE, Map.of()).getOrDefault(brokerId, Map.of()).get(KEY);
+        previousDirs = stored == null ? List.of() : Arrays.stream(stored.split(",")).map(Path::of).toList();
+        List<Path> removed = without(previousDirs, configuredDirs);
+        List<Path> added = without(configuredDirs, previousDirs);
+        if (removed.isEmpty() || added.isEmpty() || !context.allOnline()) {
             return;
         }
         int partitions = 0;
         for (var topic : snapshot.topics()) {
             for (var row : topic.partitions()) {
-                if (row.replicas().contains(Integer.valueOf(node))) {
+                if (row.replicas().contains(Integer.valueOf(brokerId))) {
                     if (context.logs().holds(new TopicPartition(topic.name(), row.index()), topic.id())) {
                         return;
                     }
@@ -56,17 +57,17 @@ public final class LogDirsOfLastStart {
             }
         }
         if (partitions > 0) {
-            throw new KafkaStorageException("The log directories were " + before + " at the last start, but log.dirs or log.dir is now " + now
-                    + ", which contains none of this broker's " + partitions + " partitions. Configure the previous directories again, or move their "
-                    + "contents to the new ones. If their records are permanently lost, start once with both the previous and the new directories in "
-                    + "log.dirs, and then with only the new ones");
+            throw new KafkaStorageException("The log directories were " + previousDirs + " at the last start, but log.dirs or log.dir is now "
+                    + configuredDirs + ", which contains none of this broker's " + partitions + " partitions. Configure the previous directories "
+                    + "again, or move their contents to the new ones. If their records are permanently lost, start once with both the previous and "
+                    + "the new directories in log.dirs, and then with only the new ones");
         }
     }
 
-    /** The start has come so far that logs may be made in these directories. */
+    /** Stores the configured directories. Called after {@link #check}, when the start has reached the point where logs may be created in them. */
     public void remember() {
-        if (!now.equals(before)) {
-            context.store().alterConfigs(TYPE, node, Map.of(KEY, String.join(",", now.stream().map(Path::toString).toList())));
+        if (!configuredDirs.equals(previousDirs)) {
+            context.store().alterConfigs(TYPE, brokerId, Map.of(KEY, String.join(",", configuredDirs.stream().map(Path::toString).toList())));
         }
     }
 
@@ -74,7 +75,7 @@ public final class LogDirsOfLastStart {
         return directories.stream().filter(directory -> others.stream().noneMatch(other -> isSame(directory, other))).toList();
     }
 
-    /** A symbolic link may be another name of it. */
+    /** Whether both paths name the same directory, possibly through a symbolic link. */
     private static boolean isSame(Path one, Path other) {
         try {
             return one.equals(other) || Files.exists(one) && Files.exists(other) && Files.isSameFile(one, other);

@@ -15,7 +15,7 @@ import org.milena.broker.metadata.MetadataStore.PartitionUpdate;
 import org.milena.broker.metadata.MetadataStore.Snapshot;
 import org.milena.broker.metadata.MetadataStore.TopicRow;
 
-/** What a member of a cluster does at its start with a metadata store that is older than its logs: restored from a backup, say. */
+/** Handles a metadata store that a starting broker of a cluster finds older than its logs, for example after a restore from a backup. */
 public final class RestoredMetadata {
 
     private static final System.Logger LOG = System.getLogger(RestoredMetadata.class.getName());
@@ -24,11 +24,12 @@ public final class RestoredMetadata {
     }
 
     /**
-     * Who was in sync last is not known any more: nobody counts as such, until {@link Failover} has heard all replicas of a partition.
+     * Clears the leader, ISR and eligible replicas of every partition that has had a leader, because the stored ones may be outdated, and raises its
+     * leader epoch. {@link Failover} elects a leader once all replicas of the partition have reported.
      *
-     * @param changesForgotten no more than these
+     * @param maxLostChange an upper bound of the change numbers that the store has lost; numbering continues above it
      */
-    public static void doubt(AdminContext context, Snapshot stored, long changesForgotten) {
+    public static void doubt(AdminContext context, Snapshot stored, long maxLostChange) {
         List<PartitionUpdate> updates = new ArrayList<>();
         for (TopicRow topic : stored.topics()) {
             topic.partitions().stream().filter(p -> p.leaderEpoch() >= 0).forEach(p -> updates.add(new PartitionUpdate(topic.id(),
@@ -38,14 +39,14 @@ public final class RestoredMetadata {
         if (!updates.isEmpty() && !context.store().updatePartitions(updates)) {
             throw new IllegalStateException("Another broker changed partitions while this broker was recovering from a restored metadata database");
         }
-        context.store().countAbove(changesForgotten, 0);
+        context.store().countAbove(maxLostChange, 0);
         Set<Uuid> known = new HashSet<>(stored.deleted());
         stored.topics().forEach(topic -> known.add(topic.id()));
-        List<String> forgotten = context.logs().found().stream().filter(topic -> !known.contains(topic.id())).map(FoundTopic::name).sorted()
+        List<String> unknownTopics = context.logs().found().stream().filter(topic -> !known.contains(topic.id())).map(FoundTopic::name).sorted()
                 .toList();
         LOG.log(ERROR, "The metadata database is older than the logs of this broker: it was restored from a backup. Each partition is offline until "
                 + "all brokers with a replica of it have started. Start all brokers; if one is permanently lost, run kafka-leader-election "
                 + "--election-type unclean. Topics that the database does not know are unavailable, and their logs are left untouched: {0}. "
-                + "To recover them, restore a later backup", forgotten);
+                + "To recover them, restore a later backup", unknownTopics);
     }
 }

@@ -287,7 +287,7 @@ public final class Controllership implements Membership.Part, InSyncChange.Propo
         }
     }
 
-    /** Makes the other brokers read the metadata store now, after this broker has recorded there that it stops or resigns. */
+    /** Makes the other brokers read the metadata store now. Called after this broker has recorded its shutdown or resignation there. */
     public void tellOthers() {
         notifyBrokers(context.image());
     }
@@ -318,7 +318,8 @@ public final class Controllership implements Membership.Part, InSyncChange.Propo
      */
     public CompletableFuture<Struct> answer(PrivateApiKey api, Struct request) {
         return switch (api) {
-            case REPORT_REPLICAS -> inOrder(api, request, controller -> List.of(controller.onReplicaReport(ControllerMessages.held(request))));
+            case REPORT_REPLICAS ->
+                inOrder(api, request, controller -> List.of(controller.onReplicaReport(ControllerMessages.held(request))));
             case ALTER_ISR -> inOrder(api, request, controller -> controller.alterIsr(ControllerMessages.inSync(request)));
             case REPORT_LOGS -> onLogReport(ControllerMessages.opened(request), ControllerMessages.removed(request));
             case REPORT_LOG_SIZE -> submit(controller -> sizes.take(request));

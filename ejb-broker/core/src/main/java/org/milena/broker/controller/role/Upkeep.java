@@ -23,93 +23,96 @@ import org.milena.broker.time.BrokerClock;
 /**
  * The controller's periodic checks: partitions return to their preferred leaders, internal topics that were created with fewer brokers get more
  * replicas, and other topics with a single replica are logged. The checks pause after a change of the cluster, but never for longer than
- * {@link #LONGEST_PAUSE_MS}. Called on the serial executor of the controller only.
+ * {@link #MAX_PAUSE_MS}. Called on the serial executor of the controller only.
  */
 final class Upkeep {
 
-    /** A rolling restart is to be over, or each of its steps would move leaders twice. */
-    static final long QUIET_MS = 30_000;
+    /** The pause after a change of the cluster. It lets a rolling restart finish, in which each step would otherwise move leaders twice. */
+    static final long QUIET_PERIOD_MS = 30_000;
 
-    /** The default of Kafka's {@code leader.imbalance.check.interval.seconds}: a broker in a crash loop must not stop the checks for good. */
-    private static final long LONGEST_PAUSE_MS = 300_000;
+    /** The default of Kafka's {@code leader.imbalance.check.interval.seconds}: a broker in a crash loop must not stop the checks forever. */
+    private static final long MAX_PAUSE_MS = 300_000;
 
     private static final long INTERVAL_MS = 5_000;
 
-    private static final int REPLICAS = 3;
+    private static final int INTERNAL_TOPIC_REPLICAS = 3;
 
     private static final System.Logger LOG = System.getLogger(Upkeep.class.getName());
 
     private final AdminContext context;
     private final RegisteredBrokers registered;
     private final BrokerClock clock;
-    private Map<Integer, Long> living = Map.of();
-    private long sinceNanos;
-    private long checkedNanos;
-    /** Topics with one copy that the log has named. */
-    private Set<String> told = Set.of();
+    private Map<Integer, Long> liveBrokers = Map.of();
+    private long lastChangeNanos;
+    private long lastCheckNanos;
+    /** The topics with a single replica that have already been logged. */
+    private Set<String> warnedTopics = Set.of();
 
     Upkeep(AdminContext context, RegisteredBrokers registered, BrokerClock clock) {
         this.context = context;
         this.registered = registered;
         this.clock = clock;
-        this.sinceNanos = clock.nanoTime();
-        this.checkedNanos = sinceNanos;
+        this.lastChangeNanos = clock.nanoTime();
+        this.lastCheckNanos = lastChangeNanos;
     }
 
-    /** @param now the brokers that live, with the incarnations of their starts */
-    void look(Map<Integer, Long> now, LeaderChoices choices, Reassignments reassignments) {
-        if (!now.equals(living)) {
-            living = Map.copyOf(now);
+    /** @param brokers the incarnation of each live broker, by broker id */
+    void look(Map<Integer, Long> brokers, LeaderChoices preferredElections, Reassignments reassignments) {
+        if (!brokers.equals(liveBrokers)) {
+            liveBrokers = Map.copyOf(brokers);
             again();
         }
-        if (!hasPassed(checkedNanos, INTERVAL_MS) || !hasPassed(sinceNanos, QUIET_MS) && !hasPassed(checkedNanos, LONGEST_PAUSE_MS)) {
+        if (!hasPassed(lastCheckNanos, INTERVAL_MS) || !hasPassed(lastChangeNanos, QUIET_PERIOD_MS) && !hasPassed(lastCheckNanos, MAX_PAUSE_MS)) {
             return;
         }
-        checkedNanos = clock.nanoTime();
+        lastCheckNanos = clock.nanoTime();
         if (context.config().get().flag("auto.leader.rebalance.enable")) {
-            choices.prefer(partition -> true);
+            preferredElections.prefer(partition -> true);
         }
-        context.image().topicsByName().values().stream().filter(TopicImage::internal).forEach(topic -> copy(topic, reassignments));
-        tellOfSingleCopies();
+        context.image().topicsByName().values().stream().filter(TopicImage::internal)
+                .forEach(topic -> increaseReplicationFactor(topic, reassignments));
+        warnOfSingleReplicaTopics();
     }
 
     private boolean hasPassed(long startNanos, long millis) {
         return clock.nanoTime() - startNanos > TimeUnit.MILLISECONDS.toNanos(millis);
     }
 
-    /** Something has changed that leaders depend on: they are looked after once it is quiet again. */
+    /** Postpones the checks by a quiet period, after a change that may affect leaders. */
     void again() {
-        if (hasPassed(sinceNanos, QUIET_MS)) { // a new pause begins, also for a broker that has just become the controller
-            checkedNanos = clock.nanoTime();
+        if (hasPassed(lastChangeNanos, QUIET_PERIOD_MS)) { // A new pause begins, also on a broker that has just become the controller.
+            lastCheckNanos = clock.nanoTime();
         }
-        sinceNanos = clock.nanoTime();
+        lastChangeNanos = clock.nanoTime();
     }
 
-    private void tellOfSingleCopies() {
-        List<String> single = SingleCopies.in(context.image());
-        if (!single.isEmpty() && !told.containsAll(single)) {
+    private void warnOfSingleReplicaTopics() {
+        List<String> topics = SingleCopies.in(context.image());
+        if (!topics.isEmpty() && !warnedTopics.containsAll(topics)) {
             LOG.log(Level.WARNING, "These topics have replication factor 1 although the cluster has {0} brokers, so one disk failure loses their "
-                    + "records: {1}. {2}", String.valueOf(context.image().brokers().size()), SingleCopies.named(single), SingleCopies.ADVICE);
+                    + "records: {1}. {2}", String.valueOf(context.image().brokers().size()), SingleCopies.named(topics),
+                    SingleCopies.ADVICE);
         }
-        told = Set.copyOf(single);
+        warnedTopics = Set.copyOf(topics);
     }
 
-    private void copy(TopicImage topic, Reassignments reassignments) {
-        int wanted = Math.min(REPLICAS, context.image().brokers().size());
-        if (topic.name().equals(Topic.TRANSACTION_STATE_TOPIC_NAME) && wanted > 1) { // Also where an operator has made the copies.
-            raiseMinInSync(topic, InternalTopics.transactionMinInSync(context.config().get(), wanted));
+    private void increaseReplicationFactor(TopicImage topic, Reassignments reassignments) {
+        int factor = Math.min(INTERNAL_TOPIC_REPLICAS, context.image().brokers().size());
+        // min.insync.replicas is raised even if an operator has already added the replicas.
+        if (topic.name().equals(Topic.TRANSACTION_STATE_TOPIC_NAME) && factor > 1) {
+            raiseMinInSync(topic, InternalTopics.transactionMinInSync(context.config().get(), factor));
         }
-        Map<Integer, List<Integer>> more = new MoreReplicas(context.image(), registered.all()).of(topic, wanted);
-        if (!more.isEmpty()) {
+        Map<Integer, List<Integer>> targets = new MoreReplicas(context.image(), registered.all()).of(topic, factor);
+        if (!targets.isEmpty()) {
             LOG.log(Level.INFO, "Increasing the replication factor of topic {0} to {1}, because enough brokers are online",
-                    topic.name(), String.valueOf(wanted));
-            reassignments.reassign(context.image().topic(topic.id()), more);
+                    topic.name(), String.valueOf(factor));
+            reassignments.reassign(context.image().topic(topic.id()), targets);
         }
     }
 
-    private void raiseMinInSync(TopicImage topic, int wanted) {
-        if (LogConfigs.of(context.config().get(), topic.configs(), topic.configsHeld()).minInsyncReplicas() < wanted) {
-            Map<String, String> change = Map.of(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG, String.valueOf(wanted));
+    private void raiseMinInSync(TopicImage topic, int minIsr) {
+        if (LogConfigs.of(context.config().get(), topic.configs(), topic.configsHeld()).minInsyncReplicas() < minIsr) {
+            Map<String, String> change = Map.of(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG, String.valueOf(minIsr));
             Map<String, String> next = new HashMap<>(topic.configs());
             next.putAll(change);
             ConfigAlteration.write(context, topic, change, next);

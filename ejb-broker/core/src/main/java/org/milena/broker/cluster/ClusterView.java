@@ -4,26 +4,27 @@ import java.util.List;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /**
- * What the metadata store says of the cluster at one moment.
+ * The state of the cluster, as read from the metadata store at one moment.
  *
- * @param controller      the broker that decides; -1 when there is none
- * @param controllerEpoch grows with each controller; 0 before the first
- * @param changes         grows with each change of topics, partitions and settings, in the order of their commits
- * @param level           that all brokers have, and may rely on: none with a lower one joins any more. See {@link Membership#LEVEL}
- * @param members         by id
+ * @param controller      the id of the controller; -1 if there is none
+ * @param controllerEpoch increases with each new controller; 0 before the first
+ * @param changeNumber    increases with each change of topics, partitions and configs, in commit order
+ * @param level           the feature level that all brokers support and may rely on, because a broker with a lower one can no longer join. See
+ *                        {@link Membership#LEVEL}
+ * @param members         the registered brokers, sorted by id
  */
 public record ClusterView(int controller, long controllerEpoch, long changes, int level, List<Member> members) {
 
     /**
-     * Call it before a broker touches anything that others have written.
+     * Checks that a broker may join the cluster. Must be called before the broker touches anything that other brokers have written.
      *
-     * @param own level of the broker's build
-     * @throws UnsupportedVersionException the others do already what it can't follow; the message says what to do
+     * @param supportedLevel the feature level of the broker's build
+     * @throws UnsupportedVersionException if the cluster already uses a higher level; the message gives the remedy
      */
-    public void admit(int own) {
-        if (own < level) {
+    public void admit(int supportedLevel) {
+        if (supportedLevel < level) {
             throw new UnsupportedVersionException("This release is too old to join the cluster: the cluster uses feature level " + level
-                    + ", and this release supports level " + own + ". Install the release that the other brokers run");
+                    + ", and this release supports level " + supportedLevel + ". Install the release that the other brokers run");
         }
     }
 }

@@ -5,15 +5,14 @@ import org.milena.broker.metadata.BrokerSecurity;
 import org.milena.broker.metadata.MetadataImage.Address;
 
 /**
- * One start of a broker, as registered in the metadata store.
+ * The registration of one broker incarnation in the metadata store. Each start of a broker is a new incarnation.
  *
- * @param incarnation of this start; larger than that of any start before, of whichever broker
- * @param beats       grows while the broker lives; what it says is only that it has changed
- * @param state       how far the broker is
- * @param addresses   that clients are told; empty before the listeners are open
- * @param rack        or null
- * @param level       of the formats and messages that this build speaks
- * @param security    is registered only together with addresses
+ * @param incarnation higher than that of any earlier start of any broker; comparable to Kafka's broker epoch
+ * @param heartbeats  a counter that the store increments with each heartbeat; the broker is alive while it changes
+ * @param addresses   the advertised listeners; empty until the listeners are open
+ * @param rack        null if the broker has none
+ * @param level       the {@linkplain Membership#LEVEL feature level} of the broker's build
+ * @param security    is stored only if there are addresses
  */
 public record Member(int id, long incarnation, long beats, State state, List<Address> addresses, String rack, int level,
                      BrokerSecurity security) {
@@ -22,13 +21,13 @@ public record Member(int id, long incarnation, long beats, State state, List<Add
         this(id, incarnation, beats, state, addresses, rack, level, BrokerSecurity.NONE);
     }
 
-    /** How far a broker is. */
+    /** The lifecycle state of a broker. */
     public enum State {
-        /** Opens its logs, or reaches no other broker; is not asked for anything. */
+        /** The broker is opening its logs, or is fenced because it reaches no other broker. It is given no work. */
         STARTING,
-        /** Can lead and follow. */
+        /** The broker can lead and follow partitions. */
         ACTIVE,
-        /** Ends by itself, and gives away what it leads. */
+        /** The broker is shutting down or has shut down, and hands over the partitions that it leads. */
         STOPPED
     }
 }

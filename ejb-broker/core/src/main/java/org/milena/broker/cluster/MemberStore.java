@@ -5,74 +5,74 @@ import java.util.Set;
 import org.apache.kafka.common.errors.StaleBrokerEpochException;
 
 /**
- * The durable list of the brokers that share a metadata store, and of which one is the controller. Every method blocks, and commits a short
+ * The durable record of the brokers that share a metadata store, and of which one is the controller. Every method blocks, and commits a short
  * transaction of its own.
  *
- * <p>Nobody's clock is asked: who watches a member sees whether its beats go on.
+ * <p>Liveness needs no synchronized clocks: the store only counts each broker's heartbeats, and the other brokers watch whether the count advances.
  */
 public interface MemberStore {
 
-    /** Whether several brokers can share the store: a database in a file belongs to one. */
+    /** Whether several brokers can share the store. A file-based database belongs to a single broker. */
     boolean shared();
 
-    /** Reserves an id that no broker has ever had, for one that has none. */
+    /** Reserves and returns an id that no broker has ever had, for a broker that has no id yet. */
     int newBroker();
 
-    /** The id is a broker's that has it already, and has not started with this store yet maybe: no other gets it. */
+    /** Reserves the id of a broker that already has one but may never have used this store, so that the id is not allocated to another broker. */
     void reserve(int broker);
 
-    /** How things are, for a broker that is not registered yet. */
+    /** Reads the state of the cluster without a heartbeat, so the caller need not be registered. */
     ClusterView view();
 
     /**
-     * Registers a start, in place of the same broker's earlier one, whose part as the controller ends; or says something new of the same start.
-     * The number of its beats is the store's own matter.
+     * Registers a new incarnation of a broker, or updates the registration of the current one. A new incarnation replaces the previous one, which
+     * ceases to be the controller if it was. The member's heartbeat count is ignored, because the store maintains it.
      *
-     * @throws StaleBrokerEpochException a later start has taken the broker's id
+     * @throws StaleBrokerEpochException if a later incarnation has registered with the broker's id
      * @throws org.apache.kafka.common.errors.UnsupportedVersionException see {@link ClusterView#admit}
      */
     void register(Member member);
 
     /**
-     * Says that a start of a broker lives, and reads how things are.
+     * Records a heartbeat of a broker incarnation, and returns the state of the cluster.
      *
-     * @throws StaleBrokerEpochException a later start has taken the broker's id, or an operator has removed it
+     * @throws StaleBrokerEpochException if a later incarnation has registered with the broker's id, or the broker was unregistered
      */
     ClusterView beat(int broker, long incarnation);
 
     /**
-     * Makes a member the controller unless another has become it since.
+     * Makes a broker the controller, unless another broker has become the controller since {@code expectedEpoch}.
      *
-     * @param expectedEpoch the controller's epoch that the member has seen
-     * @return the new epoch; 0 when somebody else was faster
+     * @param expectedEpoch the controller epoch that the broker last read
+     * @return the new controller epoch; 0 if another broker was faster
      * @throws StaleBrokerEpochException as for {@link #beat}
      */
     long takeControl(int broker, long incarnation, long expectedEpoch);
 
     /**
-     * Lets all brokers rely on a level from now on, unless one has come meanwhile whose level is lower.
+     * Raises the cluster's feature level. Does nothing if a broker with a lower level is registered that is neither stopped nor considered dead.
      *
-     * @param gone starts, by incarnation, that are taken for dead: those with a lower level are not registered any more
+     * @param deadIncarnations the incarnations that are considered dead; those with a lower level are unregistered
      */
-    void raiseLevel(int level, Set<Long> gone);
+    void raiseLevel(int level, Set<Long> deadIncarnations);
 
     /**
-     * Takes a broker out of the cluster for good. Its id is given to no other.
+     * Removes a broker from the cluster permanently. Its id is never allocated to another broker.
      *
-     * @param incarnation of the start that was seen not to live; a later one stays registered
-     * @return false when that start is not registered, or a partition has a replica on the broker
+     * @param incarnation the incarnation that was found dead; a later one stays registered
+     * @return false if that incarnation is not registered, or a partition has a replica on the broker
      */
     boolean unregister(int broker, long incarnation);
 
-    /** Gives back the controller's part, if the member has it, so that others need not wait until it is missed. */
+    /** Gives up the controller role if this incarnation has it, so that the other brokers need not wait for its session to time out. */
     void resign(int broker, long incarnation);
 
-    /** By which members prove to each other that they belong to this cluster; made by the first call, kept for good. */
+    /** The secret with which brokers authenticate each other as members of this cluster. The first call creates and stores it. */
     byte[] secret();
 
     /**
-     * The {@link #secret}, followed by a second one while an operator rotates it. A broker admits callers by the first alone, and calls another
-     * broker with whichever that one proves to have.
+     * The {@link #secret}, followed by a second one while an operator rotates it. A broker authenticates incoming connections with the first one
+     * only. On an outgoing connection it uses whichever secret the other broker proves to have.
      */
     default List<byte[]> secrets() {
         return List.of(secret());

@@ -15,87 +15,98 @@ import org.apache.kafka.common.errors.StaleBrokerEpochException;
 import org.milena.broker.time.BrokerClock;
 
 /**
- * Says in the metadata store that this broker lives, sees who else does, and takes the controller's part when nobody has it. A member is taken for
- * dead when its beats stand still, or when its port refuses connections, as that of a process does that is gone. To be wrong about it costs a change
- * of leaders, never a record.
+ * This broker's membership in the cluster. It writes heartbeats to the metadata store, determines which other brokers are alive, and claims the
+ * controller role when no live broker has it.
  *
- * <p>Threading: {@link #beat} blocks on the metadata store and is called by one thread; {@link #refused} by any.
+ * <p>A broker is considered dead when its heartbeat count has not advanced for {@link #SESSION_MS}, or when its port refuses connections, which
+ * happens when its process has ended. Wrongly considering a broker dead causes leader elections, but never loses a record.
+ *
+ * <p>Threading: {@link #beat} blocks on the metadata store and must be called by one thread. Any thread may call {@link #refused}.
  */
 public final class Membership {
 
     /**
-     * Of this build: what it says to other brokers and keeps in the metadata store and the logs. It grows when an older build could not follow. What
-     * is new in a level begins when {@link ClusterView#level} has reached it. Level 1 is release 0.2; level 2 stores all of Kafka's
-     * topic configs; level 3 has {@link SecurityLevel security}; level 4 has {@link FeatureLevel share groups and the schema registry}, and
-     * is release 0.3; level 5 has {@link LevelGate#RELEASE_0_4 what that release would misread}.
+     * The feature level of this build, which covers what it sends to other brokers and what it writes to the metadata store and the logs. It is
+     * raised when an older build would misread any of that. The features of a level may be used once {@link ClusterView#level} has reached it.
+     *
+     * <p>Level 1 is release 0.2. Level 2 stores all of Kafka's topic configs. Level 3 adds {@link SecurityLevel security}. Level 4 adds
+     * {@link FeatureLevel share groups and the schema registry}, and is release 0.3. Level 5 adds
+     * {@link LevelGate#RELEASE_0_4 everything that release 0.3 would misread}.
      */
     public static final int LEVEL = 5;
 
-    /** From one {@link #beat} to the next. */
     public static final long INTERVAL_MS = 500;
 
-    /** Beats that stand still for so long say that a member hangs, or is cut off from the database. */
+    /** A broker whose heartbeat count has not advanced for this long is considered dead: it hangs, or cannot reach the database. */
     public static final long SESSION_MS = 3_000;
 
-    /** For so long nobody has come or gone before all rely on a higher level: one who only seemed to be gone could not come back. */
+    /**
+     * The set of running brokers must be unchanged for this long before the level is raised. Otherwise an older broker that only seemed dead
+     * could not rejoin.
+     */
     static final long SETTLED_MS = 30_000;
 
     private static final System.Logger LOG = System.getLogger(Membership.class.getName());
 
-    /** What this broker does with what it sees. Called by {@link #beat}. */
+    /** Reacts to the results of this broker's heartbeats. All methods are called by {@link #beat}. */
     @FunctionalInterface
     public interface Part {
 
         /**
-         * @param living   members that can lead and follow, by id
-         * @param decideAs the controller's epoch while this broker is it; else 0
+         * Called after each successful heartbeat.
+         *
+         * @param live               the brokers that can lead and follow, by id
+         * @param ownControllerEpoch the controller epoch if this broker is the controller; otherwise 0
          */
-        void play(ClusterView view, Map<Integer, Member> living, long decideAs);
+        void play(ClusterView view, Map<Integer, Member> live, long ownControllerEpoch);
 
-        /** The controller's epoch that this broker has given up: it may begin another. */
+        /** The last controller epoch that this broker has given up. The broker may claim a new one. */
         default long endedEpoch() {
             return 0;
         }
 
-        /** Whether this broker has to decide though another does: it knows what the metadata store has forgotten, and the other has not put back. */
+        /**
+         * Whether this broker must replace a live controller, because it knows changes that the metadata store has lost and that controller has not
+         * restored.
+         */
         default boolean takesOver() {
             return false;
         }
 
-        /** The metadata store has forgotten this start of the broker; no later one may have its number. */
+        /** The metadata store has lost this incarnation's registration. The listener must ensure that its number is not issued again. */
         default void startForgotten() {
         }
 
-        /** The running process was restored from a snapshot of its virtual machine: its logs lack records that it had acknowledged. */
+        /** The running process was restored from a snapshot of its virtual machine, so its logs lack records that it had acknowledged. */
         default void rolledBack() {
         }
 
-        /** Completes normally when the other broker has answered. */
+        /** Completes normally when the other broker has responded. */
         default CompletableFuture<?> ping(int broker) {
             return CompletableFuture.completedFuture(null);
         }
     }
 
     /**
-     * A registered broker, as of the last beat.
+     * A registered broker, as of this broker's last heartbeat.
      *
-     * @param beats its process runs and reaches the metadata store
+     * @param isAlive whether the broker is running and reaches the metadata store
      */
     public record Seen(Member member, boolean beats) {
     }
 
-    private static final class Watched {
+    private static final class MemberTracker {
         private long incarnation = -1;
-        private long beats = -1;
+        private long heartbeats = -1;
         private long silentNanos;
-        private boolean refused;
+        private boolean connectionRefused;
 
-        /** @return whether it has beaten since the last look */
-        private boolean look(Member member) {
-            boolean beats = incarnation != member.incarnation() || this.beats != member.beats();
+        /** Returns whether the broker has sent a heartbeat or restarted since the previous call. */
+        private boolean update(Member member) {
+            boolean hasAdvanced = incarnation != member.incarnation() || this.heartbeats != member.beats();
             incarnation = member.incarnation();
-            this.beats = member.beats();
-            return beats;
+            this.heartbeats = member.beats();
+            return hasAdvanced;
         }
     }
 
@@ -103,99 +114,102 @@ public final class Membership {
     private final int self;
     private final long incarnation;
     private final BrokerClock clock;
-    private final Part part;
+    private final Part listener;
     private final Reachability reachability;
-    private final Map<Integer, Watched> watched = new HashMap<>();
-    /** Members whose port has refused a connection since the last beat. */
-    private final Set<Integer> refused = ConcurrentHashMap.newKeySet();
-    /** Members that this broker has unregistered, until a beat has read the store after that. */
-    private final Set<Integer> removed = ConcurrentHashMap.newKeySet();
+    private final Map<Integer, MemberTracker> trackers = new HashMap<>();
+    /** The brokers whose port has refused a connection since the last heartbeat. */
+    private final Set<Integer> refusedBrokers = ConcurrentHashMap.newKeySet();
+    /** The brokers that this broker has unregistered. Each stays here until a later heartbeat has read the store. */
+    private final Set<Integer> unregistered = ConcurrentHashMap.newKeySet();
     /** Null before {@link #register}. */
-    private volatile Member registered;
-    /** Starts that are taken for dead, by incarnation. */
-    private final Set<Long> gone = new HashSet<>();
-    private volatile List<Seen> seen = List.of();
-    private Set<Long> present = Set.of();
-    private long presentSinceNanos;
-    private long lastNanos;
+    private volatile Member ownRegistration;
+    private final Set<Long> deadIncarnations = new HashSet<>();
+    private volatile List<Seen> statuses = List.of();
+    private Set<Long> stableIncarnations = Set.of();
+    private long stableSinceNanos;
+    private long lastCheckNanos;
     private long controllerEpoch;
-    private final HeartbeatCount sent = new HeartbeatCount();
+    private final HeartbeatCount sentHeartbeats = new HeartbeatCount();
 
-    public Membership(MemberStore store, int self, long incarnation, BrokerClock clock, Part part) {
+    public Membership(MemberStore store, int self, long incarnation, BrokerClock clock, Part listener) {
         this.store = store;
         this.self = self;
         this.incarnation = incarnation;
         this.clock = clock;
-        this.part = part;
-        this.reachability = new Reachability(clock, part::ping);
-        this.lastNanos = clock.nanoTime();
+        this.listener = listener;
+        this.reachability = new Reachability(clock, listener::ping);
+        this.lastCheckNanos = clock.nanoTime();
     }
 
-    /** Says how far this start of the broker is. */
+    /** Registers this incarnation of the broker, or updates its registration. */
     public synchronized void register(Member member) {
-        sent.attempt();
+        sentHeartbeats.attempt();
         store.register(member);
-        registered = member;
+        ownRegistration = member;
     }
 
-    private ClusterView beatOrRegister() {
+    private ClusterView heartbeatOrRegister() {
         try {
             return store.beat(self, incarnation);
         } catch (StaleBrokerEpochException e) {
             ClusterView view = store.view();
             boolean isReplaced = view.members().stream().anyMatch(member -> member.id() == self && member.incarnation() >= incarnation);
-            if (isReplaced || registered == null || view.level() > registered.level()) { // or it was removed, as its release is too old
+            // If the cluster's level is higher, this broker was unregistered because its release is too old.
+            if (isReplaced || ownRegistration == null || view.level() > ownRegistration.level()) {
                 throw e;
             }
             LOG.log(Level.WARNING, "This broker is no longer registered and registers again. The metadata database was restored to a state before "
                     + "the broker's start, or the broker was unregistered while it was unresponsive");
-            part.startForgotten();
-            store.register(registered);
+            listener.startForgotten();
+            store.register(ownRegistration);
             return store.beat(self, incarnation);
         }
     }
 
     /**
-     * One beat.
+     * Sends one heartbeat, updates the set of live brokers, claims the controller role if necessary, and notifies the listener.
      *
-     * @throws StaleBrokerEpochException this start of the broker is over: another has its id
-     * @throws RuntimeException the store can't be reached; what goes on without it goes on
+     * @throws StaleBrokerEpochException if this incarnation must stop, for example because another one has registered with its id
+     * @throws RuntimeException if the metadata store cannot be reached; the broker continues whatever does not need the store
      */
     public void beat() {
-        Set<Integer> removedBefore = Set.copyOf(removed);
-        sent.attempt();
-        ClusterView view = beatOrRegister();
-        view.members().stream().filter(member -> member.id() == self && !sent.explains(member.beats())).forEach(this::fence);
-        Map<Integer, Member> living = living(view);
-        removed.removeAll(removedBefore);
-        if (controllerEpoch != view.controllerEpoch() || view.controller() != self || controllerEpoch == part.endedEpoch()) {
+        Set<Integer> unregisteredBefore = Set.copyOf(unregistered);
+        sentHeartbeats.attempt();
+        ClusterView view = heartbeatOrRegister();
+        view.members().stream().filter(member -> member.id() == self && !sentHeartbeats.explains(member.beats())).forEach(this::fence);
+        Map<Integer, Member> live = findLiveMembers(view);
+        unregistered.removeAll(unregisteredBefore);
+        if (controllerEpoch != view.controllerEpoch() || view.controller() != self || controllerEpoch == listener.endedEpoch()) {
             controllerEpoch = 0;
         }
-        if (controllerEpoch == 0 && living.containsKey(self) && (view.controller() == self || !living.containsKey(view.controller())
-                || part.takesOver())) {
+        if (controllerEpoch == 0 && live.containsKey(self) && (view.controller() == self || !live.containsKey(view.controller())
+                || listener.takesOver())) {
             controllerEpoch = store.takeControl(self, incarnation, view.controllerEpoch());
             if (controllerEpoch > 0) {
                 view = new ClusterView(self, controllerEpoch, view.changes(), view.level(), view.members());
             }
         }
-        part.play(view, living, controllerEpoch);
+        listener.play(view, live, controllerEpoch);
         if (controllerEpoch > 0) {
             raiseLevel(view);
         }
-        List<Integer> others = living.keySet().stream().filter(id -> id != self).toList();
-        standAside(reachability.isCutOff(others), view, others);
+        List<Integer> others = live.keySet().stream().filter(id -> id != self).toList();
+        updateFencing(reachability.isCutOff(others), view, others);
     }
 
     private void fence(Member own) {
-        part.rolledBack();
+        listener.rolledBack();
         register(new Member(self, incarnation, 0, Member.State.STOPPED, List.of(), own.rack(), own.level()));
         throw new RolledBackException("Broker " + self + " has left the cluster: the metadata database has heartbeats that this process did "
                 + "not send, so its virtual machine was restored from a snapshot or cloned. Restart it, and its replicas catch up");
     }
 
-    /** A broker that is cut off counts as starting: others take over its partitions and the controller's part, as if it were gone. */
-    private synchronized void standAside(boolean isCutOff, ClusterView view, List<Integer> others) {
-        Member own = registered;
+    /**
+     * Registers this broker as STARTING while it is cut off from the other brokers, so that they take over its partitions and the controller role as
+     * if it were dead. Registers it as ACTIVE again when it is no longer cut off.
+     */
+    private synchronized void updateFencing(boolean isCutOff, ClusterView view, List<Integer> others) {
+        Member own = ownRegistration;
         Member.State state = isCutOff ? Member.State.STARTING : Member.State.ACTIVE;
         if (own == null || own.state() != Member.State.ACTIVE
                 || view.members().stream().anyMatch(member -> member.id() == self && (member.state() == state || member.addresses().isEmpty()))) {
@@ -212,58 +226,61 @@ public final class Membership {
     }
 
     private void raiseLevel(ClusterView view) {
-        List<Member> here = view.members().stream().filter(member -> member.state() != Member.State.STOPPED && !gone.contains(member.incarnation()))
-                .toList();
-        Set<Long> starts = here.stream().map(Member::incarnation).collect(Collectors.toSet());
-        if (!starts.equals(present)) {
-            present = starts;
-            presentSinceNanos = clock.nanoTime();
+        List<Member> running = view.members().stream()
+                .filter(member -> member.state() != Member.State.STOPPED && !deadIncarnations.contains(member.incarnation())).toList();
+        Set<Long> incarnations = running.stream().map(Member::incarnation).collect(Collectors.toSet());
+        if (!incarnations.equals(stableIncarnations)) {
+            stableIncarnations = incarnations;
+            stableSinceNanos = clock.nanoTime();
         }
-        int all = here.stream().mapToInt(Member::level).min().orElse(view.level());
-        if (all > view.level() && clock.nanoTime() - presentSinceNanos >= TimeUnit.MILLISECONDS.toNanos(SETTLED_MS)) {
-            store.raiseLevel(all, gone);
+        int commonLevel = running.stream().mapToInt(Member::level).min().orElse(view.level());
+        if (commonLevel > view.level() && clock.nanoTime() - stableSinceNanos >= TimeUnit.MILLISECONDS.toNanos(SETTLED_MS)) {
+            store.raiseLevel(commonLevel, deadIncarnations);
             LOG.log(Level.INFO, "The cluster now uses feature level {0}, which all brokers support. Brokers of an earlier release can no longer join",
-                    String.valueOf(all));
+                    String.valueOf(commonLevel));
         }
     }
 
-    private Map<Integer, Member> living(ClusterView view) {
+    private Map<Integer, Member> findLiveMembers(ClusterView view) {
         long now = clock.nanoTime();
-        // Time that passed without a look counts for little: the others may have been kept from the database as long as we were.
-        long passed = Math.min(now - lastNanos, TimeUnit.MILLISECONDS.toNanos(2 * INTERVAL_MS));
-        lastNanos = now;
-        Map<Integer, Member> living = new TreeMap<>();
-        gone.clear();
+        // A long gap between two checks counts as two intervals at most: the other brokers may have been unable to reach the database as well.
+        long elapsedNanos = Math.min(now - lastCheckNanos, TimeUnit.MILLISECONDS.toNanos(2 * INTERVAL_MS));
+        lastCheckNanos = now;
+        Map<Integer, Member> live = new TreeMap<>();
+        deadIncarnations.clear();
         for (Member member : view.members()) {
-            Watched watch = watched.computeIfAbsent(member.id(), id -> new Watched());
-            boolean beats = watch.look(member);
-            watch.silentNanos = beats ? 0 : watch.silentNanos + passed;
-            watch.refused = refused.remove(member.id()) || watch.refused && !beats; // its last beat may be newer than our last look
-            boolean isThere = !watch.refused && watch.silentNanos <= TimeUnit.MILLISECONDS.toNanos(SESSION_MS) || member.id() == self;
-            if (!isThere) {
-                gone.add(member.incarnation());
+            MemberTracker tracker = trackers.computeIfAbsent(member.id(), id -> new MemberTracker());
+            boolean hasAdvanced = tracker.update(member);
+            tracker.silentNanos = hasAdvanced ? 0 : tracker.silentNanos + elapsedNanos;
+            // A new refusal counts even if the heartbeat count has advanced, because that heartbeat may have been sent before the refusal.
+            tracker.connectionRefused = refusedBrokers.remove(member.id()) || tracker.connectionRefused && !hasAdvanced;
+            boolean isAlive = !tracker.connectionRefused && tracker.silentNanos <= TimeUnit.MILLISECONDS.toNanos(SESSION_MS)
+                    || member.id() == self;
+            if (!isAlive) {
+                deadIncarnations.add(member.incarnation());
             } else if (member.state() == Member.State.ACTIVE) {
-                living.put(member.id(), member);
+                live.put(member.id(), member);
             }
         }
-        seen = view.members().stream().map(member -> new Seen(member, member.state() != Member.State.STOPPED && !gone.contains(member.incarnation())))
+        statuses = view.members().stream()
+                .map(member -> new Seen(member, member.state() != Member.State.STOPPED && !deadIncarnations.contains(member.incarnation())))
                 .toList();
-        return living;
+        return live;
     }
 
-    /** All brokers of the cluster by id, those that are away as well. */
+    /** All registered brokers, including offline ones, sorted by id. */
     public List<Seen> members() {
-        Set<Integer> hidden = Set.copyOf(removed); // first: a beat changes the list before it forgets them
-        return seen.stream().filter(each -> !hidden.contains(each.member().id())).toList();
+        Set<Integer> hidden = Set.copyOf(unregistered); // Read first: a heartbeat updates the statuses before it removes ids from this set.
+        return statuses.stream().filter(status -> !hidden.contains(status.member().id())).toList();
     }
 
-    /** This broker has unregistered another: it is out of {@link #members} at once, also if a beat has just read it. */
+    /** This broker has unregistered another one. {@link #members} omits it at once, even if a concurrent heartbeat has just read it. */
     public void removed(int broker) {
-        removed.add(broker);
+        unregistered.add(broker);
     }
 
-    /** A member's port refuses connections: its process is gone, unless it beats again. */
+    /** A broker's port has refused a connection. That broker is considered dead until its heartbeat count advances again. */
     public void refused(int broker) {
-        refused.add(broker);
+        refusedBrokers.add(broker);
     }
 }

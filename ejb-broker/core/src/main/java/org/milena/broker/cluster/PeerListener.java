@@ -1,16 +1,16 @@
 package org.milena.broker.cluster;
 
 /**
- * Hears of members that can't be reached, long before their beats are missed. Both are hints: a member may be back when they arrive. Called on an
- * event loop, which must not be kept.
+ * Is notified when another broker cannot be reached, long before that broker's session times out. Both notifications are only hints: the broker
+ * may be back when they arrive. They are called on an event loop and must not block.
  */
 @FunctionalInterface
 public interface PeerListener {
 
-    /** Nobody listens on the member's port: its process has ended, or it has closed its listeners. */
+    /** Nothing listens on the broker's port: its process has ended, or it has closed its listeners. */
     void refused(int broker);
 
-    /** A connection to the member has broken. What has become of it shows soon: it is connected to again at once. */
+    /** An established connection to the broker has broken. The client reconnects at once, which shows whether the broker is still running. */
     default void lost(int broker) {
     }
 }

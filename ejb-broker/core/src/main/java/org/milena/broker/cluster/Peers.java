@@ -10,15 +10,16 @@ import org.milena.broker.authorizer.Principal;
 import org.milena.protocol.PrivateApiKey;
 
 /**
- * Requests to the other brokers of the cluster. No method blocks; answers come on any thread, which must not be kept. An answer that can't come any
- * more fails with a {@link org.apache.kafka.common.errors.RetriableException}: the request may have been carried out or not.
+ * Sends requests to the other brokers of the cluster. No method blocks. The returned futures complete on any thread, so their callbacks must not
+ * block. If no response can arrive any more, the future fails with a {@link org.apache.kafka.common.errors.RetriableException}; the request may or
+ * may not have been executed.
  */
 public interface Peers {
 
     /**
-     * Sends one of Kafka's requests, in a version that the other side serves.
+     * Sends a request of the Kafka protocol. The caller must choose a version that the other broker supports.
      *
-     * @param broker a member's id; its addresses are those of the metadata image
+     * @param broker the id of the receiver, whose address is taken from the metadata image
      */
     CompletableFuture<ApiMessage> send(int broker, ApiKeys api, short version, ApiMessage request);
 

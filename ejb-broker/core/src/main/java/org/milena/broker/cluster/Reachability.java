@@ -8,40 +8,43 @@ import java.util.function.IntFunction;
 import org.milena.broker.time.BrokerClock;
 
 /**
- * Tells whether this broker is cut off from all others while everybody reaches the metadata store. Beats don't show that, and such a broker would
- * keep partitions that can commit nothing; as the controller it would also keep other leaders from going on without it.
+ * Detects that this broker is cut off from all other brokers although all of them reach the metadata store. Heartbeats do not reveal that. Such a
+ * broker would keep leading partitions that cannot commit anything, and as the controller it would also keep other leaders from shrinking their ISRs.
  *
- * <p>It takes two others that live and don't answer. Of two brokers neither can tell which one is at fault.
+ * <p>Detection needs at least two other live brokers that do not respond. In a cluster of two, neither broker can tell which one is at fault.
  *
- * <p>Threading: called by the thread that beats; answers come on any.
+ * <p>Threading: called by the heartbeat thread. Ping responses arrive on any thread.
  */
 final class Reachability {
 
-    /** As long as Apache Kafka's controller waits for a broker. */
+    /** The default of Apache Kafka's {@code broker.session.timeout.ms}. */
     static final long SILENCE_MS = 9_000;
 
     private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(Membership.INTERVAL_MS);
 
     private final BrokerClock clock;
     private final IntFunction<CompletableFuture<?>> ping;
-    /** Pings are counted and not timed, so that a pause of this process does not count against it. */
-    private final AtomicInteger unanswered = new AtomicInteger();
-    private long pingedNanos;
+    /** Pings are counted instead of timed, so that a pause of this process is not mistaken for a network partition. */
+    private final AtomicInteger unansweredPings = new AtomicInteger();
+    private long lastPingNanos;
 
     Reachability(BrokerClock clock, IntFunction<CompletableFuture<?>> ping) {
         this.clock = clock;
         this.ping = ping;
-        this.pingedNanos = clock.nanoTime();
+        this.lastPingNanos = clock.nanoTime();
     }
 
-    /** Pings one of the other living brokers if it is time: the first one, and the next for each that has not answered. */
+    /**
+     * Returns whether this broker is cut off. Once per heartbeat interval it also pings the first of {@code others}, or the next after each
+     * unanswered ping.
+     */
     boolean isCutOff(List<Integer> others) {
         if (others.size() < 2) {
-            unanswered.set(0);
-        } else if (clock.nanoTime() - pingedNanos >= INTERVAL_NANOS) {
-            pingedNanos = clock.nanoTime();
-            ping.apply(others.get(unanswered.getAndIncrement() % others.size())).thenRun(() -> unanswered.set(0));
+            unansweredPings.set(0);
+        } else if (clock.nanoTime() - lastPingNanos >= INTERVAL_NANOS) {
+            lastPingNanos = clock.nanoTime();
+            ping.apply(others.get(unansweredPings.getAndIncrement() % others.size())).thenRun(() -> unansweredPings.set(0));
         }
-        return unanswered.get() > Math.max(others.size(), SILENCE_MS / Membership.INTERVAL_MS);
+        return unansweredPings.get() > Math.max(others.size(), SILENCE_MS / Membership.INTERVAL_MS);
     }
 }

@@ -4,42 +4,43 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.ApiVersionsRequest;
 
 /**
- * Who the client of a connection is: what it says (KIP-511), and, as long as it has said nothing, the versions of the requests it uses. Written on
- * the connection's event loop and without garbage; others may see it a moment late.
+ * Identifies the client of a connection by the software name and version that it reports (KIP-511) or, until it does, by the API versions that it
+ * uses. It is updated on the connection's event loop, without allocating per request. Other threads may read slightly stale values.
  */
 final class ClientInformation {
 
-    /** Keys below this one tell clients apart. */
-    private static final int KEYS = ApiKeys.INIT_PRODUCER_ID.id + 1;
+    /** Only the versions of API keys below this one are recorded; they suffice to tell clients apart. */
+    private static final int TRACKED_KEYS = ApiKeys.INIT_PRODUCER_ID.id + 1;
     private static final int MAX_LENGTH = 100;
 
-    private boolean named;
+    private boolean hasSoftwareName;
     private volatile String clientId;
     private volatile String software = "";
     private volatile String version = "";
     /** By API key, the highest version that was used, plus one. */
-    private final byte[] versions = new byte[KEYS];
+    private final byte[] versions = new byte[TRACKED_KEYS];
 
-    /** To be told of every request. */
+    /** Must be called for every request of the connection. */
     void saw(Request request) {
-        if (named || request.apiKey() == null) { // a relayed connection begins with the private requests of the relaying broker
+        if (hasSoftwareName || request.apiKey() == null) { // a relayed connection begins with the private requests of the relaying broker
             return;
         }
         if (clientId == null) {
-            clientId = shortened(request.clientId());
+            clientId = truncate(request.clientId());
         }
         ApiKeys key = request.apiKey();
-        if (key == ApiKeys.API_VERSIONS && request.body() instanceof ApiVersionsRequest greeting && greeting.version() >= 3 && greeting.isValid()) {
-            software = shortened(greeting.data().clientSoftwareName());
-            version = shortened(greeting.data().clientSoftwareVersion());
-            named = true;
-        } else if (key != null && key.id < KEYS && versions[key.id] <= request.apiVersion()) {
+        if (key == ApiKeys.API_VERSIONS && request.body() instanceof ApiVersionsRequest apiVersions && apiVersions.version() >= 3
+                && apiVersions.isValid()) {
+            software = truncate(apiVersions.data().clientSoftwareName());
+            version = truncate(apiVersions.data().clientSoftwareVersion());
+            hasSoftwareName = true;
+        } else if (key != null && key.id < TRACKED_KEYS && versions[key.id] <= request.apiVersion()) {
             versions[key.id] = (byte) (request.apiVersion() + 1);
         }
     }
 
-    /** What is kept for as long as the connection must not be of the client's size. */
-    private static String shortened(String text) {
+    /** Limits the length of a string from the client, because it is kept for the life of the connection. */
+    private static String truncate(String text) {
         return text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH) + "…";
     }
 

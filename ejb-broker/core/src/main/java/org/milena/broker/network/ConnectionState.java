@@ -1,23 +1,23 @@
 package org.milena.broker.network;
 
 /**
- * The life of a connection: its states, and the changes there are between them. What a change does, {@link Connection#enter} tells.
+ * The states of a connection and the allowed transitions between them. {@link Connection#enter} performs the effects of each transition.
  *
- * <p>Back-pressure is no state: a connection that does not read for a while goes on serving what it has.
+ * <p>Back-pressure is not a state: a connection that pauses reading continues to serve the requests that it has already read.
  */
 enum ConnectionState {
 
     /** The client has connected, and may still be refused. */
     OPENED,
-    /** Serves on a control loop, until a request touches a log that has loops for connections. */
+    /** The connection is served on a control loop, until a request touches a log whose directory has data loops for connections. */
     ON_CONTROL_LOOP,
-    /** Between two loops: nothing is read or written. */
+    /** The connection is moving from one event loop to another; nothing is read or written. */
     MOVING,
-    /** Serves on a loop of the log directory, where it stays. */
+    /** The connection is served on a data loop of the log directory, and stays there. */
     ON_DATA_LOOP,
-    /** Serves nothing more. What has been answered is on its way. */
+    /** No further requests are served. Completed responses are still being sent. */
     CLOSING,
-    /** Holds nothing more. */
+    /** The connection has released all its resources. */
     CLOSED;
 
     /** True when requests are read, handled and answered. */
@@ -30,7 +30,7 @@ enum ConnectionState {
         return this == CLOSING || this == CLOSED;
     }
 
-    /** @throws IllegalStateException when this state does not lead to {@code next} */
+    /** @throws IllegalStateException if the transition to {@code next} is not allowed */
     ConnectionState to(ConnectionState next) {
         boolean allowed = switch (this) {
             case OPENED -> next == ON_CONTROL_LOOP || next.ended();

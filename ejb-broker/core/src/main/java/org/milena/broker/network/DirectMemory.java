@@ -4,13 +4,13 @@ import io.netty.util.internal.PlatformDependent;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
 
-/** Buffers outside of the heap, of the whole virtual machine. */
+/** Reports the direct (off-heap) buffer memory of the whole JVM. */
 public final class DirectMemory {
 
     private DirectMemory() {
     }
 
-    /** Those that the virtual machine counts, and those that Netty takes past it. */
+    /** The bytes in the JVM's direct buffer pool, plus those that Netty allocates outside of that pool. */
     public static long used() {
         return Math.max(0, PlatformDependent.usedDirectMemory()) + ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()
                 .filter(pool -> pool.getName().equals("direct")).mapToLong(BufferPoolMXBean::getMemoryUsed).sum();

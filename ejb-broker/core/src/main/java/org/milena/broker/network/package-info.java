@@ -1,5 +1,5 @@
 /**
- * Connections: limits, frames, the memory of requests, and answers in the order in which their requests came. The only package that may know Netty.
- * It must not know what a request means; start with {@link org.milena.broker.network.Connection}.
+ * The server side of connections: connection limits, framing, memory for requests, and sending responses in request order. Only this package may
+ * depend on Netty, and it must not depend on the meaning of a request. Start with {@link org.milena.broker.network.Connection}.
  */
 package org.milena.broker.network;

@@ -9,60 +9,61 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.TimeoutException;
 
-/** Up to where the followers of one leader have deleted their records, and who waits for that. Thread-safe; nothing blocks. */
+/**
+ * Tracks the log start offsets of one partition's followers, and holds the DeleteRecords requests that wait for the low watermark to reach their
+ * offset. Thread-safe; nothing blocks.
+ */
 final class DeletedRecords {
 
-    private record Awaited(long start, long untilNanos, CompletableFuture<Long> answer) {
+    private record Waiter(long offset, long deadlineNanos, CompletableFuture<Long> result) {
     }
 
-    private final Map<Integer, Long> starts = new ConcurrentHashMap<>();
-    private final Queue<Awaited> awaited = new ConcurrentLinkedQueue<>();
+    private final Map<Integer, Long> logStartOffsets = new ConcurrentHashMap<>();
+    private final Queue<Waiter> waiters = new ConcurrentLinkedQueue<>();
 
-    /** A follower's log begins at {@code start}. */
-    void told(int follower, long start) {
-        Long before = starts.get(follower);
-        if (before == null || before != start) {
-            starts.put(follower, start);
+    void told(int follower, long logStartOffset) {
+        Long previous = logStartOffsets.get(follower);
+        if (previous == null || previous != logStartOffset) {
+            logStartOffsets.put(follower, logStartOffset);
         }
     }
 
-    /** Where a follower's log begins, as far as it has told. */
+    /** The log start offset that the follower last reported; 0 if it has reported none. */
     long start(int follower) {
-        return starts.getOrDefault(follower, 0L);
+        return logStartOffsets.getOrDefault(follower, 0L);
     }
 
-    /** Whether there is anything to {@link #review}. */
     boolean isAwaited() {
-        return !awaited.isEmpty();
+        return !waiters.isEmpty();
     }
 
-    /** Where the last of these followers' logs begins, if that is before {@code start}; one that has told nothing yet may have all. */
-    long least(Collection<Integer> followers, long start) {
-        long least = start;
+    /** The lowest log start offset of the leader and these followers. A follower that has not reported yet may still have all records. */
+    long least(Collection<Integer> followers, long leaderLogStartOffset) {
+        long lowest = leaderLogStartOffset;
         for (int follower : followers) {
-            least = Math.min(least, start(follower));
+            lowest = Math.min(lowest, start(follower));
         }
-        return least;
+        return lowest;
     }
 
-    /** Answers with the low watermark of a {@link #review} that finds it at {@code start} or higher; fails when the time is over. */
-    CompletableFuture<Long> await(long start, long untilNanos) {
-        Awaited next = new Awaited(start, untilNanos, new CompletableFuture<>());
-        awaited.add(next);
-        return next.answer;
+    /** Returns a future that {@link #review} completes with the low watermark once that has reached {@code offset}, or fails after the deadline. */
+    CompletableFuture<Long> await(long offset, long deadlineNanos) {
+        Waiter waiter = new Waiter(offset, deadlineNanos, new CompletableFuture<>());
+        waiters.add(waiter);
+        return waiter.result;
     }
 
-    /** @param over why this broker leads no longer; or null */
-    void review(long lowWatermark, long nowNanos, ApiException over) {
-        awaited.removeIf(each -> {
-            if (over != null) {
-                return each.answer.completeExceptionally(over);
+    /** @param endReason why this broker is no longer the leader, which fails all waiters; null while it is the leader */
+    void review(long lowWatermark, long nowNanos, ApiException endReason) {
+        waiters.removeIf(waiter -> {
+            if (endReason != null) {
+                return waiter.result.completeExceptionally(endReason);
             }
-            if (lowWatermark >= each.start) {
-                return each.answer.complete(lowWatermark);
+            if (lowWatermark >= waiter.offset) {
+                return waiter.result.complete(lowWatermark);
             }
-            return nowNanos - each.untilNanos >= 0
-                    && each.answer.completeExceptionally(new TimeoutException("Not all in-sync replicas deleted the records in time"));
+            return nowNanos - waiter.deadlineNanos >= 0
+                    && waiter.result.completeExceptionally(new TimeoutException("Not all in-sync replicas deleted the records in time"));
         });
     }
 }

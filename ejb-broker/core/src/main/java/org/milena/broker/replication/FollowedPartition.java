@@ -17,27 +17,28 @@ import org.milena.broker.log.PartitionLog.EpochEnd;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 
 /**
- * One partition that this broker follows, in one leader epoch: takes the leader's records into its log, and gives up what only this log has.
- * Consumers in this broker's rack read what is committed of it.
+ * A follower replica on this broker, for one leader epoch. It appends the leader's records to the local log, and truncates the log where it
+ * diverges from the leader's. Consumers in this broker's rack may read its committed records (KIP-392).
  *
- * <p>Threading: {@link #begin} and {@link #take} may block on the log's directory and are called in its context only. One request is under way at a
- * time, so what an answer holds belongs at the log's end or nowhere.
+ * <p>Threading: {@link #begin} and {@link #take} may block on the disk, and must be called on the executor of the log's directory. Only one fetch
+ * is in flight for the partition at a time, so the records of a response either continue the log or are discarded.
  */
 public final class FollowedPartition implements ReadableReplica {
 
     private static final System.Logger LOG = System.getLogger(FollowedPartition.class.getName());
 
-    private static final int BATCH_LENGTH_AT = 8;
-    /** What stands before the bytes that a batch's length counts. */
+    private static final int BATCH_LENGTH_OFFSET = 8;
+    /** The size of a batch's base offset and length fields, which its length does not include. */
     private static final int BATCH_OVERHEAD = 12;
 
-    /** Without an answer of the leader for so long, this replica may be far behind. For as long after a consumer's read, another is expected. */
+    /** A replica without a successful fetch for this long may be far behind. A consumer is expected to read again for this long after a read. */
     private static final long RECENT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /**
-     * What to ask the leader for.
+     * The state of the local log that a Fetch request reports to the leader.
      *
-     * @param lastEpoch of the last record before the offset, by which the leader sees whether the logs agree; -1 in an empty log
+     * @param offset           the fetch offset, which is the log end offset
+     * @param lastFetchedEpoch the leader epoch of the last record, by which the leader detects a diverging log; -1 for an empty log
      */
     public record Position(long offset, int lastEpoch, long logStart) {
     }
@@ -46,17 +47,17 @@ public final class FollowedPartition implements ReadableReplica {
     private final PartitionLog log;
     private final int leader;
     private final int leaderEpoch;
-    private final CompactedCopy copy;
+    private final CompactedCopy compactedCopy;
     private final boolean isBeingAdded;
     private final Waiters waiters = new Waiters();
-    /** Null until a consumer has read here. */
+    /** Null until a consumer has read from this replica. */
     private volatile TopicCounters counters;
-    private volatile long readNanos;
-    private volatile boolean hasHeard;
-    private volatile long heardNanos;
+    private volatile long lastReadNanos;
+    private volatile boolean hasFetched;
+    private volatile long lastFetchNanos;
     private volatile long highWatermark;
     private volatile boolean ended;
-    /** Why the last fetch brought nothing; null if it succeeded. */
+    /** Why the last fetch failed; null if it succeeded. */
     private volatile String failure;
 
     FollowedPartition(Uuid topicId, PartitionLog log, PartitionImage state, int self) {
@@ -64,7 +65,7 @@ public final class FollowedPartition implements ReadableReplica {
         this.log = log;
         this.leader = state.leader();
         this.leaderEpoch = state.leaderEpoch();
-        this.copy = new CompactedCopy(log, leader);
+        this.compactedCopy = new CompactedCopy(log, leader);
         this.isBeingAdded = state.reassignment().adding().contains(self) && !state.isr().contains(self);
         this.highWatermark = log.lastHighWatermark();
         log.boundBy(this::highWatermark);
@@ -93,7 +94,7 @@ public final class FollowedPartition implements ReadableReplica {
         return leaderEpoch;
     }
 
-    /** As the leader has told; never above this log's end. */
+    /** The high watermark that the leader has reported, capped at this log's end offset. */
     @Override
     public long highWatermark() {
         return Math.min(highWatermark, log.logEndOffset());
@@ -123,8 +124,8 @@ public final class FollowedPartition implements ReadableReplica {
     /** A fetch for this partition has succeeded. */
     void heard(long nowNanos) {
         failure = null;
-        heardNanos = nowNanos;
-        hasHeard = true;
+        lastFetchNanos = nowNanos;
+        hasFetched = true;
     }
 
     /** A fetch, or the append of its records, has failed. */
@@ -138,25 +139,25 @@ public final class FollowedPartition implements ReadableReplica {
 
     /** Why this replica is not up to date; null if it is. */
     String obstacle(long nowNanos) {
-        String failed = failure;
+        String lastFailure = failure;
         if (!log.directory().online()) {
             return "log directory " + log.directory().path() + " is offline";
-        } else if (failed != null) {
-            return failed;
-        } else if (!hasHeard || nowNanos - heardNanos >= RECENT_NANOS) {
+        } else if (lastFailure != null) {
+            return lastFailure;
+        } else if (!hasFetched || nowNanos - lastFetchNanos >= RECENT_NANOS) {
             return "no fetch completes; the leader does not respond, or a disk of this broker hangs";
         }
         return lacksCommitted() ? "the leader sends no records although this replica is behind; check the replication throttle" : null;
     }
 
-    /** Whether a consumer that waits here gets what is committed next. */
+    /** Whether this replica is online and has fetched recently, so that a consumer waiting on it will receive newly committed records. */
     boolean keepsUp(long nowNanos) {
-        return !ended && hasHeard && nowNanos - heardNanos < RECENT_NANOS && log.directory().online();
+        return !ended && hasFetched && nowNanos - lastFetchNanos < RECENT_NANOS && log.directory().online();
     }
 
-    /** A consumer reads here. */
+    /** Records that a consumer is reading from this replica. */
     void read(long nowNanos) {
-        readNanos = nowNanos;
+        lastReadNanos = nowNanos;
         if (counters == null) {
             synchronized (this) {
                 counters = counters == null ? new TopicCounters(topicPartition().topic()) : counters;
@@ -164,12 +165,12 @@ public final class FollowedPartition implements ReadableReplica {
         }
     }
 
-    /** Whether consumers wait for records that this log has, and that the leader has not yet called committed. */
+    /** Whether a consumer has read recently, and this log has records above the high watermark that the leader has reported. */
     boolean awaitsCommit(long nowNanos) {
-        return counters != null && highWatermark < log.logEndOffset() && nowNanos - readNanos < RECENT_NANOS;
+        return counters != null && highWatermark < log.logEndOffset() && nowNanos - lastReadNanos < RECENT_NANOS;
     }
 
-    /** The leader has committed more than this log has: so this replica is not in sync. */
+    /** Whether this log ends below the leader's high watermark, which means that this replica is not in sync. */
     boolean lacksCommitted() {
         return log.logEndOffset() < highWatermark;
     }
@@ -197,27 +198,27 @@ public final class FollowedPartition implements ReadableReplica {
         log.directory().executor().forPartition(topicPartition()).execute(work);
     }
 
-    /** Puts everything before {@code end} on disk. Fails where this log does not have it, or another epoch has begun meanwhile. Never blocks. */
-    CompletableFuture<Void> flush(long end) {
-        if (log.logEndOffset() < end) {
-            return CompletableFuture.failedFuture(new OffsetNotAvailableException("The log of " + topicPartition() + " ends before " + end));
+    /** Flushes the log up to {@code endOffset}. Fails if the log ends before that offset, or the leader epoch ends meanwhile. Never blocks. */
+    CompletableFuture<Void> flush(long endOffset) {
+        if (log.logEndOffset() < endOffset) {
+            return CompletableFuture.failedFuture(new OffsetNotAvailableException("The log of " + topicPartition() + " ends before " + endOffset));
         }
-        return PartitionDurability.flush(log, end).thenRun(() -> {
+        return PartitionDurability.flush(log, endOffset).thenRun(() -> {
             if (ended) {
                 throw new NotLeaderOrFollowerException("Leader epoch " + leaderEpoch + " of " + topicPartition() + " has ended");
             }
         });
     }
 
-    /** No write of an earlier leader is under way any more when this returns: should this broker have been it. */
+    /** Fences the log with this leader epoch. If this broker was the previous leader, none of its appends is in progress after this returns. */
     void begin() {
         log.fence(leaderEpoch);
         if (isBeingAdded) {
-            copy.added();
+            compactedCopy.added();
         }
     }
 
-    /** Another epoch has begun, or the partition is gone: nothing more is taken. */
+    /** Called when a new leader epoch begins or the partition is removed. Later fetch responses are ignored. */
     void end() {
         ended = true;
         changed();
@@ -227,7 +228,7 @@ public final class FollowedPartition implements ReadableReplica {
         return ended;
     }
 
-    /** Tells the log directory if this response is going to truncate the log. Any thread; never blocks. */
+    /** Notifies the log directory if this response is going to truncate the log. May be called from any thread; never blocks. */
     void announceTruncation(FetchResponseData.PartitionData response) {
         if (response.divergingEpoch().endOffset() >= 0) {
             log.directory().expectTruncation(topicPartition(), response.divergingEpoch().endOffset());
@@ -237,40 +238,41 @@ public final class FollowedPartition implements ReadableReplica {
     }
 
     /**
-     * Takes the leader's answer to a request from this position.
+     * Applies the leader's response: truncates a diverging log, or appends the records and advances the high watermark and the log start offset.
+     * The response is ignored if the log is no longer at the {@code requested} position.
      *
-     * @throws org.apache.kafka.common.errors.ApiException nothing, or only some of the batches, were taken: ask again later
+     * @throws org.apache.kafka.common.errors.ApiException if not all batches were appended; the caller should fetch again later
      */
-    void take(Position asked, FetchResponseData.PartitionData answer) {
-        Position now = position();
-        if (ended || asked.offset() != now.offset() || asked.lastEpoch() != now.lastEpoch()) {
+    void take(Position requested, FetchResponseData.PartitionData response) {
+        Position current = position();
+        if (ended || requested.offset() != current.offset() || requested.lastEpoch() != current.lastEpoch()) {
             return;
         }
-        if (answer.divergingEpoch().endOffset() >= 0) {
-            truncate(answer.divergingEpoch());
+        if (response.divergingEpoch().endOffset() >= 0) {
+            truncate(response.divergingEpoch());
             return;
         }
-        long readable = highWatermark();
-        long start = Math.max(log.logStartOffset(), answer.logStartOffset());
-        if (answer.records() instanceof MemoryRecords records && records.sizeInBytes() > 0) {
-            if (!copy.admits(records, answer.highWatermark())) {
+        long oldHighWatermark = highWatermark();
+        long logStartOffset = Math.max(log.logStartOffset(), response.logStartOffset());
+        if (response.records() instanceof MemoryRecords records && records.sizeInBytes() > 0) {
+            if (!compactedCopy.admits(records, response.highWatermark())) {
                 LOG.log(Level.INFO, "Replica {0} is copied again from the start: leader {1} has compacted records that it lacks, and may have "
                         + "removed tombstones or transaction markers among them", topicPartition(), String.valueOf(leader));
-                restartAt(answer.logStartOffset());
+                restartAt(response.logStartOffset());
                 return;
             }
-            endBefore(records.buffer(), answer.logStartOffset());
+            prepareForFirstBatch(records.buffer(), response.logStartOffset());
             append(records.buffer());
         }
-        if (log.logEndOffset() >= answer.highWatermark()) {
-            copy.caughtUp();
+        if (log.logEndOffset() >= response.highWatermark()) {
+            compactedCopy.caughtUp();
         }
-        highWatermark = Math.max(highWatermark, answer.highWatermark());
-        if (highWatermark() > readable) {
+        highWatermark = Math.max(highWatermark, response.highWatermark());
+        if (highWatermark() > oldHighWatermark) {
             changed();
         }
-        if (start > log.logStartOffset() && !log.config().held()) {
-            log.advanceLogStart(Math.min(start, lastStableOffset()));
+        if (logStartOffset > log.logStartOffset() && !log.config().held()) {
+            log.advanceLogStart(Math.min(logStartOffset, lastStableOffset()));
         }
     }
 
@@ -278,15 +280,15 @@ public final class FollowedPartition implements ReadableReplica {
      * Makes room for a first batch that begins before the log end offset. Leaders send whole batches, and DeleteRecords may have put a log start
      * offset, where this log was restarted or truncated, in the middle of one.
      */
-    private void endBefore(ByteBuffer records, long leaderStart) {
-        long base = records.remaining() < BATCH_OVERHEAD ? Long.MAX_VALUE : records.getLong(records.position());
-        if (base >= log.logEndOffset()) {
+    private void prepareForFirstBatch(ByteBuffer records, long leaderStartOffset) {
+        long baseOffset = records.remaining() < BATCH_OVERHEAD ? Long.MAX_VALUE : records.getLong(records.position());
+        if (baseOffset >= log.logEndOffset()) {
             return;
         }
-        if (base <= log.logStartOffset() || log.logEndOffset() <= leaderStart) {
-            restartAt(base);
+        if (baseOffset <= log.logStartOffset() || log.logEndOffset() <= leaderStartOffset) {
+            restartAt(baseOffset);
         } else {
-            log.truncateTo(base);
+            log.truncateTo(baseOffset);
         }
     }
 
@@ -295,45 +297,52 @@ public final class FollowedPartition implements ReadableReplica {
         highWatermark = offset;
     }
 
-    /** Batch by batch where all together are more than a segment may hold. */
+    /** Appends the records at once if they fit into a segment, and otherwise batch by batch until the rest fits. */
     private void append(ByteBuffer records) {
-        int end = records.limit();
-        for (int at = records.position(); at < end;) {
-            int next = end - at <= log.config().segmentBytes() ? end : at + BATCH_OVERHEAD + records.getInt(at + BATCH_LENGTH_AT);
-            log.append(records.duplicate().limit(next).position(at), AppendOrigin.REPLICATION, leaderEpoch);
-            at = next;
+        int limit = records.limit();
+        for (int position = records.position(); position < limit;) {
+            int next = limit - position <= log.config().segmentBytes() ? limit
+                    : position + BATCH_OVERHEAD + records.getInt(position + BATCH_LENGTH_OFFSET);
+            log.append(records.duplicate().limit(next).position(position), AppendOrigin.REPLICATION, leaderEpoch);
+            position = next;
         }
     }
 
-    /** The logs agree up to the end of the leader's epoch that is told, at most: KIP-595. What is left is asked for again, and judged again. */
-    private void truncate(FetchResponseData.EpochEndOffset leaders) {
-        EpochEnd ours = log.endOffsetForEpoch(leaders.epoch(), -1);
-        long end = ours.equals(EpochEnd.UNKNOWN) ? leaders.endOffset() : Math.min(leaders.endOffset(), ours.endOffset());
-        if (end < highWatermark()) {
+    /**
+     * Truncates the log to the end of the diverging epoch in the leader's log or in this one, whichever is lower (KIP-595). The remaining log may
+     * still diverge, which the leader detects with the next fetch.
+     */
+    private void truncate(FetchResponseData.EpochEndOffset leaderEpochEnd) {
+        EpochEnd localEpochEnd = log.endOffsetForEpoch(leaderEpochEnd.epoch(), -1);
+        long endOffset = localEpochEnd.equals(EpochEnd.UNKNOWN) ? leaderEpochEnd.endOffset()
+                : Math.min(leaderEpochEnd.endOffset(), localEpochEnd.endOffset());
+        if (endOffset < highWatermark()) {
             LOG.log(Level.ERROR, "Truncating partition {0} loses the committed records from offset {1,number,#} to {2,number,#}, because leader "
                     + "{3,number,#} does not have them. This follows an unclean leader election or a loss of data on the leader", topicPartition(),
-                    end, highWatermark(), leader);
+                    endOffset, highWatermark(), leader);
         }
-        if (end < log.logEndOffset()) {
+        if (endOffset < log.logEndOffset()) {
             LOG.log(Level.INFO, "Truncating partition {0} from offset {2,number,#} to {1,number,#} to match leader {3,number,#}",
-                    topicPartition(), end,
-                    log.logEndOffset(), leader);
+                    topicPartition(), endOffset, log.logEndOffset(), leader);
         }
-        highWatermark = Math.min(highWatermark, end);
-        log.truncateTo(Math.max(end, log.logStartOffset()));
+        highWatermark = Math.min(highWatermark, endOffset);
+        log.truncateTo(Math.max(endOffset, log.logStartOffset()));
     }
 
-    /** The leader has nothing at this log's end: it has deleted that, or never had so much. */
-    void outOfRange(long leadersStart, long leadersEnd) {
+    /**
+     * Handles OFFSET_OUT_OF_RANGE. A log that ends below the leader's log start offset restarts there; one that is too long is truncated to the
+     * leader's high watermark.
+     */
+    void outOfRange(long leaderStartOffset, long leaderHighWatermark) {
         if (ended) {
             return;
         }
-        if (log.logEndOffset() < leadersStart) {
+        if (log.logEndOffset() < leaderStartOffset) {
             LOG.log(Level.INFO, "Truncating partition {0} fully and starting at offset {1,number,#}, the log start offset of its leader",
-                    topicPartition(), leadersStart);
-            restartAt(leadersStart);
-        } else if (log.logEndOffset() > leadersEnd) {
-            truncate(new FetchResponseData.EpochEndOffset().setEpoch(log.latestEpoch().orElse(0)).setEndOffset(leadersEnd));
+                    topicPartition(), leaderStartOffset);
+            restartAt(leaderStartOffset);
+        } else if (log.logEndOffset() > leaderHighWatermark) {
+            truncate(new FetchResponseData.EpochEndOffset().setEpoch(log.latestEpoch().orElse(0)).setEndOffset(leaderHighWatermark));
         }
     }
 }

@@ -1,9 +1,9 @@
 package org.milena.broker.replication;
 
 /**
- * Who asks a leader for records to keep them.
+ * Identifies a follower to its leader, like the replica id and replica epoch of a Fetch request (KIP-903).
  *
- * @param incarnation of the broker's start: what an earlier one reported may be lost
+ * @param incarnation identifies the start of the follower's broker; records that an earlier incarnation reported may have been lost
  */
 public record Follower(int broker, long incarnation) {
 }

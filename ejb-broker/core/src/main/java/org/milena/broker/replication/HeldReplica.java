@@ -3,13 +3,13 @@ package org.milena.broker.replication;
 import org.apache.kafka.common.Uuid;
 
 /**
- * A partition's log that a broker has open.
+ * A replica whose log is open on a broker, as that broker reports it to the controller.
  *
- * @param latestEpoch in which it was written to; -1 when it never was
- * @param logEnd      offset after its last record
- * @param ledEpoch    in which the broker leads the partition now; -1 when it does not
- * @param writable    clients may write to it: its disk has space
- * @param copies      it takes what its leader has: there is some space at least
+ * @param latestEpoch  the latest leader epoch in which the log was written to; -1 if it never was
+ * @param ledEpoch     the leader epoch in which the broker currently leads the partition; -1 if it is not the leader
+ * @param writable     whether the disk has enough space for appends from clients
+ * @param canReplicate whether the disk has enough space for appends from the leader, which need less
  */
-public record HeldReplica(Uuid topicId, int partition, int latestEpoch, long logEnd, int ledEpoch, boolean writable, boolean copies) {
+public record HeldReplica(Uuid topicId, int partition, int latestEpoch, long logEnd, int ledEpoch, boolean writable,
+                          boolean copies) {
 }

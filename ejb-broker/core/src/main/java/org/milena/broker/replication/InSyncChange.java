@@ -5,14 +5,16 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 
 /**
- * A leader's wish to change who counts as in sync.
+ * A leader's proposal to shrink or expand the ISR, like one partition of Kafka's AlterPartition request.
  *
- * @param version of the partition's state that the wish is based on
- * @param inSync  with the incarnations under which they caught up; 0 where the leader has heard of none
+ * @param version the version of the partition state that the proposal is based on (Kafka's partition epoch)
+ * @param isr     the proposed ISR, with the incarnation in which each follower caught up; 0 for the leader and for a follower that has not fetched
  */
 public record InSyncChange(TopicPartition partition, Uuid topicId, int leaderEpoch, long version, List<Follower> inSync) {
 
-    /** Takes such wishes to the controller; the answer is a newer state of the partition, or {@link Partition#refused}. Must only hand over. */
+    /**
+     * Sends proposals to the controller, without blocking. The outcome arrives as a newer partition state, or as a call of {@link Partition#refused}.
+     */
     @FunctionalInterface
     public interface Proposals {
         void propose(InSyncChange change);

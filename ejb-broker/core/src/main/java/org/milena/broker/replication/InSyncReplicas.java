@@ -12,25 +12,28 @@ import java.util.function.LongSupplier;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 
 /**
- * How far the followers of one leader have come, and which of them are in sync. The high watermark is the minimum over the <em>maximal</em> set:
- * the last one known together with any change that is asked for and not decided (rules 3), since the controller may have stored it already.
+ * The leader's view of one partition's followers during one leader epoch. It tracks their log end offsets, computes the high watermark, and decides
+ * when to propose shrinking or expanding the ISR.
  *
- * <p>Not thread-safe: {@link Partition} guards it.
+ * <p>The high watermark is the minimum over the <em>maximal</em> ISR: the last known ISR plus the members of a pending proposal, because the
+ * controller may already have stored that proposal (protocol rule 3).
+ *
+ * <p>Not thread-safe: {@link ReplicatedCommits} guards it with its lock.
  */
 final class InSyncReplicas {
 
-    /** What one follower has told in this leader epoch. */
+    /** What one follower has reported in this leader epoch. */
     private static final class Progress {
         private long incarnation;
         private long endOffset = -1;
-        /** The same for operators, who want it also of one that is away. */
-        private long lastTold = -1;
+        /** Like {@link #endOffset}, but kept when a proposal is rejected, so that operators also see the lag of an offline follower. */
+        private long lastReportedOffset = -1;
         private long caughtUpNanos;
-        /** The leader's end when the follower last asked, and when that was: who has that now was caught up then. */
-        private long leaderEnd = Long.MAX_VALUE;
-        private long askedNanos;
-        /** Everything before is on the follower's disk, as far as that was asked for. */
-        private long flushedEnd;
+        /** The leader's log end offset at {@link #lastFetchNanos}. A follower that reaches this offset was caught up at that time. */
+        private long leaderEndAtLastFetch = Long.MAX_VALUE;
+        private long lastFetchNanos;
+        /** The follower has confirmed a flush up to this offset. It may have flushed more without being asked. */
+        private long flushedOffset;
         private boolean flushing;
         /** While the follower's fetches skip this partition, the time of its latest fetch; otherwise null. */
         private LongSupplier idleFetchNanos;
@@ -39,7 +42,7 @@ final class InSyncReplicas {
         private Progress withIdleFetches() {
             if (idleFetchNanos != null) {
                 long fetched = idleFetchNanos.getAsLong();
-                askedNanos = fetched - askedNanos > 0 ? fetched : askedNanos;
+                lastFetchNanos = fetched - lastFetchNanos > 0 ? fetched : lastFetchNanos;
                 caughtUpNanos = fetched - caughtUpNanos > 0 ? fetched : caughtUpNanos;
             }
             return this;
@@ -47,30 +50,32 @@ final class InSyncReplicas {
     }
 
     private final int self;
-    private final long epochStart;
+    private final long epochStartOffset;
     private final Map<Integer, Progress> followers = new HashMap<>();
     /**
-     * All that count as in sync have, or are about to have, everything before on disk: somebody was promised that it survives power cuts everywhere.
+     * Every ISR member has flushed, or is being asked to flush, up to this offset, because a caller was promised that these records survive a power
+     * failure of all replicas. A follower must flush up to it before it joins the ISR.
      */
-    private long promisedEnd;
+    private long requiredFlushOffset;
     private PartitionImage state;
-    private Set<Integer> asked;
+    /** The ISR that was proposed to the controller; null if no proposal is pending. */
+    private Set<Integer> pendingIsr;
 
-    /** @param epochStart the leader's log end when it was elected */
-    InSyncReplicas(int self, PartitionImage state, long epochStart, long nowNanos) {
+    /** @param epochStartOffset the leader's log end offset when it was elected */
+    InSyncReplicas(int self, PartitionImage state, long epochStartOffset, long nowNanos) {
         this.self = self;
-        this.epochStart = epochStart;
-        this.promisedEnd = epochStart; // what the leaders before have promised is not known
+        this.epochStartOffset = epochStartOffset;
+        this.requiredFlushOffset = epochStartOffset; // It is not known which flushes earlier leaders have promised.
         update(state, nowNanos);
     }
 
-    /** A newer state of the partition, in the same leader epoch. */
+    /** Applies a partition state of the same leader epoch, unless it is outdated. A newer state ends the pending proposal. */
     void update(PartitionImage next, long nowNanos) {
         if (state != null && next.version() <= state.version()) {
             return;
         }
         state = next;
-        asked = null;
+        pendingIsr = null;
         followers.keySet().retainAll(next.replicas());
         for (int replica : next.replicas()) {
             if (replica != self) {
@@ -92,9 +97,10 @@ final class InSyncReplicas {
     }
 
     /**
-     * A follower has everything before {@code endOffset}. One that says less than before in the same incarnation is an old message.
+     * Records a fetch of a follower whose log ends at {@code endOffset}. Within one incarnation the follower's offset never decreases, because a
+     * lower one comes from a delayed request.
      *
-     * @return false when nobody knows it as a replica
+     * @return false if the broker is not a follower of this partition, or the fetch is from an earlier incarnation
      */
     boolean reported(Follower follower, long endOffset, long leaderEnd, long nowNanos) {
         Progress progress = followers.get(follower.broker());
@@ -106,117 +112,118 @@ final class InSyncReplicas {
             progress.idleFetchNanos = null;
             progress.incarnation = follower.incarnation();
             progress.endOffset = -1;
-            progress.leaderEnd = Long.MAX_VALUE;
-            progress.flushedEnd = 0;
+            progress.leaderEndAtLastFetch = Long.MAX_VALUE;
+            progress.flushedOffset = 0;
             progress.flushing = false;
         }
         if (endOffset >= leaderEnd) {
             progress.caughtUpNanos = nowNanos;
-        } else if (endOffset >= progress.leaderEnd) {
-            progress.caughtUpNanos = Math.max(progress.caughtUpNanos, progress.askedNanos);
+        } else if (endOffset >= progress.leaderEndAtLastFetch) {
+            progress.caughtUpNanos = Math.max(progress.caughtUpNanos, progress.lastFetchNanos);
         }
         progress.endOffset = Math.max(progress.endOffset, endOffset);
-        progress.lastTold = progress.endOffset;
-        progress.leaderEnd = leaderEnd;
-        progress.askedNanos = nowNanos;
+        progress.lastReportedOffset = progress.endOffset;
+        progress.leaderEndAtLastFetch = leaderEnd;
+        progress.lastFetchNanos = nowNanos;
         return true;
     }
 
     /** See {@link Partition#markIdle}. */
-    boolean markIdle(Follower follower, long endOffset, LongSupplier lastFetchNanos) {
+    boolean markIdle(Follower follower, long endOffset, LongSupplier sessionFetchNanos) {
         Progress progress = followers.get(follower.broker());
-        if (progress == null || progress.incarnation != follower.incarnation() || progress.endOffset != endOffset || progress.leaderEnd != endOffset
-                || !state.isr().contains(follower.broker())) {
+        if (progress == null || progress.incarnation != follower.incarnation() || progress.endOffset != endOffset
+                || progress.leaderEndAtLastFetch != endOffset || !state.isr().contains(follower.broker())) {
             return false;
         }
-        if (progress.idleFetchNanos != lastFetchNanos) { // G1 rescans an old object after every store of a reference, even of the same one
-            progress.idleFetchNanos = lastFetchNanos;
+        if (progress.idleFetchNanos != sessionFetchNanos) { // G1 rescans an old object after every store of a reference, even of the same one
+            progress.idleFetchNanos = sessionFetchNanos;
         }
         return true;
     }
 
     /** Does nothing if a newer session has marked the follower as idle. */
-    void markActive(Follower follower, LongSupplier lastFetchNanos) {
+    void markActive(Follower follower, LongSupplier sessionFetchNanos) {
         Progress progress = followers.get(follower.broker());
-        if (progress != null && progress.idleFetchNanos == lastFetchNanos) {
+        if (progress != null && progress.idleFetchNanos == sessionFetchNanos) {
             progress.withIdleFetches().idleFetchNanos = null;
         }
     }
 
     /**
-     * Up to where all that may count as in sync have the log.
+     * Returns the new high watermark: the lowest log end offset in the maximal ISR, but at least the current high watermark.
      *
-     * @param leaderEnd  up to where the leader itself has it, on disk if the topic asks for that
-     * @param minInSync  with fewer the mark does not move
-     * @param otherwise  the answer where that can't be told
+     * @param leaderEnd     the offset up to which the leader has written the log, or flushed it if the topic requires that
+     * @param minIsr        the high watermark does not advance while the ISR is smaller than this, capped at the replication factor
+     * @param highWatermark the current high watermark
      */
-    long committed(long leaderEnd, int minInSync, long otherwise) {
-        if (state.isr().size() < Math.min(minInSync, state.replicas().size())) {
-            return otherwise;
+    long committed(long leaderEnd, int minIsr, long highWatermark) {
+        if (state.isr().size() < Math.min(minIsr, state.replicas().size())) {
+            return highWatermark;
         }
-        long least = leaderEnd;
+        long lowest = leaderEnd;
         for (Map.Entry<Integer, Progress> follower : followers.entrySet()) {
-            if (state.isr().contains(follower.getKey()) || asked != null && asked.contains(follower.getKey())) {
-                least = Math.min(least, follower.getValue().endOffset);
+            if (state.isr().contains(follower.getKey()) || pendingIsr != null && pendingIsr.contains(follower.getKey())) {
+                lowest = Math.min(lowest, follower.getValue().endOffset);
             }
         }
-        return Math.max(otherwise, least);
+        return Math.max(highWatermark, lowest);
     }
 
     /**
-     * Whether one of those that could lead in this broker's place has asked it for records since then, so that no other leader is known there; or
-     * there are none.
+     * Whether an electable follower has fetched from this broker since {@code nanos}, which shows that this follower knows of no other leader. Also
+     * true if there are no electable followers.
      */
     boolean isConfirmedSince(long nanos) {
-        Set<Integer> rivals = rivals();
-        return rivals.isEmpty() || rivals.stream().map(followers::get)
-                .anyMatch(progress -> progress != null && progress.endOffset >= 0 && progress.withIdleFetches().askedNanos - nanos >= 0);
+        Set<Integer> electable = rivals();
+        return electable.isEmpty() || electable.stream().map(followers::get)
+                .anyMatch(progress -> progress != null && progress.endOffset >= 0 && progress.withIdleFetches().lastFetchNanos - nanos >= 0);
     }
 
-    /** All other replicas that may count as in sync, or be elected without. */
+    /** The followers that could be elected leader: the members of the maximal ISR, and the eligible leader replicas (KIP-966). */
     Set<Integer> rivals() {
-        Set<Integer> all = new TreeSet<>(state.isr());
-        all.addAll(state.eligible());
-        if (asked != null) {
-            all.addAll(asked);
+        Set<Integer> electable = new TreeSet<>(state.isr());
+        electable.addAll(state.eligible());
+        if (pendingIsr != null) {
+            electable.addAll(pendingIsr);
         }
-        all.remove(self);
-        return all;
+        electable.remove(self);
+        return electable;
     }
 
     /**
-     * The set that should be, if it is another than the one that is: without those that have not been caught up for {@code maxLagNanos}, with those
-     * that have reached the high watermark and this epoch's start, and have on disk what was promised to be there.
+     * Computes the desired ISR and, if it differs from the current one, records it as the pending proposal. A follower is removed if it has not been
+     * caught up for {@code maxLagNanos}. A follower is added once it has reached the high watermark and the start offset of this epoch, and has
+     * flushed up to {@link #requiredFlushOffset}.
      *
-     * @return null when nothing is to be asked for now
+     * @return the ISR to propose to the controller; null if it is unchanged or another proposal is pending
      */
     List<Follower> wish(long highWatermark, long leaderEnd, long maxLagNanos, long nowNanos) {
-        if (asked != null) {
+        if (pendingIsr != null) {
             return null;
         }
-        List<Follower> wish = new ArrayList<>();
+        List<Follower> proposal = new ArrayList<>();
         boolean changed = false;
         for (int replica : state.replicas()) {
-            boolean isIn = state.isr().contains(replica);
+            boolean isInIsr = state.isr().contains(replica);
             Progress progress = followers.get(replica);
-            boolean shallBeIn = progress == null || keepsUp(progress, leaderEnd, maxLagNanos, nowNanos)
-                    && (isIn || hasCaughtUp(progress, highWatermark) && progress.flushedEnd >= promisedEnd);
-            changed |= isIn != shallBeIn;
-            if (shallBeIn) {
-                wish.add(new Follower(replica, progress == null ? 0 : progress.incarnation));
+            boolean belongsInIsr = progress == null || isWithinMaxLag(progress, leaderEnd, maxLagNanos, nowNanos)
+                    && (isInIsr || hasCaughtUp(progress, highWatermark) && progress.flushedOffset >= requiredFlushOffset);
+            changed |= isInIsr != belongsInIsr;
+            if (belongsInIsr) {
+                proposal.add(new Follower(replica, progress == null ? 0 : progress.incarnation));
             }
         }
         if (!changed) {
             return null;
         }
-        asked = new HashSet<>();
-        wish.forEach(follower -> asked.add(follower.broker()));
-        return wish;
+        pendingIsr = new HashSet<>();
+        proposal.forEach(follower -> pendingIsr.add(follower.broker()));
+        return proposal;
     }
 
     /** Whether all replicas are in the ISR and have the whole log, so that time alone cannot change the ISR. */
     boolean isFullyReplicated(long leaderEnd) {
-        if (asked != null || state.isr().size() != state.replicas().size()) {
+        if (pendingIsr != null || state.isr().size() != state.replicas().size()) {
             return false;
         }
         for (Progress progress : followers.values()) {
@@ -227,74 +234,79 @@ final class InSyncReplicas {
         return true;
     }
 
-    /** Also required for joining: a follower that is at a stalled high watermark would otherwise join and leave the ISR without end. */
-    private static boolean keepsUp(Progress progress, long leaderEnd, long maxLagNanos, long nowNanos) {
+    /** Also required for joining the ISR: a follower that is at a stalled high watermark would otherwise join and leave the ISR without end. */
+    private static boolean isWithinMaxLag(Progress progress, long leaderEnd, long maxLagNanos, long nowNanos) {
         return progress.endOffset >= leaderEnd || nowNanos - progress.withIdleFetches().caughtUpNanos <= maxLagNanos;
     }
 
     private boolean hasCaughtUp(Progress progress, long highWatermark) {
-        return progress.endOffset >= highWatermark && progress.endOffset >= epochStart;
+        return progress.endOffset >= highWatermark && progress.endOffset >= epochStartOffset;
     }
 
-    /** Those that would be in sync if they had {@link #promisedEnd} on disk. They are to be asked for that, and then are {@link #flushed}. */
+    /**
+     * Returns the followers that have caught up but must flush up to {@link #requiredFlushOffset} before they join the ISR, and marks them as
+     * flushing. The caller must request each flush, and report its outcome to {@link #flushed}.
+     */
     List<Follower> unflushed(long highWatermark) {
         if (state.isr().size() == state.replicas().size()) {
             return List.of();
         }
-        List<Follower> all = new ArrayList<>();
+        List<Follower> toFlush = new ArrayList<>();
         followers.forEach((id, progress) -> {
-            if (!state.isr().contains(id) && !progress.flushing && hasCaughtUp(progress, highWatermark) && progress.flushedEnd < promisedEnd) {
+            if (!state.isr().contains(id) && !progress.flushing && hasCaughtUp(progress, highWatermark)
+                    && progress.flushedOffset < requiredFlushOffset) {
                 progress.flushing = true;
-                all.add(new Follower(id, progress.incarnation));
+                toFlush.add(new Follower(id, progress.incarnation));
             }
         });
-        return all;
+        return toFlush;
     }
 
-    /** @param end everything before is on the follower's disk; 0 where that could not be found out */
-    void flushed(Follower follower, long end) {
+    /** @param endOffset the offset up to which the follower has flushed; 0 if the request failed */
+    void flushed(Follower follower, long endOffset) {
         Progress progress = followers.get(follower.broker());
         if (progress != null && progress.incarnation == follower.incarnation()) {
             progress.flushing = false;
-            progress.flushedEnd = Math.max(progress.flushedEnd, end);
+            progress.flushedOffset = Math.max(progress.flushedOffset, endOffset);
         }
     }
 
     long promisedEnd() {
-        return promisedEnd;
+        return requiredFlushOffset;
     }
 
     /**
-     * Everything before {@code end} is to survive power cuts everywhere.
+     * Records that all records before {@code endOffset} must survive a power failure of all replicas.
      *
-     * @return all other replicas that may count as in sync, or be elected without
+     * @return the electable followers, which the caller must ask to flush
      */
-    Set<Integer> promise(long end) {
-        promisedEnd = Math.max(promisedEnd, end);
+    Set<Integer> promise(long endOffset) {
+        requiredFlushOffset = Math.max(requiredFlushOffset, endOffset);
         return rivals();
     }
 
-    /** What was asked for was not done, and won't be: nobody has stored it. */
+    /** The controller has definitely not stored the proposal that was based on this version of the partition state. */
     void refused(long version) {
-        if (state.version() == version && asked != null) {
-            // Who was not let in may be gone: if not, it soon reports again.
-            asked.stream().filter(replica -> !state.isr().contains(replica) && replica != self)
+        if (state.version() == version && pendingIsr != null) {
+            // A follower that was not admitted may be offline, so its offset is forgotten. If it is online, its next fetch restores it.
+            pendingIsr.stream().filter(replica -> !state.isr().contains(replica) && replica != self)
                     .forEach(replica -> followers.get(replica).endOffset = -1);
-            asked = null;
+            pendingIsr = null;
         }
     }
 
-    /** For operators: by how many records each follower is behind, or -1 before it has asked. */
+    /** The lag of each follower in records; -1 for one that has not fetched in this epoch. */
     Map<Integer, Long> lags(long leaderEnd) {
         Map<Integer, Long> lags = new TreeMap<>();
-        followers.forEach((id, progress) -> lags.put(id, progress.lastTold < 0 ? -1 : Math.max(0, leaderEnd - progress.lastTold)));
+        followers.forEach((id, progress) ->
+                lags.put(id, progress.lastReportedOffset < 0 ? -1 : Math.max(0, leaderEnd - progress.lastReportedOffset)));
         return lags;
     }
 
     @Override
     public String toString() {
         StringBuilder text =
-                new StringBuilder("ISR " + state.isr() + " of version " + state.version() + (asked == null ? "" : ", proposed " + asked));
+                new StringBuilder("ISR " + state.isr() + " of version " + state.version() + (pendingIsr == null ? "" : ", proposed " + pendingIsr));
         followers.forEach((id, progress) -> text.append(", broker ").append(id).append(" at ").append(progress.endOffset));
         return text.toString();
     }

@@ -5,19 +5,19 @@ import java.util.function.LongSupplier;
 import org.milena.broker.time.BrokerClock;
 
 /**
- * What leading partitions beside followers takes.
+ * The broker-wide services and configs that a leader needs for a partition with followers.
  *
- * @param broker    this one
- * @param proposals to the controller
- * @param maxLagMs  {@code replica.lag.time.max.ms}: for so long an in-sync follower may be behind
- * @param flushes   at the followers
- * @param lease     says when another may lead by now
- * @param quota     for what followers copy
+ * @param broker    this broker's id
+ * @param proposals sends ISR proposals to the controller
+ * @param maxLagMs  {@code replica.lag.time.max.ms}: how long a follower may lag before it is removed from the ISR
+ * @param flushes   asks followers to flush
+ * @param lease     detects that another broker may have been elected leader
+ * @param quota     throttles the records that this broker sends to followers
  */
 public record LeaderContext(int broker, BrokerClock clock, InSyncChange.Proposals proposals, LongSupplier maxLagMs, ReplicaFlushes flushes,
                             LeaderLease lease, ReplicationQuota quota) {
 
-    /** For a broker that has no others beside it. */
+    /** The context of a standalone broker. */
     public static final LeaderContext ALONE = new LeaderContext(-1, BrokerClock.SYSTEM, change -> { }, () -> Long.MAX_VALUE / 1_000_000,
             (broker, topicId, partition, leaderEpoch, end) -> CompletableFuture.completedFuture(null), new LeaderLease(BrokerClock.SYSTEM),
             ReplicationQuota.NONE);

@@ -7,16 +7,16 @@ import org.milena.broker.cluster.Membership;
 import org.milena.broker.time.BrokerClock;
 
 /**
- * Whether this broker may act as the leader that it takes itself for. Another can only have been elected in its place when its beats have not come
- * through for a session, and the others that could lead no longer ask it for records. So a leader goes on
+ * Decides whether this broker may keep acting as a partition's leader although its metadata may be stale. It can have been replaced only if its
+ * heartbeats have failed for a session timeout, and the electable followers have stopped fetching from it. So a leader keeps its lease
  * <ul>
- * <li>as long as its beats come through; or
- * <li>while one that could lead in its place still asks it in its epoch: then the metadata store is away for all, who are better served by leaders
- * that stay; or
- * <li>where nobody could lead in its place.
+ * <li>while its heartbeats succeed; or
+ * <li>while an electable follower still fetches from it in its leader epoch. The metadata store is then presumably unavailable to all brokers, and
+ * clients are best served if the leaders stay; or
+ * <li>if the partition has no electable follower.
  * </ul>
- * Else it is cut off: what it took now would be lost when it is back. It refuses that, and clients look for the new leader. Should there be none, it
- * goes on when it hears of a follower or reaches the store again.
+ * Otherwise the leader is cut off, and records that it accepted would be lost when it rejoins. It refuses writes, so that clients look for the new
+ * leader. If none was elected, it resumes as soon as a follower fetches or a heartbeat succeeds.
  *
  * <p>Thread-safe.
  */
@@ -33,16 +33,17 @@ public final class LeaderLease {
     }
 
     /**
-     * A beat of this broker has come through.
+     * Renews the lease after a successful heartbeat.
      *
-     * @param sinceNanos when it was sent
-     * @param catchUp    brings this broker's metadata up to date: after a longer silence it leads nothing before it knows who was elected meanwhile
+     * @param sentNanos when the heartbeat was sent
+     * @param catchUp   brings this broker's metadata up to date. An expired lease is renewed only after that, because other leaders may have been
+     *                  elected meanwhile
      */
-    public void renew(long sinceNanos, Supplier<CompletableFuture<Void>> catchUp) {
+    public void renew(long sentNanos, Supplier<CompletableFuture<Void>> catchUp) {
         if (isFresh()) {
-            renewedNanos = sinceNanos;
+            renewedNanos = sentNanos;
         } else {
-            catchUp.get().thenRun(() -> renewedNanos = sinceNanos);
+            catchUp.get().thenRun(() -> renewedNanos = sentNanos);
         }
     }
 
@@ -51,7 +52,7 @@ public final class LeaderLease {
         return clock.nanoTime() - renewedNanos <= SESSION_NANOS;
     }
 
-    boolean covers(ReplicatedCommits followers) {
-        return isFresh() || followers.isConfirmedSince(clock.nanoTime() - SESSION_NANOS);
+    boolean covers(ReplicatedCommits commits) {
+        return isFresh() || commits.isConfirmedSince(clock.nanoTime() - SESSION_NANOS);
     }
 }

@@ -16,73 +16,78 @@ import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * The follower's side of an incremental fetch session (KIP-227): a request carries only what is other than in the last one. Not thread-safe; for one
- * request at a time.
+ * The follower's side of an incremental fetch session (KIP-227), like Kafka's {@code FetchSessionHandler}. A request lists only the partitions that
+ * have changed since the previous request. Not thread-safe; only one request may be in flight at a time.
  */
 final class LeaderSession {
 
     private static final int NO_SESSION = 0;
-    private static final int FIRST = 0;
+    private static final int INITIAL_EPOCH = 0;
 
-    /** A partition by the id of its topic. */
+    /** Identifies a partition by topic id and index. */
     record Key(Uuid topicId, int partition) {
     }
 
-    /** Of a request that wants no session. */
-    private static final int LAST = -1;
+    /** The session epoch of a request that does not create a session. */
+    private static final int FINAL_EPOCH = -1;
 
-    private final int first;
+    /** The session epoch of a full request: {@link #INITIAL_EPOCH}, or {@link #FINAL_EPOCH} if this instance never creates a session. */
+    private final int fullFetchEpoch;
     private int id = NO_SESSION;
     private int epoch;
-    private final Map<Key, FetchPartition> told = new HashMap<>();
-    /** A subset of the keys of {@link #told}. */
+    /** The partitions of the session, with the values that were last sent to the leader. */
+    private final Map<Key, FetchPartition> sessionPartitions = new HashMap<>();
+    /** The keys of {@link #sessionPartitions} that the next request removes from the session. */
     private final Set<Key> forgotten = new LinkedHashSet<>();
 
     LeaderSession() {
-        this(FIRST);
+        this(INITIAL_EPOCH);
     }
 
-    private LeaderSession(int first) {
-        this.first = first;
-        this.epoch = first;
+    private LeaderSession(int fullFetchEpoch) {
+        this.fullFetchEpoch = fullFetchEpoch;
+        this.epoch = fullFetchEpoch;
     }
 
-    /** Each request tells all that it asks for, and the leader remembers nothing. */
+    /** Returns an instance that never creates a session, so every request is a full one. */
     static LeaderSession none() {
-        return new LeaderSession(LAST);
+        return new LeaderSession(FINAL_EPOCH);
     }
 
     /** Whether the next request must name all partitions, because the leader has no session. */
     boolean isFull() {
-        return epoch == first;
+        return epoch == fullFetchEpoch;
     }
 
     /** Removes a partition with the next request, unless that names it again. */
     void forget(Key key) {
-        if (told.containsKey(key)) {
+        if (sessionPartitions.containsKey(key)) {
             forgotten.add(key);
         }
     }
 
     /** Whether any partition stays in the session. */
     boolean hasPartitions() {
-        return told.size() > forgotten.size();
+        return sessionPartitions.size() > forgotten.size();
     }
 
-    /** Adds to a request what of {@code wanted} the leader does not know. The session's other partitions stay as they are. */
-    void write(FetchRequestData request, Map<Key, FetchPartition> wanted) {
+    /**
+     * Adds the session's id and epoch, the new or changed entries of {@code toFetch}, and the forgotten partitions to a request. Other partitions
+     * stay in the session.
+     */
+    void write(FetchRequestData request, Map<Key, FetchPartition> toFetch) {
         request.setSessionId(id).setSessionEpoch(epoch);
         Map<Uuid, FetchTopic> topics = new LinkedHashMap<>();
-        wanted.forEach((key, partition) -> {
+        toFetch.forEach((key, partition) -> {
             forgotten.remove(key);
-            if (!partition.equals(told.put(key, partition))) {
+            if (!partition.equals(sessionPartitions.put(key, partition))) {
                 topics.computeIfAbsent(key.topicId, topic -> new FetchTopic().setTopicId(topic)).partitions().add(partition);
             }
         });
         request.setTopics(new ArrayList<>(topics.values()));
         Map<Uuid, List<Integer>> byTopic = new HashMap<>();
         for (Key key : forgotten) {
-            told.remove(key);
+            sessionPartitions.remove(key);
             byTopic.computeIfAbsent(key.topicId, topic -> new ArrayList<>()).add(key.partition);
         }
         if (!byTopic.isEmpty()) {
@@ -91,7 +96,7 @@ final class LeaderSession {
         byTopic.forEach((topic, partitions) -> request.forgottenTopicsData().add(new ForgottenTopic().setTopicId(topic).setPartitions(partitions)));
     }
 
-    /** @return false when the leader does not know the session: the next request tells everything again */
+    /** @return false if the response has a top-level error, such as an unknown session; the next request is then a full one */
     boolean accept(FetchResponseData response) {
         if (response.errorCode() != Errors.NONE.code()) {
             reset();
@@ -106,11 +111,11 @@ final class LeaderSession {
         return true;
     }
 
-    /** Nobody knows what has arrived. */
+    /** Makes the next request a full one. Needed after a failed request, when the state of the leader's session is unknown. */
     void reset() {
         id = NO_SESSION;
-        epoch = first;
-        told.clear();
+        epoch = fullFetchEpoch;
+        sessionPartitions.clear();
         forgotten.clear();
     }
 }

@@ -19,47 +19,49 @@ import org.apache.kafka.common.protocol.Errors;
 import org.milena.broker.cluster.Peers;
 
 /**
- * Takes the markers of transactions to other brokers. What comes while a broker is asked goes together in the next request. The markers of one
- * partition keep their order: only one request carries any at a time, so a partition whose replicas are slow holds up few others.
+ * Sends transaction markers to other brokers in WriteTxnMarkers requests. Markers that cannot be sent at once are batched into the next request.
+ *
+ * <p>The markers of a partition stay in order, because at most one request in flight contains that partition. Several requests to a broker may be
+ * in flight, so a partition with slow replicas delays few others.
  *
  * <p>Thread-safe. Nothing blocks.
  */
 final class MarkerRequests {
 
-    /** To one broker. */
+    /** The limit for requests in flight to one broker. */
     static final int MOST_UNDER_WAY = 4;
 
-    /** The first version that tells the transaction version. */
+    /** The first version of WriteTxnMarkers that has the transaction version. */
     private static final short VERSION = 2;
 
-    private record Marker(TopicPartition partition, WritableTxnMarker content, CompletableFuture<Errors> answer) {
+    private record Marker(TopicPartition partition, WritableTxnMarker content, CompletableFuture<Errors> result) {
     }
 
     private static final class Destination {
-        private final Map<TopicPartition, List<Marker>> waiting = new LinkedHashMap<>();
-        private final Set<TopicPartition> busy = new HashSet<>();
-        private int underWay;
+        private final Map<TopicPartition, List<Marker>> queued = new LinkedHashMap<>();
+        private final Set<TopicPartition> partitionsInFlight = new HashSet<>();
+        private int requestsInFlight;
 
-        /** What can go now. */
-        private List<Marker> next() {
+        /** Dequeues the markers that can be sent now, and counts them as one request in flight unless there are none. */
+        private List<Marker> nextBatch() {
             List<Marker> batch = new ArrayList<>();
-            if (underWay == MOST_UNDER_WAY) {
+            if (requestsInFlight == MOST_UNDER_WAY) {
                 return batch;
             }
-            for (Iterator<Map.Entry<TopicPartition, List<Marker>>> each = waiting.entrySet().iterator(); each.hasNext();) {
-                Map.Entry<TopicPartition, List<Marker>> markers = each.next();
-                if (busy.add(markers.getKey())) {
+            for (Iterator<Map.Entry<TopicPartition, List<Marker>>> iterator = queued.entrySet().iterator(); iterator.hasNext();) {
+                Map.Entry<TopicPartition, List<Marker>> markers = iterator.next();
+                if (partitionsInFlight.add(markers.getKey())) {
                     batch.addAll(markers.getValue());
-                    each.remove();
+                    iterator.remove();
                 }
             }
-            underWay += batch.isEmpty() ? 0 : 1;
+            requestsInFlight += batch.isEmpty() ? 0 : 1;
             return batch;
         }
 
-        private void answered(List<Marker> batch) {
-            underWay--;
-            batch.forEach(marker -> busy.remove(marker.partition));
+        private void onResponse(List<Marker> batch) {
+            requestsInFlight--;
+            batch.forEach(marker -> partitionsInFlight.remove(marker.partition));
         }
     }
 
@@ -71,30 +73,30 @@ final class MarkerRequests {
     }
 
     /**
-     * Has a marker written.
+     * Asks a broker to write a marker.
      *
-     * @param content names this partition alone
-     * @return the broker's answer; exceptionally where there is none
+     * @param content must name only this partition
+     * @return the error code from the broker's response; fails if there is no response
      */
     CompletableFuture<Errors> write(int broker, TopicPartition partition, WritableTxnMarker content) {
         Marker marker = new Marker(partition, content, new CompletableFuture<>());
         synchronized (this) {
-            destinations.computeIfAbsent(broker, id -> new Destination()).waiting.computeIfAbsent(partition, tp -> new ArrayList<>()).add(marker);
+            destinations.computeIfAbsent(broker, id -> new Destination()).queued.computeIfAbsent(partition, tp -> new ArrayList<>()).add(marker);
         }
         send(broker);
-        return marker.answer;
+        return marker.result;
     }
 
     private void send(int broker) {
         List<Marker> batch;
         synchronized (this) {
-            batch = destinations.get(broker).next();
+            batch = destinations.get(broker).nextBatch();
         }
         if (!batch.isEmpty()) {
             peers.send(broker, ApiKeys.WRITE_TXN_MARKERS, VERSION, new WriteTxnMarkersRequestData().setMarkers(batch.stream().map(Marker::content)
                     .toList())).whenComplete((response, error) -> {
                         synchronized (this) {
-                            destinations.get(broker).answered(batch);
+                            destinations.get(broker).onResponse(batch);
                         }
                         complete(batch, (WriteTxnMarkersResponseData) response, error);
                         send(broker);
@@ -107,9 +109,9 @@ final class MarkerRequests {
         for (int i = 0; i < batch.size(); i++) {
             if (error == null) {
                 WritableTxnMarkerResult result = response.markers().get(i);
-                batch.get(i).answer.complete(Errors.forCode(result.topics().get(0).partitions().get(0).errorCode()));
+                batch.get(i).result.complete(Errors.forCode(result.topics().get(0).partitions().get(0).errorCode()));
             } else {
-                batch.get(i).answer.completeExceptionally(Errors.maybeUnwrapException(error));
+                batch.get(i).result.completeExceptionally(Errors.maybeUnwrapException(error));
             }
         }
     }

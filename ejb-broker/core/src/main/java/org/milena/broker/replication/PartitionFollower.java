@@ -37,20 +37,24 @@ import org.milena.broker.metadata.MetadataImages;
 import org.milena.broker.replication.PartitionReports.Opened;
 
 /**
- * This broker's side of the metadata. It follows each new image: leads the partitions that are given to it, makes the logs of planned
- * ones, deletes those of deleted ones, and tells the controller. Leading needs no disk, and has begun when clients see it; the
- * logs are the business of each directory's executor, so that a disk that hangs holds up only what lies there.
+ * Reconciles this broker's replicas with the metadata. For each new image it makes the broker the leader or a follower of its partitions, creates
+ * the logs of <em>planned</em> partitions (those that have never had a leader), and deletes the logs of deleted or reassigned ones. It reports the
+ * creation of planned logs and the deletion of topics to the controller. In a cluster, failed disk operations are retried.
+ *
+ * <p>Threading: {@link #changed} runs on the thread that publishes images and never waits for a disk. Becoming the leader of an open log needs no
+ * I/O, so it has happened by the time clients see the image. Logs are opened, created and deleted on the executor of their log directory, so a hung
+ * disk delays only its own partitions.
  */
 public final class PartitionFollower implements MetadataCache.Listener {
 
     private static final System.Logger LOG = System.getLogger(PartitionFollower.class.getName());
 
-    /** What one directory holds, or is to hold, of a topic. */
-    private record Share(TopicImage topic, List<PartitionImage> partitions) {
+    /** The partitions of a topic that are handled together, usually because they are in the same log directory. */
+    private record DirectoryTopic(TopicImage topic, List<PartitionImage> partitions) {
     }
 
     /** Identifies the retry of a planned topic's logs. */
-    private record Planned(Uuid topicId) {
+    private record PlannedTopic(Uuid topicId) {
     }
 
     /** A topic's log config, with what it was parsed from. */
@@ -62,8 +66,9 @@ public final class PartitionFollower implements MetadataCache.Listener {
     private final PartitionLifecycle partitions;
     private final Function<LogDirectory, Executor> disks;
     private volatile PartitionReports controller;
-    private volatile boolean leaves;
-    /** A broker without a cluster opens its logs at the start and when a client waits for it, and retries nothing. */
+    /** Whether the metadata is trusted enough to delete the logs of reassigned partitions, and to rename logs of unknown topic ids as strays. */
+    private volatile boolean deletesStaleLogs;
+    /** A standalone broker retries nothing: it opens logs only at startup and while a client waits for the result. */
     private volatile FailedSteps failures = new FailedSteps(retry -> { });
     private volatile MetadataImage image = MetadataImages.empty("");
     /** The latest result of {@link #logConfig}, which a failover requests for each partition of a topic in turn; null before the first. */
@@ -77,41 +82,43 @@ public final class PartitionFollower implements MetadataCache.Listener {
         this.disks = disks;
     }
 
-    /** Before the first image. */
+    /** Must be called before the first image is published. */
     public void reportTo(PartitionReports newController) {
         controller = newController;
     }
 
     /**
-     * There are brokers beside this one: it deletes the logs of partitions that were moved to them. Before the first image.
+     * Enables what only a broker in a cluster does: retrying failed steps, and deleting the logs of partitions that were reassigned to other brokers.
+     * Must be called before the first image is published.
      *
-     * @param trusted false: the metadata is older than the logs, and may name brokers that have nothing of a partition any more
-     * @param later   runs a retry after a pause, on the thread that publishes images
+     * @param isMetadataCurrent false if the metadata is older than the logs. It may then assign a partition to brokers that no longer have its
+     *                          records, so the logs of reassigned partitions are kept
+     * @param retryScheduler    runs a retry after a delay, on the thread that publishes images
      */
-    public void beside(boolean trusted, Consumer<Runnable> later) {
-        leaves = trusted;
-        failures = new FailedSteps(later);
+    public void beside(boolean isMetadataCurrent, Consumer<Runnable> retryScheduler) {
+        deletesStaleLogs = isMetadataCurrent;
+        failures = new FailedSteps(retryScheduler);
     }
 
     @Override
     public void changed(MetadataImage before, MetadataImage after) {
         image = after;
-        if (before.underway() != after.underway()) { // first: one image may delete a topic and create another with its name
-            added(before.underway().deleted(), after.underway().deleted()).forEach(this::remove);
+        if (before.underway() != after.underway()) { // Deletions come first: one image may delete a topic and create another with its name.
+            added(before.underway().deleted(), after.underway().deleted()).forEach(this::deleteTopicLogs);
         }
-        boolean otherDefaults = !before.brokerConfigs().equals(after.brokerConfigs());
-        if (otherDefaults || before.topicsById() != after.topicsById()) {
+        boolean defaultsChanged = !before.brokerConfigs().equals(after.brokerConfigs());
+        if (defaultsChanged || before.topicsById() != after.topicsById()) {
             before.topicsById().forEach((id, topic) -> {
                 if (after.topic(id) == null) {
                     partitions.stop(topic, topic.partitions());
                 }
             });
-            after.topicsById().forEach((id, topic) -> follow(before.topic(id), topic, otherDefaults));
+            after.topicsById().forEach((id, topic) -> reconcileTopic(before.topic(id), topic, defaultsChanged));
         }
-        if (!after.underway().planned().isEmpty() && !before.brokers().equals(after.brokers())) { // the first living replica may be another
+        if (!after.underway().planned().isEmpty() && !before.brokers().equals(after.brokers())) { // The first live replica may have changed.
             makePlanned(after);
         } else if (before.underway() != after.underway()) {
-            make(added(before.underway().planned(), after.underway().planned()), after.brokers());
+            createLogs(added(before.underway().planned(), after.underway().planned()), after.brokers());
         }
     }
 
@@ -119,90 +126,97 @@ public final class PartitionFollower implements MetadataCache.Listener {
         return after.values().stream().filter(topic -> before.get(topic.id()) != topic).toList();
     }
 
-    // ---- what clients see
+    // ---- partitions that clients can see
 
-    private void follow(TopicImage before, TopicImage after, boolean otherDefaults) {
+    private void reconcileTopic(TopicImage before, TopicImage after, boolean defaultsChanged) {
         if (before != after) {
-            lead(before, after, after.partitions());
+            reconcileRoles(before, after, after.partitions());
         }
-        boolean otherSettings = before != null && before != after
+        boolean configsChanged = before != null && before != after
                 && (before.configsHeld() != after.configsHeld() || !before.configs().equals(after.configs()));
-        if (before == null || otherDefaults || otherSettings) {
+        if (before == null || defaultsChanged || configsChanged) {
             partitions.reconfigure(after, logConfig(after));
         }
-        if (otherSettings && !after.configsHeld()) { // what lies beside the logs counts as known, should the database be lost
-            saveSettings(after);
+        if (configsChanged && !after.configsHeld()) { // Unknown configs are not saved, because the saved copy is trusted if the database is lost.
+            saveConfigs(after);
         }
     }
 
-    private void lead(TopicImage before, TopicImage after, List<PartitionImage> states) {
+    /**
+     * Applies each partition state in {@code states} that differs from {@code before}: this broker becomes the leader, resigns, becomes a follower,
+     * or deletes its replica. With a null {@code before}, all states are applied.
+     */
+    private void reconcileRoles(TopicImage before, TopicImage after, List<PartitionImage> states) {
         int self = config.get().nodeId();
         List<PartitionImage> led = new ArrayList<>();
-        List<PartitionImage> lost = new ArrayList<>();
+        List<PartitionImage> resigned = new ArrayList<>();
         List<PartitionImage> followed = new ArrayList<>();
-        List<PartitionImage> left = new ArrayList<>();
+        List<PartitionImage> unassigned = new ArrayList<>();
         for (PartitionImage partition : states) {
             int index = partition.index();
-            PartitionImage was = before == null || index >= before.partitions().size() ? null : before.partitions().get(index);
-            if (partition.equals(was)) {
+            PartitionImage previous = before == null || index >= before.partitions().size() ? null : before.partitions().get(index);
+            if (partition.equals(previous)) {
                 continue;
             }
             boolean isLedElsewhere = partition.leader() >= 0 && partition.leader() != self;
             if (partition.leader() == self) {
                 led.add(partition);
-            } else if (was != null && was.leader() == self && (isLedElsewhere || partition.leaderEpoch() > was.leaderEpoch())) {
-                // A partition that has lost its leader in the same epoch stays here: clients hear why.
-                lost.add(partition);
+            } else if (previous != null && previous.leader() == self && (isLedElsewhere || partition.leaderEpoch() > previous.leaderEpoch())) {
+                // A partition that has become leaderless within the same epoch is not resigned, so that clients get the actual error.
+                resigned.add(partition);
             }
             if (isLedElsewhere) {
-                (partition.replicas().contains(self) ? followed : left).add(partition);
+                (partition.replicas().contains(self) ? followed : unassigned).add(partition);
             }
         }
-        if (!lost.isEmpty()) {
-            partitions.resign(after, lost);
+        if (!resigned.isEmpty()) {
+            partitions.resign(after, resigned);
         }
         if (!led.isEmpty()) {
             List<PartitionImage> missing = partitions.lead(after, led);
-            openThen(after, missing, share -> partitions.lead(after, share));
+            openThen(after, missing, openedStates -> partitions.lead(after, openedStates));
         }
-        openThen(after, followed, share -> partitions.follow(after, share));
-        if (leaves) {
-            left.forEach(partition -> leave(after, partition));
+        openThen(after, followed, openedStates -> partitions.follow(after, openedStates));
+        if (deletesStaleLogs) {
+            unassigned.forEach(partition -> deleteUnassigned(after, partition));
         }
     }
 
-    /** A broker that was away meanwhile does so at its start. */
-    private void leave(TopicImage topic, PartitionImage partition) {
+    /** Deletes the log of a partition that was reassigned to other brokers. A broker that was offline at the time does so at its next start. */
+    private void deleteUnassigned(TopicImage topic, PartitionImage partition) {
         TopicPartition tp = new TopicPartition(topic.name(), partition.index());
-        logs.directory(tp).ifPresent(directory -> start(directory, () -> partitions.leave(topic, partition)).whenComplete((done, error) -> {
-            if (isNewFailure(tp, error, () -> reconcile(tp))) {
+        logs.directory(tp).ifPresent(directory -> runOnDisk(directory, () -> partitions.leave(topic, partition)).whenComplete((done, error) -> {
+            if (recordOutcome(tp, error, () -> reconcile(tp))) {
                 LOG.log(WARNING, "The log of " + tp + ", which was reassigned to other brokers, cannot be deleted; this broker keeps retrying",
                         cause(error));
             }
         }));
     }
 
-    /** Opens logs, or makes them, on the threads of their directories. What fails is logged and retried. */
-    private void openThen(TopicImage topic, List<PartitionImage> all, Consumer<List<PartitionImage>> next) {
-        for (PartitionImage partition : all) {
+    /** Opens or creates each log on the executor of its directory, and then calls {@code afterOpen} there. Failures are logged and retried. */
+    private void openThen(TopicImage topic, List<PartitionImage> states, Consumer<List<PartitionImage>> afterOpen) {
+        for (PartitionImage partition : states) {
             TopicPartition tp = new TopicPartition(topic.name(), partition.index());
-            List<PartitionImage> alone = List.of(partition);
+            List<PartitionImage> single = List.of(partition);
             try {
-                start(logs.place(tp, false), () -> {
+                runOnDisk(logs.place(tp, false), () -> {
                     if (image.topic(topic.id()) != null) { // else it was deleted while this task waited
-                        open(topic, alone);
-                        next.accept(alone);
+                        openLogs(topic, single);
+                        afterOpen.accept(single);
                     }
-                }).whenComplete((done, error) -> opened(tp, error));
+                }).whenComplete((done, error) -> onOpenCompleted(tp, error));
             } catch (RuntimeException e) {
-                opened(tp, e);
+                onOpenCompleted(tp, e);
             }
         }
     }
 
-    /** A log directory that was restored from a backup may hold an earlier topic with this name, whose deletion the metadata has forgotten. */
-    private void open(TopicImage topic, List<PartitionImage> states) {
-        for (PartitionImage state : leaves ? states : List.<PartitionImage>of()) {
+    /**
+     * Opens logs, after renaming any stray log that has the same name. A log directory that was restored from a backup may hold an earlier topic with
+     * this name, whose deletion the metadata has forgotten.
+     */
+    private void openLogs(TopicImage topic, List<PartitionImage> states) {
+        for (PartitionImage state : deletesStaleLogs ? states : List.<PartitionImage>of()) {
             logs.log(new TopicPartition(topic.name(), state.index())).filter(log -> isStray(log.topicId(), topic)).ifPresent(log ->
                     LOG.log(WARNING, "The log of {0} belongs to topic id {1}, which the metadata does not know. It was renamed to {2} to make room "
                             + "for the current topic; delete that directory if its records are not needed", log.topicPartition(), log.topicId(),
@@ -211,48 +225,51 @@ public final class PartitionFollower implements MetadataCache.Listener {
         partitions.open(topic, states, logConfig(topic));
     }
 
-    private boolean isStray(Uuid inLog, TopicImage topic) {
-        return !inLog.equals(topic.id()) && !inLog.equals(Uuid.ZERO_UUID) && !isKnown(inLog);
+    private boolean isStray(Uuid logTopicId, TopicImage topic) {
+        return !logTopicId.equals(topic.id()) && !logTopicId.equals(Uuid.ZERO_UUID) && !isKnown(logTopicId);
     }
 
     private boolean isKnown(Uuid topicId) {
-        MetadataImage now = image;
-        return now.topic(topicId) != null || now.underway().planned().containsKey(topicId);
+        MetadataImage current = image;
+        return current.topic(topicId) != null || current.underway().planned().containsKey(topicId);
     }
 
-    private void opened(TopicPartition partition, Throwable error) {
+    private void onOpenCompleted(TopicPartition partition, Throwable error) {
         if (error != null) {
             partitions.notOpened(partition, cause(error));
         }
-        if (isNewFailure(partition, error, () -> reconcile(partition))) {
+        if (recordOutcome(partition, error, () -> reconcile(partition))) {
             LOG.log(ERROR, "Partition " + partition + " cannot be opened, so its replica on this broker is offline. Check its log directory",
                     cause(error));
         }
     }
 
-    /** Records the outcome of a step, and schedules the retry of one that has failed. */
-    private boolean isNewFailure(Object subject, Throwable error, Runnable retry) {
-        if (error == null || cause(error) instanceof BrokerNotAvailableException) { // the latter: this broker is stopping
+    /** Records the outcome of a step, and schedules a retry if it has failed. Returns whether this is a new failure, which should be logged. */
+    private boolean recordOutcome(Object subject, Throwable error, Runnable retry) {
+        if (error == null || cause(error) instanceof BrokerNotAvailableException) { // That exception means that this broker is stopping.
             failures.resolved(subject);
             return false;
         }
         return failures.failed(subject, cause(error), retry);
     }
 
-    /** Does again what the current image asks of this broker for one partition. */
+    /** Applies the current image to one partition again, as the retry of a failed step. */
     private void reconcile(TopicPartition partition) {
         TopicImage topic = image.topic(partition.topic());
         if (topic == null || partition.partition() >= topic.partitions().size()) {
             failures.resolved(partition);
         } else {
-            lead(null, topic, List.of(topic.partitions().get(partition.partition())));
+            reconcileRoles(null, topic, List.of(topic.partitions().get(partition.partition())));
         }
     }
 
-    /** The copy beside the logs serves a lost database; the database has the truth, so nobody waits for it, nor fails with it. */
-    private void saveSettings(TopicImage topic) {
+    /**
+     * Saves a topic's configs with its logs, for recovery after a loss of the database. The database is authoritative, so nothing waits for
+     * this, and failures are only logged.
+     */
+    private void saveConfigs(TopicImage topic) {
         for (LogDirectory directory : logs.directories()) {
-            start(directory, () -> logs.saveTopicConfigs(directory, topic.id(), topic.configs())).whenComplete((done, error) -> {
+            runOnDisk(directory, () -> logs.saveTopicConfigs(directory, topic.id(), topic.configs())).whenComplete((done, error) -> {
                 if (error != null) {
                     LOG.log(WARNING, "The configs of topic " + topic.name() + " could not be saved with its logs in " + directory.path(),
                             cause(error));
@@ -271,85 +288,89 @@ public final class PartitionFollower implements MetadataCache.Listener {
         return parsed.log;
     }
 
-    // ---- what is underway
+    // ---- planned and deleted partitions
 
-    /** Makes the logs of partitions that had a leader once, and whose records are lost; the controller hears of it as of new ones. */
+    /** Creates empty logs for partitions that have had a leader and whose records are lost. They are reported to the controller like new ones. */
     public void makeAnew(TopicImage lost) {
-        make(List.of(new TopicImage(lost.id(), lost.name(), lost.internal(), lost.partitions().stream()
+        createLogs(List.of(new TopicImage(lost.id(), lost.name(), lost.internal(), lost.partitions().stream()
                 .map(p -> new PartitionImage(p.index(), -1, -1, p.replicas(), p.isr(), p.version())).toList(), lost.configs(), lost.configsHeld())),
-                        List.of());
+                List.of());
     }
 
-    /** Tells a new controller of all that is planned, making what is not there yet. */
+    /** Creates the missing logs of this broker's planned partitions, and reports the existing ones as well, because a new controller needs all. */
     public void makePlanned(MetadataImage image) {
-        make(image.underway().planned().values(), image.brokers());
+        createLogs(image.underway().planned().values(), image.brokers());
     }
 
-    /** The first living replica makes the log, and becomes the leader; the others get theirs when they follow it. */
-    private boolean isFirst(PartitionImage partition, List<BrokerImage> living) {
-        int first = partition.replicas().stream().filter(replica -> living.stream().anyMatch(broker -> broker.id() == replica)).findFirst()
+    /** The first live replica of a planned partition creates its log and becomes the leader. The others create theirs when they follow it. */
+    private boolean isFirstLiveReplica(PartitionImage partition, List<BrokerImage> liveBrokers) {
+        int first = partition.replicas().stream().filter(replica -> liveBrokers.stream().anyMatch(broker -> broker.id() == replica)).findFirst()
                 .orElse(partition.replicas().get(0));
         return first == config.get().nodeId();
     }
 
-    /** Makes and opens the logs of this broker's share of each topic; the controller hears of each directory as a whole. */
-    private void make(Collection<TopicImage> planned, List<BrokerImage> living) {
+    /** Creates and opens the logs for which this broker is the first live replica. The controller gets one report per log directory. */
+    private void createLogs(Collection<TopicImage> planned, List<BrokerImage> liveBrokers) {
         int self = config.get().nodeId();
-        Map<LogDirectory, List<Share>> places = new LinkedHashMap<>();
+        Map<LogDirectory, List<DirectoryTopic>> byDirectory = new LinkedHashMap<>();
         for (TopicImage topic : planned) {
-            Map<LogDirectory, List<PartitionImage>> ofTopic = new LinkedHashMap<>();
+            Map<LogDirectory, List<PartitionImage>> topicByDirectory = new LinkedHashMap<>();
             for (PartitionImage partition : topic.partitions()) {
-                if (isFirst(partition, living)) {
+                if (isFirstLiveReplica(partition, liveBrokers)) {
                     try {
-                        LogDirectory place = logs.place(new TopicPartition(topic.name(), partition.index()), true);
-                        ofTopic.computeIfAbsent(place, d -> new ArrayList<>()).add(partition);
+                        LogDirectory directory = logs.place(new TopicPartition(topic.name(), partition.index()), true);
+                        topicByDirectory.computeIfAbsent(directory, d -> new ArrayList<>()).add(partition);
                     } catch (RuntimeException e) {
                         reportPlanned(List.of(new Opened(self, topic.id(), partition.index(), -1, e)));
                     }
                 }
             }
-            ofTopic.forEach((place, part) -> places.computeIfAbsent(place, d -> new ArrayList<>()).add(new Share(topic, part)));
+            topicByDirectory.forEach((directory, states) ->
+                    byDirectory.computeIfAbsent(directory, d -> new ArrayList<>()).add(new DirectoryTopic(topic, states)));
         }
-        places.forEach((place, shares) -> {
+        byDirectory.forEach((directory, topicParts) -> {
             List<Opened> opened = new ArrayList<>();
-            start(place, () -> shares.forEach(share -> make(place, share, opened))).whenComplete((done, error) -> {
+            runOnDisk(directory, () -> topicParts.forEach(topicPart -> createLogs(directory, topicPart, opened))).whenComplete((done, error) -> {
                 if (error != null) {
-                    shares.forEach(share -> report(share, cause(error), opened));
+                    topicParts.forEach(topicPart -> addResults(topicPart, cause(error), opened));
                 }
                 reportPlanned(opened);
             });
         });
     }
 
-    /** A controller with a waiting client takes back a topic whose log cannot be created. If it stays planned, its logs are tried again. */
+    /**
+     * Reports the results to the controller. If a log cannot be created and a client is waiting, the controller rolls the creation back. If the topic
+     * stays planned, its logs are tried again.
+     */
     private void reportPlanned(List<Opened> opened) {
         controller.opened(opened);
         opened.stream().filter(log -> log.failure() != null).forEach(log -> {
-            Planned subject = new Planned(log.topicId());
-            isNewFailure(subject, log.failure(), () -> {
+            PlannedTopic subject = new PlannedTopic(log.topicId());
+            recordOutcome(subject, log.failure(), () -> {
                 failures.resolved(subject);
-                make(Stream.ofNullable(image.underway().planned().get(log.topicId())).toList(), image.brokers());
+                createLogs(Stream.ofNullable(image.underway().planned().get(log.topicId())).toList(), image.brokers());
             });
         });
     }
 
-    private void make(LogDirectory place, Share share, List<Opened> opened) {
-        TopicImage topic = share.topic;
+    private void createLogs(LogDirectory directory, DirectoryTopic topicPart, List<Opened> opened) {
+        TopicImage topic = topicPart.topic;
         try {
-            if (topic.partitions().get(0).index() == 0) { // a topic that grows has them there
-                logs.saveTopicConfigs(place, topic.id(), topic.configs());
+            if (topic.partitions().get(0).index() == 0) { // When partitions are added to an existing topic, its configs are already saved.
+                logs.saveTopicConfigs(directory, topic.id(), topic.configs());
             }
-            open(topic, share.partitions);
-            report(share, null, opened);
-        } catch (RuntimeException | Error e) { // whoever made the topic waits
-            report(share, e, opened);
+            openLogs(topic, topicPart.partitions);
+            addResults(topicPart, null, opened);
+        } catch (RuntimeException | Error e) { // Even an Error must be reported, because the client that creates the topic is waiting.
+            addResults(topicPart, e, opened);
         }
     }
 
-    private void report(Share share, Throwable failure, List<Opened> opened) {
-        for (PartitionImage partition : share.partitions) {
-            int latestEpoch = failure == null ? latestEpoch(share.topic, partition) : -1;
-            opened.add(new Opened(config.get().nodeId(), share.topic.id(), partition.index(), latestEpoch, failure));
+    private void addResults(DirectoryTopic topicPart, Throwable failure, List<Opened> opened) {
+        for (PartitionImage partition : topicPart.partitions) {
+            int latestEpoch = failure == null ? latestEpoch(topicPart.topic, partition) : -1;
+            opened.add(new Opened(config.get().nodeId(), topicPart.topic.id(), partition.index(), latestEpoch, failure));
         }
     }
 
@@ -367,26 +388,27 @@ public final class PartitionFollower implements MetadataCache.Listener {
         }
         logs.logs().stream().filter(log -> deleted.contains(log.topicId()) && !isKnown(log.topicId()))
                 .collect(Collectors.groupingBy(PartitionLog::topicId))
-                .forEach((id, left) -> remove(new TopicImage(id, left.get(0).topicPartition().topic(), false, left.stream()
+                .forEach((id, topicLogs) -> deleteTopicLogs(new TopicImage(id, topicLogs.get(0).topicPartition().topic(), false, topicLogs.stream()
                         .map(log -> new PartitionImage(log.topicPartition().partition(), -1, -1, List.of(), List.of())).toList(), Map.of(), false)));
     }
 
-    private void remove(TopicImage topic) {
+    private void deleteTopicLogs(TopicImage topic) {
         partitions.stop(topic, topic.partitions());
-        Map<LogDirectory, List<PartitionImage>> places = new LinkedHashMap<>();
+        Map<LogDirectory, List<PartitionImage>> byDirectory = new LinkedHashMap<>();
         int missing = 0;
         for (PartitionImage partition : topic.partitions()) {
-            LogDirectory place = logs.directory(new TopicPartition(topic.name(), partition.index())).orElse(null);
-            if (place != null) {
-                places.computeIfAbsent(place, d -> new ArrayList<>()).add(partition);
-            } else if (partition.replicas().contains(config.get().nodeId()) && partition.leaderEpoch() >= 0) { // else it was not made yet
+            LogDirectory directory = logs.directory(new TopicPartition(topic.name(), partition.index())).orElse(null);
+            if (directory != null) {
+                byDirectory.computeIfAbsent(directory, d -> new ArrayList<>()).add(partition);
+            } else if (partition.replicas().contains(config.get().nodeId()) && partition.leaderEpoch() >= 0) { // else it was not created yet
                 missing++;
             }
         }
         boolean complete = missing == 0 && logs.directories().stream().allMatch(LogDirectory::online);
-        CompletableFuture.allOf(places.entrySet().stream().map(each -> start(each.getKey(), () -> partitions.remove(topic, each.getValue())))
+        CompletableFuture.allOf(byDirectory.entrySet().stream()
+                .map(each -> runOnDisk(each.getKey(), () -> partitions.remove(topic, each.getValue())))
                 .toArray(CompletableFuture[]::new)).whenComplete((done, error) -> {
-                    if (isNewFailure(topic.id(), error, () -> remove(topic))) {
+                    if (recordOutcome(topic.id(), error, () -> deleteTopicLogs(topic))) {
                         LOG.log(WARNING, "Logs of the deleted topic " + topic.name() + " cannot be removed; until they are, this broker cannot "
                                 + "host a new topic with that name", cause(error));
                     }
@@ -394,7 +416,7 @@ public final class PartitionFollower implements MetadataCache.Listener {
                 });
     }
 
-    private CompletableFuture<Void> start(LogDirectory directory, Runnable work) {
+    private CompletableFuture<Void> runOnDisk(LogDirectory directory, Runnable work) {
         try {
             return CompletableFuture.runAsync(work, disks.apply(directory));
         } catch (RejectedExecutionException e) {
@@ -406,49 +428,49 @@ public final class PartitionFollower implements MetadataCache.Listener {
         return error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;
     }
 
-    // ---- at the start
+    // ---- startup
 
     /**
-     * Opens what there is of an image in which nobody leads yet. Blocks. A partition that can't be opened takes no other with it; one that
-     * has had a leader and is in no directory is lost, or not there yet, and is not made anew.
+     * Opens this broker's logs at startup, for an image in which no partition has a leader yet. Blocks. A log that cannot be opened does not affect
+     * the others. If a partition has had a leader and is in no log directory, its log is not created: it is lost, or its disk is not available yet.
      *
-     * @return those that can be led
+     * @return the logs that are open, whose partitions this broker can lead
      */
     public List<Opened> open(MetadataImage image) {
         int self = config.get().nodeId();
         List<Opened> opened = new ArrayList<>();
         image.topicsById().values().forEach(topic -> {
-            List<PartitionImage> here = topic.partitions().stream().filter(p -> p.replicas().contains(self)
+            List<PartitionImage> local = topic.partitions().stream().filter(p -> p.replicas().contains(self)
                     && (p.leaderEpoch() < 0 || logs.directory(new TopicPartition(topic.name(), p.index())).isPresent())).toList();
             try {
-                if (here.stream().anyMatch(partition -> partition.leaderEpoch() < 0)) { // a crash may have left their logs out
+                if (local.stream().anyMatch(partition -> partition.leaderEpoch() < 0)) { // A crash may have interrupted their creation.
                     logs.saveTopicConfigs(topic.id(), topic.configs());
                 }
-                partitions.open(topic, here, logConfig(topic));
-                report(new Share(topic, here), null, opened);
+                partitions.open(topic, local, logConfig(topic));
+                addResults(new DirectoryTopic(topic, local), null, opened);
             } catch (RuntimeException e) {
-                here.forEach(partition -> openAlone(new Share(topic, List.of(partition)), opened));
+                local.forEach(partition -> openSingle(new DirectoryTopic(topic, List.of(partition)), opened));
             }
         });
         return opened;
     }
 
-    private void openAlone(Share share, List<Opened> opened) {
+    private void openSingle(DirectoryTopic topicPart, List<Opened> opened) {
         try {
-            partitions.open(share.topic, share.partitions, logConfig(share.topic));
-            report(share, null, opened);
+            partitions.open(topicPart.topic, topicPart.partitions, logConfig(topicPart.topic));
+            addResults(topicPart, null, opened);
         } catch (RuntimeException e) {
-            LOG.log(ERROR, "Partition " + share.topic.name() + "-" + share.partitions.get(0).index()
-                    + " can't be opened: it has no leader until the next start", e);
+            LOG.log(ERROR, "Partition " + topicPart.topic.name() + "-" + topicPart.partitions.get(0).index()
+                    + " cannot be opened, so it has no leader until the next start of this broker", e);
         }
     }
 
     /** See {@link PartitionLifecycle#awaitDeleted}. */
-    public CompletableFuture<Long> awaitDeleted(TopicPartition partition, long start, long timeoutMs) {
-        return partitions.awaitDeleted(partition, start, timeoutMs);
+    public CompletableFuture<Long> awaitDeleted(TopicPartition partition, long offset, long timeoutMs) {
+        return partitions.awaitDeleted(partition, offset, timeoutMs);
     }
 
-    /** Of a partition led here; empty when it is not, or its directory is offline. */
+    /** The high watermark of a partition that this broker leads; empty if it is not the leader, or the log directory is offline. */
     public OptionalLong highWatermark(TopicPartition partition) {
         return partitions.highWatermark(partition);
     }

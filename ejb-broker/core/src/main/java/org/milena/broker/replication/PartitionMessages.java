@@ -67,37 +67,41 @@ public final class PartitionMessages {
     }
 
     static Struct answer(Set<BranchContent> secured) {
-        Struct answer = answer(Errors.NONE, null);
-        return answer.set(RECORDS.name, secured.stream().filter(BranchContent.Records.class::isInstance).map(BranchContent.Records.class::cast)
-                .map(each -> answer.instance(RECORDS.name).set(TOPIC_ID.name, each.topicId()).set(PARTITION.name, each.partition())
+        Struct response = answer(Errors.NONE, null);
+        return response.set(RECORDS.name, secured.stream().filter(BranchContent.Records.class::isInstance).map(BranchContent.Records.class::cast)
+                .map(each -> response.instance(RECORDS.name).set(TOPIC_ID.name, each.topicId()).set(PARTITION.name, each.partition())
                         .set(LAST_SEQUENCE.name, each.lastSequence())).toArray())
                 .set(OFFSETS.name, secured.stream().filter(BranchContent.Offset.class::isInstance).map(BranchContent.Offset.class::cast)
-                        .map(each -> answer.instance(OFFSETS.name).set(GROUP.name, each.groupId()).set(TOPIC.name, each.partition().topic())
+                        .map(each -> response.instance(OFFSETS.name).set(GROUP.name, each.groupId()).set(TOPIC.name, each.partition().topic())
                                 .set(PARTITION.name, each.partition().partition()).set(OFFSET.name, each.offset())).toArray());
     }
 
-    /** @param message what the caller's log shall say of it; or null */
+    /** @param message the error message for the requesting broker's log; may be null */
     public static Struct answer(Errors error, String message) {
         return new Struct(RESPONSE).set(ERROR.name, error.code()).set(MESSAGE.name, message).set(RECORDS.name, new Object[0])
                 .set(OFFSETS.name, new Object[0]);
     }
 
-    /** @throws org.apache.kafka.common.errors.ApiException the answer is an error */
-    static Set<BranchContent> secured(Struct answer) {
-        return secured(answer, Errors::exception);
+    /**
+     * Returns the transaction's records and offsets that a response lists. A FlushReplica response lists none.
+     *
+     * @throws org.apache.kafka.common.errors.ApiException if the response has an error
+     */
+    static Set<BranchContent> secured(Struct response) {
+        return secured(response, Errors::exception);
     }
 
-    /** @param failure made of an error and its message, and thrown */
-    static Set<BranchContent> secured(Struct answer, BiFunction<Errors, String, RuntimeException> failure) {
-        Errors error = Errors.forCode(answer.getShort(ERROR.name));
+    /** @param failure creates the exception to throw from the response's error code and message */
+    static Set<BranchContent> secured(Struct response, BiFunction<Errors, String, RuntimeException> failure) {
+        Errors error = Errors.forCode(response.getShort(ERROR.name));
         if (error != Errors.NONE) {
-            throw failure.apply(error, answer.getString(MESSAGE.name));
+            throw failure.apply(error, response.getString(MESSAGE.name));
         }
-        Set<BranchContent> all = new HashSet<>();
-        Arrays.stream(answer.getArray(RECORDS.name)).map(each -> (Struct) each).forEach(each ->
-                all.add(new BranchContent.Records((Uuid) each.get(TOPIC_ID.name), each.getInt(PARTITION.name), each.getInt(LAST_SEQUENCE.name))));
-        Arrays.stream(answer.getArray(OFFSETS.name)).map(each -> (Struct) each).forEach(each ->
-                all.add(new BranchContent.Offset(each.getString(GROUP.name), partition(each), each.getLong(OFFSET.name))));
-        return all;
+        Set<BranchContent> content = new HashSet<>();
+        Arrays.stream(response.getArray(RECORDS.name)).map(each -> (Struct) each).forEach(each ->
+                content.add(new BranchContent.Records((Uuid) each.get(TOPIC_ID.name), each.getInt(PARTITION.name), each.getInt(LAST_SEQUENCE.name))));
+        Arrays.stream(response.getArray(OFFSETS.name)).map(each -> (Struct) each).forEach(each ->
+                content.add(new BranchContent.Offset(each.getString(GROUP.name), partition(each), each.getLong(OFFSET.name))));
+        return content;
     }
 }

@@ -3,28 +3,27 @@ package org.milena.broker.replication;
 import java.util.List;
 import org.apache.kafka.common.Uuid;
 
-/** The controller's ear: what became of the logs that the metadata asks a broker for. Called on any thread; must only hand over. */
+/** Reports to the controller the outcome of creating and deleting a broker's logs. May be called on any thread; implementations must not block. */
 public interface PartitionReports {
 
     /**
-     * One partition's log.
+     * The outcome of opening or creating one partition's log.
      *
-     * @param broker      that has it
-     * @param latestEpoch in which it was written to; -1 when it never was
-     * @param failure     why it is not open; null when it is
+     * @param broker      the broker that hosts the log
+     * @param latestEpoch the latest leader epoch in which the log was written to; -1 if it never was
+     * @param failure     why the log could not be opened; null if it is open
      */
     record Opened(int broker, Uuid topicId, int partition, int latestEpoch, Throwable failure) {
     }
 
-    /** These partitions can be led, or can not. */
+    /** Reports which logs are open, so that the broker can lead their partitions, and which have failed. */
     void opened(List<Opened> logs);
 
     /**
-     * What was deleted of a topic is gone.
+     * Reports that a broker has deleted its logs of a deleted topic or of deleted partitions, or has failed to.
      *
-     * @param broker   that has nothing of it any more
-     * @param complete false: some of it was in no log directory, and may come to light with a disk that is not mounted now
-     * @param failure  why some of it is still there; or null
+     * @param complete false if a log was not found or a log directory is offline, so that logs may reappear when a disk is mounted again
+     * @param failure  why some logs could not be deleted; null on success
      */
     void removed(int broker, Uuid topicId, boolean complete, Throwable failure);
 }

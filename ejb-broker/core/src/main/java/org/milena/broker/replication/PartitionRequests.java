@@ -11,7 +11,7 @@ import org.milena.broker.cluster.Peers;
 import org.milena.broker.transaction.TransactionDurability;
 import org.milena.protocol.PrivateApiKey;
 
-/** Both ends of {@link PartitionMessages}: asks other brokers to put a partition on disk, and does it for them. */
+/** Sends FlushReplica requests to followers, and handles the FlushReplica and SecureTransaction requests of other brokers. */
 public final class PartitionRequests implements ReplicaFlushes {
 
     private static final System.Logger LOG = System.getLogger(PartitionRequests.class.getName());
@@ -23,30 +23,31 @@ public final class PartitionRequests implements ReplicaFlushes {
     }
 
     @Override
-    public CompletableFuture<Void> flush(int broker, Uuid topicId, int partition, int leaderEpoch, long end) {
-        Struct request = PartitionMessages.write(new PartitionMessages.Flush(topicId, partition, leaderEpoch, end));
+    public CompletableFuture<Void> flush(int broker, Uuid topicId, int partition, int leaderEpoch, long endOffset) {
+        Struct request = PartitionMessages.write(new PartitionMessages.Flush(topicId, partition, leaderEpoch, endOffset));
         return peers.send(broker, PrivateApiKey.FLUSH_REPLICA, request).thenAccept(PartitionMessages::secured);
     }
 
-    /** Answers {@link PartitionMessages#FLUSH}. */
+    /** Handles a {@link PrivateApiKey#FLUSH_REPLICA} request. */
     public static CompletableFuture<Struct> flush(ReplicaManager replicas, Struct request) {
         PartitionMessages.Flush flush = PartitionMessages.flush(request);
-        return answer(replicas.flush(flush.topicId(), flush.partition(), flush.leaderEpoch(), flush.end()).thenApply(done ->
-                PartitionMessages.answer(Set.of())));
+        return answer(replicas.flush(flush.topicId(), flush.partition(), flush.leaderEpoch(), flush.end())
+                .thenApply(done -> PartitionMessages.answer(Set.of())));
     }
 
     /**
-     * Answers {@link PartitionMessages#SECURE}.
+     * Handles a {@link PrivateApiKey#SECURE_TRANSACTION} request.
      *
-     * @param here of the partitions that this broker leads: who asks has looked who that is
+     * @param local serves only the partitions that this broker leads. The sender has looked up the leader, so the request is not forwarded
      */
-    public static CompletableFuture<Struct> secure(TransactionDurability here, Struct request) {
+    public static CompletableFuture<Struct> secure(TransactionDurability local, Struct request) {
         PartitionMessages.Secure secure = PartitionMessages.secure(request);
-        return answer(here.secure(secure.partition(), secure.producerId(), secure.producerEpoch()).thenApply(PartitionMessages::answer));
+        return answer(local.secure(secure.partition(), secure.producerId(), secure.producerEpoch())
+                .thenApply(PartitionMessages::answer));
     }
 
-    private static CompletableFuture<Struct> answer(CompletableFuture<Struct> answer) {
-        return answer.exceptionally(e -> {
+    private static CompletableFuture<Struct> answer(CompletableFuture<Struct> response) {
+        return response.exceptionally(e -> {
             Throwable cause = Errors.maybeUnwrapException(e);
             LOG.log(cause instanceof ApiException ? Level.DEBUG : Level.ERROR, "A flush that another broker requested could not be confirmed",
                     cause);

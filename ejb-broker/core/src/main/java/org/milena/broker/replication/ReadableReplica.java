@@ -9,7 +9,7 @@ import org.milena.broker.log.PartitionLog.EpochEnd;
 /** A replica as consumers see it: the leader, or a follower in their rack (KIP-392). Lives for one leader epoch. No method blocks. */
 public interface ReadableReplica {
 
-    /** Waits for records. Called on the appender's thread: must only hand over. */
+    /** Is notified when a waiting fetch may be able to complete. Called on the appending thread, so it must not block. */
     interface Waiter {
         void grown();
     }
@@ -18,12 +18,12 @@ public interface ReadableReplica {
 
     PartitionLog log();
 
-    /** Of the whole topic. */
+    /** The counters of the whole topic. */
     TopicCounters counters();
 
     int leaderEpoch();
 
-    /** Nobody reads at or above. */
+    /** Consumers read only records below this offset. */
     long highWatermark();
 
     /** A read_committed reader stops here. */
@@ -36,12 +36,12 @@ public interface ReadableReplica {
         return log().directory().executor().inContext();
     }
 
-    /** Runs work that only reads, where no write of the directory holds it up. */
+    /** Runs read-only work on an executor where it does not queue behind the directory's writes. */
     default void executeRead(Runnable work) {
         log().directory().executor().forReads(topicPartition()).execute(work);
     }
 
-    /** Checks the leader epoch a client knows (KIP-320); -1 when it does not say. */
+    /** Validates the leader epoch of a client's request (KIP-320). An epoch of -1 means that the client sent none, and is accepted. */
     default void checkLeaderEpoch(int clientEpoch) {
         if (clientEpoch < 0 || clientEpoch == leaderEpoch()) {
             return;
@@ -52,12 +52,12 @@ public interface ReadableReplica {
         throw new UnknownLeaderEpochException("Leader epoch " + clientEpoch + " of " + topicPartition() + " is newer than " + leaderEpoch());
     }
 
-    /** Where that leader epoch ended; this one has not, and ends with the log. See {@link PartitionLog#endOffsetForEpoch}. */
+    /** The end offset of a leader epoch, which for the current epoch is the log end offset. See {@link PartitionLog#endOffsetForEpoch}. */
     default EpochEnd endOffsetForEpoch(int epoch) {
         return log().endOffsetForEpoch(epoch, leaderEpoch());
     }
 
-    /** Registers for growth of what is committed; the waiter may be called even before this returns, and once more after {@link #removeWaiter}. */
+    /** Registers a waiter for newly committed records. It may be called before this method returns, and once more after {@link #removeWaiter}. */
     void addWaiter(Waiter waiter);
 
     void removeWaiter(Waiter waiter);

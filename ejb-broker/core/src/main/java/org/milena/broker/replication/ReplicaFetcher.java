@@ -24,73 +24,78 @@ import org.milena.broker.time.BrokerClock;
 import org.milena.broker.time.Timer;
 
 /**
- * Pulls what one leader has for the partitions that this broker follows there, by Kafka's own Fetch with an incremental session (KIP-227). Of each
- * partition one request is under way at a time, and the next one begins where all of its answer is in the logs: so it also says how far this broker
- * has come.
+ * Fetches all partitions that this broker follows from one leader, with Kafka's Fetch request and an incremental fetch session (KIP-227). A
+ * partition is in at most one request at a time, and is fetched again only after the whole response has been appended. So each fetch offset also
+ * reports this replica's log end offset to the leader.
  *
- * <p>One request may wait at the leader for long, where nobody writes. A partition that comes meanwhile doesn't wait for its answer, as writers may
- * wait for this broker: others ask for it, until the long one is over and takes it in.
+ * <p>A request of the main lane may wait at the leader for {@value #MAX_WAIT_MS} ms if there are no new records. A partition that is added
+ * meanwhile must not wait that long, because producers may be waiting for this replica. It is fetched on an extra lane until the main lane's request
+ * has completed, and then moves to the main lane.
  *
- * <p>A partition stays in the session's requests without being looked at, until a response mentions it or {@value #REFRESH_MS} ms have passed. A
- * request therefore costs time only for the partitions that change.
+ * <p>A partition stays in the session without being examined until a response mentions it or {@value #REFRESH_MS} ms have passed. A request
+ * therefore costs time only for the partitions that change.
  *
- * <p>Thread-safe. Nothing blocks: appends run on the threads of their directories.
+ * <p>Thread-safe. Nothing blocks: appends run on the executors of their log directories.
  */
 final class ReplicaFetcher {
 
-    /** Speaks of topics by id, and says which start of the broker asks (KIP-903). */
+    /** A Fetch version that has topic ids and the follower's broker epoch (KIP-903). */
     private static final short VERSION = 17;
 
-    /** As Kafka's {@code replica.fetch.wait.max.ms}: idle partitions cost a request in that time. */
-    private static final int WAIT_MS = 500;
+    /** The default of Kafka's {@code replica.fetch.wait.max.ms}. While all partitions are idle, requests are sent at this interval. */
+    private static final int MAX_WAIT_MS = 500;
 
-    /** For as long two requests may wait for each other before they become one. */
-    private static final int JOINING_MS = 50;
+    /** The maximum wait of a request while the extra lane is in use, so that its partitions soon move to the main lane. */
+    private static final int HANDOVER_WAIT_MS = 50;
 
-    /** A leader answers for records, not for its high watermark: where consumers read here and wait for that, it is asked for so often. */
+    /**
+     * The maximum wait of a request while consumers on this broker wait for the high watermark. The leader completes a fetch for new records, but not
+     * for a new high watermark, so the follower has to poll.
+     */
     private static final int COMMIT_POLL_MS = 5;
 
-    /** A leader that is gone or not ready is asked again after this time, until the metadata names another. */
+    /** The delay before a failed fetch is retried. Retries continue until the metadata names another leader. */
     private static final int BACKOFF_MS = 100;
 
-    /** How often all partitions are looked at, to report a log start offset that retention has moved and to note that the leader responds. */
+    /** How often all partitions are examined, to report a log start offset that retention has advanced and to record that the leader responds. */
     private static final int REFRESH_MS = 2_000;
     private static final System.Logger LOG = System.getLogger(ReplicaFetcher.class.getName());
 
-    private static final class Followed {
+    private static final class FetchState {
         private final FollowedPartition partition;
         private final LeaderSession.Key key;
-        /** What the request under way asks for, if there is one. */
-        private Position asked;
-        private Line line;
+        /** The position that the leader was last asked for. */
+        private Position position;
+        /** The lane that fetches this partition; null while it is unassigned. */
+        private Lane lane;
         private long notBeforeNanos;
-        /** The request under way has failed for this partition. */
+        /** The current request has failed for this partition. */
         private boolean hasFailed;
-        /** The response to the request under way mentions this partition. */
-        private boolean hasNews;
+        /** The response to the current request mentions this partition. */
+        private boolean isInResponse;
 
-        private Followed(FollowedPartition partition, long nowNanos) {
+        private FetchState(FollowedPartition partition, long nowNanos) {
             this.partition = partition;
             this.key = new LeaderSession.Key(partition.topicId(), partition.topicPartition().partition());
             this.notBeforeNanos = nowNanos;
         }
     }
 
-    /** Requests of which one is under way at a time. */
-    private static final class Line {
+    /** A sequence of Fetch requests, of which at most one is in flight. */
+    private static final class Lane {
         private final LeaderSession session;
-        /** The partitions that the present request has taken in, or that its response mentions. */
-        private Set<Followed> touched = new LinkedHashSet<>();
-        private boolean underWay;
-        /** Doesn't wait for long, because the other line has partitions to hand over. */
-        private boolean isBrief;
+        /** The partitions that were assigned for the current request, or that its response mentions. */
+        private Set<FetchState> touched = new LinkedHashSet<>();
+        private boolean isInFlight;
+        /** The current request has a short maximum wait, because the extra lane has partitions to hand over. */
+        private boolean hasShortWait;
         private boolean awaitsCommit;
-        /** Appends of the present answer that are not done, and one for the answer itself. */
-        private int outstanding;
-        /** Completed when those are done, which releases the memory of the response. */
+        /** The number of unfinished appends of the current response, plus one while the response is being dispatched. */
+        private int pendingTasks;
+        /** Completed when {@link #pendingTasks} reaches 0, which releases the memory of the response. */
         private CompletableFuture<Void> consumed;
 
-        private Line(LeaderSession session) {
+        private Lane(LeaderSession session) {
             this.session = session;
         }
     }
@@ -101,16 +106,16 @@ final class ReplicaFetcher {
     private final Peers peers;
     private final Timer timer;
     private final BrokerClock clock;
-    private final Line all = new Line(new LeaderSession());
-    /** For those that {@link #all} doesn't ask for yet: never in a session, as the next request is for others. */
-    private final Line newcomers = new Line(LeaderSession.none());
-    private final Map<TopicPartition, Followed> partitions = new LinkedHashMap<>();
-    private final Map<LeaderSession.Key, Followed> byKey = new HashMap<>();
-    /** The partitions that are in no line. */
-    private final Set<Followed> free = new LinkedHashSet<>();
-    private long refreshedNanos;
-    /** {@link #next} comes by itself for those that rest. */
-    private boolean willWake;
+    private final Lane mainLane = new Lane(new LeaderSession());
+    /** Fetches partitions until {@link #mainLane} can take them. It has no session, because its partitions change from one request to the next. */
+    private final Lane extraLane = new Lane(LeaderSession.none());
+    private final Map<TopicPartition, FetchState> partitions = new LinkedHashMap<>();
+    private final Map<LeaderSession.Key, FetchState> byKey = new HashMap<>();
+    /** The partitions that are in no lane. The next request takes those that are not backing off. */
+    private final Set<FetchState> unassigned = new LinkedHashSet<>();
+    private long lastRefreshNanos;
+    /** Whether the timer will call {@link #wake} for the partitions that are backing off. */
+    private boolean isWakeScheduled;
     private boolean closed;
 
     ReplicaFetcher(int leader, Follower self, ReplicaFetchers.Limits limits, Peers peers, Timer timer, BrokerClock clock) {
@@ -120,35 +125,35 @@ final class ReplicaFetcher {
         this.peers = peers;
         this.timer = timer;
         this.clock = clock;
-        this.refreshedNanos = clock.nanoTime();
+        this.lastRefreshNanos = clock.nanoTime();
     }
 
     void add(FollowedPartition partition) {
         synchronized (this) {
-            Followed followed = new Followed(partition, clock.nanoTime());
-            Followed replaced = partitions.put(partition.topicPartition(), followed);
+            FetchState state = new FetchState(partition, clock.nanoTime());
+            FetchState replaced = partitions.put(partition.topicPartition(), state);
             if (replaced != null) {
                 drop(replaced);
             }
-            byKey.put(followed.key, followed);
-            free.add(followed);
+            byKey.put(state.key, state);
+            unassigned.add(state);
         }
-        next();
+        maybeFetch();
     }
 
     synchronized void remove(FollowedPartition partition) {
-        Followed known = partitions.get(partition.topicPartition());
-        if (known != null && known.partition == partition) {
+        FetchState state = partitions.get(partition.topicPartition());
+        if (state != null && state.partition == partition) {
             partitions.remove(partition.topicPartition());
-            drop(known);
+            drop(state);
         }
     }
 
-    private void drop(Followed followed) {
-        byKey.remove(followed.key);
-        free.remove(followed);
-        followed.line = null;
-        all.session.forget(followed.key);
+    private void drop(FetchState state) {
+        byKey.remove(state.key);
+        unassigned.remove(state);
+        state.lane = null;
+        mainLane.session.forget(state.key);
     }
 
     synchronized void close() {
@@ -157,98 +162,99 @@ final class ReplicaFetcher {
         partitions.clear();
     }
 
-    // ---- asking
+    // ---- requests
 
-    private void next() {
+    private void maybeFetch() {
         FetchRequestData request;
-        Line line;
+        Lane lane;
         CompletableFuture<Void> consumed = new CompletableFuture<>();
         synchronized (this) {
-            line = !all.underWay ? all : newcomers.underWay || all.isBrief ? null : newcomers;
-            if (line == null || closed) {
+            lane = !mainLane.isInFlight ? mainLane : extraLane.isInFlight || mainLane.hasShortWait ? null : extraLane;
+            if (lane == null || closed) {
                 return;
             }
-            Map<LeaderSession.Key, FetchPartition> wanted = take(line);
-            if (wanted.isEmpty() && !line.session.hasPartitions()) {
+            Map<LeaderSession.Key, FetchPartition> toFetch = assignPartitions(lane);
+            if (toFetch.isEmpty() && !lane.session.hasPartitions()) {
                 return;
             }
-            line.underWay = true;
-            line.consumed = consumed;
-            line.isBrief = newcomers.underWay;
-            request = new FetchRequestData().setMaxWaitMs(line.awaitsCommit ? COMMIT_POLL_MS : newcomers.underWay ? JOINING_MS : WAIT_MS)
+            lane.isInFlight = true;
+            lane.consumed = consumed;
+            lane.hasShortWait = extraLane.isInFlight;
+            request = new FetchRequestData()
+                    .setMaxWaitMs(lane.awaitsCommit ? COMMIT_POLL_MS : extraLane.isInFlight ? HANDOVER_WAIT_MS : MAX_WAIT_MS)
                     .setMinBytes(1).setMaxBytes(limits.responseBytes())
                     .setReplicaState(new FetchRequestData.ReplicaState().setReplicaId(self.broker()).setReplicaEpoch(self.incarnation()));
-            line.session.write(request, wanted);
+            lane.session.write(request, toFetch);
         }
-        peers.fetch(leader, VERSION, request, consumed).whenComplete((answer, error) -> answered(line, answer, error));
+        peers.fetch(leader, VERSION, request, consumed).whenComplete((response, error) -> onResponse(lane, response, error));
     }
 
-    /** All that nobody asks for now, but for those that rest. */
-    private Map<LeaderSession.Key, FetchPartition> take(Line line) {
+    /** Assigns all unassigned partitions to the lane, except those that are backing off, and returns their entries for the request. */
+    private Map<LeaderSession.Key, FetchPartition> assignPartitions(Lane lane) {
         long now = clock.nanoTime();
-        boolean anyRests = false;
-        line.awaitsCommit = false;
-        Map<LeaderSession.Key, FetchPartition> wanted = new LinkedHashMap<>();
-        for (Iterator<Followed> each = free.iterator(); each.hasNext();) {
-            Followed followed = each.next();
-            if (now - followed.notBeforeNanos < 0) {
-                anyRests = true;
-                line.session.forget(followed.key);
+        boolean anyBacksOff = false;
+        lane.awaitsCommit = false;
+        Map<LeaderSession.Key, FetchPartition> toFetch = new LinkedHashMap<>();
+        for (Iterator<FetchState> iterator = unassigned.iterator(); iterator.hasNext();) {
+            FetchState state = iterator.next();
+            if (now - state.notBeforeNanos < 0) {
+                anyBacksOff = true;
+                lane.session.forget(state.key);
             } else {
-                each.remove();
-                line.touched.add(followed);
-                FollowedPartition partition = followed.partition;
+                iterator.remove();
+                lane.touched.add(state);
+                FollowedPartition partition = state.partition;
                 Position position = partition.position();
-                followed.asked = position;
-                followed.line = line;
-                followed.hasFailed = false;
-                followed.hasNews = false;
-                line.awaitsCommit |= partition.awaitsCommit(now);
-                boolean waits = partition.lacksCommitted() && limits.quota().holdsBack(partition.topicPartition());
-                wanted.put(followed.key, new FetchPartition().setPartition(followed.key.partition())
-                        .setFetchOffset(position.offset()).setLastFetchedEpoch(position.lastEpoch()).setLogStartOffset(position.logStart())
-                        .setCurrentLeaderEpoch(partition.leaderEpoch())
-                        .setPartitionMaxBytes(waits ? 0 : Math.max(1, limits.partitionBytes()))); // 0 asks for no records
+                state.position = position;
+                state.lane = lane;
+                state.hasFailed = false;
+                state.isInResponse = false;
+                lane.awaitsCommit |= partition.awaitsCommit(now);
+                boolean isThrottled = partition.lacksCommitted() && limits.quota().holdsBack(partition.topicPartition());
+                toFetch.put(state.key, new FetchPartition().setPartition(state.key.partition())
+                        .setFetchOffset(position.offset()).setLastFetchedEpoch(position.lastEpoch())
+                        .setLogStartOffset(position.logStart()).setCurrentLeaderEpoch(partition.leaderEpoch())
+                        .setPartitionMaxBytes(isThrottled ? 0 : Math.max(1, limits.partitionBytes()))); // 0 asks for no records
             }
         }
-        if (anyRests && !willWake) {
-            willWake = true;
+        if (anyBacksOff && !isWakeScheduled) {
+            isWakeScheduled = true;
             timer.schedule(BACKOFF_MS, this::wake);
         }
-        return wanted;
+        return toFetch;
     }
 
     private void wake() {
         synchronized (this) {
-            willWake = false;
+            isWakeScheduled = false;
         }
-        next();
+        maybeFetch();
     }
 
-    // ---- the answer
+    // ---- responses
 
-    private void answered(Line line, ApiMessage message, Throwable error) {
+    private void onResponse(Lane lane, ApiMessage message, Throwable error) {
         boolean isAccepted = error == null && ((FetchResponseData) message).errorCode() == Errors.NONE.code();
         synchronized (this) {
             if (error != null) {
-                line.session.reset();
+                lane.session.reset();
             } else {
-                line.session.accept((FetchResponseData) message);
+                lane.session.accept((FetchResponseData) message);
             }
-            line.outstanding = 1;
+            lane.pendingTasks = 1;
             if (!isAccepted) {
-                String reason = error == null ? refusal(((FetchResponseData) message).errorCode())
+                String reason = error == null ? describeErrorCode(((FetchResponseData) message).errorCode())
                         : "the leader cannot be reached (" + describe(error) + "); check the network and its advertised.listeners";
-                partitions.values().stream().filter(each -> each.line == line).forEach(each -> rest(each, reason));
+                partitions.values().stream().filter(state -> state.lane == lane).forEach(state -> backOff(state, reason));
             }
         }
         if (isAccepted && !((FetchResponseData) message).responses().isEmpty()) {
-            take(line, (FetchResponseData) message);
+            processResponse(lane, (FetchResponseData) message);
         }
-        done(line);
+        onTaskDone(lane);
     }
 
-    private static String refusal(short errorCode) {
+    private static String describeErrorCode(short errorCode) {
         Errors error = Errors.forCode(errorCode);
         return "the leader responds with " + error.name() + " (" + error.message() + ")";
     }
@@ -258,106 +264,106 @@ final class ReplicaFetcher {
         return cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
     }
 
-    private void rest(Followed followed, String reason) {
-        followed.hasFailed = true;
-        followed.partition.failed(reason);
-        followed.notBeforeNanos = clock.nanoTime() + TimeUnit.MILLISECONDS.toNanos(BACKOFF_MS);
+    private void backOff(FetchState state, String reason) {
+        state.hasFailed = true;
+        state.partition.failed(reason);
+        state.notBeforeNanos = clock.nanoTime() + TimeUnit.MILLISECONDS.toNanos(BACKOFF_MS);
     }
 
-    private void take(Line line, FetchResponseData response) {
+    private void processResponse(Lane lane, FetchResponseData response) {
         for (FetchResponseData.FetchableTopicResponse topic : response.responses()) {
             for (FetchResponseData.PartitionData data : topic.partitions()) {
-                Followed followed;
+                FetchState state;
                 synchronized (this) {
-                    followed = byKey.get(new LeaderSession.Key(topic.topicId(), data.partitionIndex()));
-                    if (followed == null || followed.line != line) {
+                    state = byKey.get(new LeaderSession.Key(topic.topicId(), data.partitionIndex()));
+                    if (state == null || state.lane != lane) {
                         continue;
                     }
-                    followed.hasNews = true;
-                    line.touched.add(followed);
-                    line.outstanding++;
+                    state.isInResponse = true;
+                    lane.touched.add(state);
+                    lane.pendingTasks++;
                 }
-                followed.partition.announceTruncation(data);
-                start(line, followed, followed.asked, data);
+                state.partition.announceTruncation(data);
+                submitAppend(lane, state, state.position, data);
             }
         }
     }
 
-    private void start(Line line, Followed followed, Position asked, FetchResponseData.PartitionData data) {
+    private void submitAppend(Lane lane, FetchState state, Position requested, FetchResponseData.PartitionData data) {
         try {
-            followed.partition.execute(() -> {
+            state.partition.execute(() -> {
                 try {
-                    take(followed, asked, data);
+                    processPartition(state, requested, data);
                 } finally {
-                    done(line);
+                    onTaskDone(lane);
                 }
             });
         } catch (RejectedExecutionException stopping) {
-            done(line);
+            onTaskDone(lane);
         }
     }
 
-    private void take(Followed followed, Position asked, FetchResponseData.PartitionData data) {
+    private void processPartition(FetchState state, Position requested, FetchResponseData.PartitionData data) {
         Errors error = Errors.forCode(data.errorCode());
         String failure = null;
         try {
             if (error == Errors.NONE) {
-                limits.quota().copied(followed.partition.topicPartition(), data.records() == null ? 0 : data.records().sizeInBytes(),
-                        followed.partition.lacksCommitted());
-                followed.partition.take(asked, data);
+                limits.quota().copied(state.partition.topicPartition(), data.records() == null ? 0 : data.records().sizeInBytes(),
+                        state.partition.lacksCommitted());
+                state.partition.take(requested, data);
             } else if (error == Errors.OFFSET_OUT_OF_RANGE && data.logStartOffset() >= 0) {
-                followed.partition.outOfRange(data.logStartOffset(), data.highWatermark());
+                state.partition.outOfRange(data.logStartOffset(), data.highWatermark());
             } else {
-                failure = refusal(data.errorCode());
+                failure = describeErrorCode(data.errorCode());
             }
         } catch (RuntimeException | Error e) {
             failure = "the leader's records cannot be appended (" + describe(e) + ")";
-            if (!(e instanceof ApiException) && !failure.equals(followed.partition.failure())) {
-                LOG.log(Level.ERROR, "Records of " + followed.partition.topicPartition() + " from broker " + leader + " could not be appended", e);
+            if (!(e instanceof ApiException) && !failure.equals(state.partition.failure())) {
+                LOG.log(Level.ERROR, "Records of " + state.partition.topicPartition() + " from broker " + leader + " could not be appended", e);
             }
         }
         if (failure != null) { // StalledReplicas logs it if it lasts
             synchronized (this) {
-                rest(followed, failure);
+                backOff(state, failure);
             }
         }
     }
 
-    private void done(Line line) {
+    private void onTaskDone(Lane lane) {
         synchronized (this) {
-            if (--line.outstanding > 0) {
+            if (--lane.pendingTasks > 0) {
                 return;
             }
-            line.consumed.complete(null);
-            line.underWay = false;
+            lane.consumed.complete(null);
+            lane.isInFlight = false;
             long now = clock.nanoTime();
-            boolean freesAll = line.session.isFull();
-            for (Followed followed : line.touched) {
-                if (followed.line == line) {
-                    finish(followed, freesAll, now);
+            boolean releasesAll = lane.session.isFull();
+            for (FetchState state : lane.touched) {
+                if (state.lane == lane) {
+                    finishFetch(state, releasesAll, now);
                 }
             }
-            if (line == all && (freesAll || now - refreshedNanos >= TimeUnit.MILLISECONDS.toNanos(REFRESH_MS))) {
-                refreshedNanos = now;
-                for (Followed followed : partitions.values()) {
-                    if (followed.line == all) {
-                        finish(followed, freesAll || !followed.partition.isAt(followed.asked), now);
+            if (lane == mainLane && (releasesAll || now - lastRefreshNanos >= TimeUnit.MILLISECONDS.toNanos(REFRESH_MS))) {
+                lastRefreshNanos = now;
+                for (FetchState state : partitions.values()) {
+                    if (state.lane == mainLane) {
+                        finishFetch(state, releasesAll || !state.partition.isAt(state.position), now);
                     }
                 }
             }
-            line.touched = new LinkedHashSet<>(); // clear would take as long as the set has ever been large
+            lane.touched = new LinkedHashSet<>(); // clear() would take time proportional to the largest size that the set ever had.
         }
-        next();
+        maybeFetch();
     }
 
-    /** Frees the partition if the next request may have to differ for it. */
-    private void finish(Followed followed, boolean mustFree, long nowNanos) {
-        if (!followed.hasFailed) {
-            followed.partition.heard(nowNanos);
+    /** Records a successful fetch, and releases the partition from its lane if its entry in the next request may have to change. */
+    private void finishFetch(FetchState state, boolean mustRelease, long nowNanos) {
+        if (!state.hasFailed) {
+            state.partition.heard(nowNanos);
         }
-        if (mustFree || followed.hasFailed || followed.hasNews || !followed.partition.endsAtHighWatermark()) {
-            followed.line = null;
-            free.add(followed);
+        if (mustRelease || state.hasFailed || state.isInResponse || !state.partition.endsAtHighWatermark()) {
+            state.lane = null;
+            unassigned.add(state);
         }
     }
 }

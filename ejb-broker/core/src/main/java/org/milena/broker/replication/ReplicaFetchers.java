@@ -8,22 +8,22 @@ import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.time.BrokerClock;
 import org.milena.broker.time.Timer;
 
-/** Follows partitions at whichever broker leads them. Thread-safe; nothing blocks. */
+/** Keeps one {@link ReplicaFetcher} per leader, and assigns each followed partition to the fetcher of its leader. Thread-safe; nothing blocks. */
 public final class ReplicaFetchers implements AutoCloseable {
 
     /**
-     * What one request asks for at most; a larger batch comes all the same.
+     * The size limits of a Fetch request. A record batch that exceeds them is still returned.
      *
      * @param partitionBytes {@code replica.fetch.max.bytes}
      * @param responseBytes  {@code replica.fetch.response.max.bytes}
-     * @param quota          for what all followers here take
+     * @param quota          the replication throttle that all followers on this broker share
      */
     public record Limits(int partitionBytes, int responseBytes, ReplicationQuota quota) {
 
         public static Limits of(BrokerConfig config, ReplicationQuota quota) {
+            // The peer client derives its limit for responses from socket.request.max.bytes, so a fetch must not ask for more.
             return new Limits(config.intValue("replica.fetch.max.bytes"),
-                    Math.min(config.intValue("replica.fetch.response.max.bytes"), config.intValue("socket.request.max.bytes")), // as peers take
-                    quota);
+                    Math.min(config.intValue("replica.fetch.response.max.bytes"), config.intValue("socket.request.max.bytes")), quota);
         }
     }
 
@@ -35,7 +35,7 @@ public final class ReplicaFetchers implements AutoCloseable {
     private final Map<Integer, ReplicaFetcher> byLeader = new HashMap<>();
     private boolean closed;
 
-    /** @param self asked for when there is something to follow: then this start has its incarnation */
+    /** @param self called only when there is a partition to follow, by which time this broker has its incarnation */
     public ReplicaFetchers(Supplier<Follower> self, Limits limits, Peers peers, Timer timer, BrokerClock clock) {
         this.self = self;
         this.limits = limits;

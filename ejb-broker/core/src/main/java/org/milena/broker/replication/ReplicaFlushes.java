@@ -3,15 +3,14 @@ package org.milena.broker.replication;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.Uuid;
 
-/** Has other replicas put on disk what they have of a partition that this broker leads. Never blocks. */
+/** Asks the followers of a partition that this broker leads to flush their logs. Never blocks. */
 @FunctionalInterface
 public interface ReplicaFlushes {
 
     /**
-     * Asks one replica.
+     * Asks one follower to flush all records before {@code endOffset}.
      *
-     * @param end everything before it
-     * @return fails unless the replica follows this leader epoch, knows no later one, and has all of it on disk
+     * @return fails unless the follower is in this leader epoch, knows no later one, and has all those records on disk
      */
-    CompletableFuture<Void> flush(int broker, Uuid topicId, int partition, int leaderEpoch, long end);
+    CompletableFuture<Void> flush(int broker, Uuid topicId, int partition, int leaderEpoch, long endOffset);
 }

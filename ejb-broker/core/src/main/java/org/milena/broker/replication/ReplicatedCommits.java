@@ -18,138 +18,142 @@ import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.replication.Partition.CommitListener;
 
 /**
- * Says when what one leader has appended is committed, where it has followers: once all replicas that may count as in sync have it. Lives for one
- * leader epoch.
+ * The commit state of a partition with followers, on its leader and for one leader epoch: the ISR, the high watermark, and the appends that wait to
+ * be committed. A record is committed once every replica in the maximal ISR has it; see {@link InSyncReplicas}.
  *
- * <p>Thread-safe. Nothing blocks; listeners are called without a lock held.
+ * <p>Thread-safe: one lock guards all three. Nothing blocks, and listeners are called without the lock.
  */
 final class ReplicatedCommits {
 
-    private record Awaited(long end, long sinceNanos, CommitListener listener) {
+    private record PendingCommit(long endOffset, long sinceNanos, CommitListener listener) {
     }
 
     private final LeaderContext context;
-    private final IntSupplier minInSync;
+    private final IntSupplier minIsr;
     private final InSyncReplicas replicas;
-    private final PriorityQueue<Awaited> awaited = new PriorityQueue<>(Comparator.comparingLong(Awaited::end));
-    /** Up to where the leader itself has the log, on disk if the topic asks for that. */
-    private long written;
+    private final PriorityQueue<PendingCommit> pending = new PriorityQueue<>(Comparator.comparingLong(PendingCommit::endOffset));
+    /** The offset up to which the leader has written the log, or flushed it if the topic requires that. */
+    private long leaderEndOffset;
     private volatile long highWatermark;
-    private ApiException over;
+    /** Null while this broker is the leader in this epoch. */
+    private ApiException endReason;
     /** The log end offset at which {@link #isSettled} last held; -1 after any change. Written under the lock. */
-    private volatile long settledEnd = -1;
+    private volatile long settledEndOffset = -1;
 
-    /** @param highWatermark the highest that is known from before this epoch */
-    ReplicatedCommits(LeaderContext context, PartitionImage state, long logEnd, long highWatermark, IntSupplier minInSync) {
+    /** @param highWatermark the highest high watermark that is known from earlier epochs */
+    ReplicatedCommits(LeaderContext context, PartitionImage state, long logEndOffset, long highWatermark, IntSupplier minIsr) {
         this.context = context;
-        this.minInSync = minInSync;
-        this.replicas = new InSyncReplicas(context.broker(), state, logEnd, context.clock().nanoTime());
-        this.written = logEnd;
-        this.highWatermark = replicas.committed(logEnd, minInSync.getAsInt(), Math.min(logEnd, highWatermark));
+        this.minIsr = minIsr;
+        this.replicas = new InSyncReplicas(context.broker(), state, logEndOffset, context.clock().nanoTime());
+        this.leaderEndOffset = logEndOffset;
+        this.highWatermark = replicas.committed(logEndOffset, minIsr.getAsInt(), Math.min(logEndOffset, highWatermark));
     }
 
     long highWatermark() {
         return highWatermark;
     }
 
-    /** @throws NotEnoughReplicasException too few replicas are in sync for a write that asks for all of them */
+    /** @throws NotEnoughReplicasException if the ISR is too small for a write with {@code acks=all} */
     synchronized void ensureEnough() {
-        if (tooFew()) {
+        if (isUnderMinIsr()) {
             throw new NotEnoughReplicasException("The size of the current ISR " + replicas.state().isr()
                     + " is insufficient to satisfy the min.isr requirement of " + effectiveMinIsr());
         }
     }
 
-    private boolean tooFew() {
+    private boolean isUnderMinIsr() {
         return replicas.size() < effectiveMinIsr();
     }
 
     private int effectiveMinIsr() {
-        return Math.min(minInSync.getAsInt(), replicas.state().replicas().size());
+        return Math.min(minIsr.getAsInt(), replicas.state().replicas().size());
     }
 
     /**
-     * The leader has the log up to {@code end}.
+     * Records that the leader has written the log up to {@code endOffset}.
      *
-     * @return whether the high watermark has moved
+     * @return whether the high watermark has advanced
      */
-    boolean written(long end) {
-        return change(() -> written = Math.max(written, end));
+    boolean written(long endOffset) {
+        return applyChange(() -> leaderEndOffset = Math.max(leaderEndOffset, endOffset));
     }
 
-    /** A follower has everything before {@code end}. @return whether the high watermark has moved */
-    boolean reported(Follower follower, long end, long logEnd) {
-        return change(() -> replicas.reported(follower, end, logEnd, context.clock().nanoTime()));
+    /** Records a fetch of a follower whose log ends at {@code endOffset}. Returns whether the high watermark has advanced. */
+    boolean reported(Follower follower, long endOffset, long logEndOffset) {
+        return applyChange(() -> replicas.reported(follower, endOffset, logEndOffset, context.clock().nanoTime()));
     }
 
-    /** The controller has decided. @return whether the high watermark has moved */
+    /**
+     * Applies a new partition state from the controller. If the ISR has become too small, all waiting appends fail.
+     *
+     * @return whether the high watermark has advanced
+     */
     boolean update(PartitionImage state) {
-        boolean moved = change(() -> replicas.update(state, context.clock().nanoTime()));
-        List<Awaited> failed = new ArrayList<>();
+        boolean advanced = applyChange(() -> replicas.update(state, context.clock().nanoTime()));
+        List<PendingCommit> failed = new ArrayList<>();
         synchronized (this) {
-            if (tooFew()) {
-                failed.addAll(awaited);
-                awaited.clear();
+            if (isUnderMinIsr()) {
+                failed.addAll(pending);
+                pending.clear();
             }
         }
-        failed.forEach(each -> each.listener.committed(new NotEnoughReplicasAfterAppendException(
+        failed.forEach(commit -> commit.listener.committed(new NotEnoughReplicasAfterAppendException(
                 "Messages are written to the log, but to fewer in-sync replicas than required.")));
-        return moved;
+        return advanced;
     }
 
-    private boolean change(Runnable step) {
-        List<Awaited> done = List.of();
-        boolean moved = false;
+    /** Runs a change under the lock, advances the high watermark if possible, and then completes the appends that are committed. */
+    private boolean applyChange(Runnable step) {
+        List<PendingCommit> committed = List.of();
+        boolean advanced = false;
         synchronized (this) {
-            settledEnd = -1;
+            settledEndOffset = -1;
             step.run();
-            // Within the lock: a replica that is let in now must not find a mark above its end that was reckoned without it.
-            long next = over != null ? highWatermark : replicas.committed(written, minInSync.getAsInt(), highWatermark);
+            // Under the lock, or a replica could join the ISR while a high watermark above its log end offset is computed without it.
+            long next = endReason != null ? highWatermark : replicas.committed(leaderEndOffset, minIsr.getAsInt(), highWatermark);
             if (next > highWatermark) {
                 highWatermark = next;
-                moved = true;
-                done = new ArrayList<>();
-                while (!awaited.isEmpty() && awaited.peek().end <= next) {
-                    done.add(awaited.poll());
+                advanced = true;
+                committed = new ArrayList<>();
+                while (!pending.isEmpty() && pending.peek().endOffset <= next) {
+                    committed.add(pending.poll());
                 }
             }
         }
-        done.forEach(each -> each.listener.committed(null));
-        return moved;
+        committed.forEach(commit -> commit.listener.committed(null));
+        return advanced;
     }
 
-    /** Calls the listener, now or later, once everything before {@code end} is committed, or can't be any more under this leader. */
-    void await(long end, CommitListener listener) {
+    /**
+     * Calls the listener, now or later, once all records before {@code endOffset} are committed, or with an error if this leader cannot commit them.
+     */
+    void await(long endOffset, CommitListener listener) {
         ApiException failure;
         synchronized (this) {
-            failure = over;
-            if (failure == null && end > highWatermark) {
-                settledEnd = -1;
-                awaited.add(new Awaited(end, context.clock().nanoTime(), listener));
+            failure = endReason;
+            if (failure == null && endOffset > highWatermark) {
+                settledEndOffset = -1;
+                pending.add(new PendingCommit(endOffset, context.clock().nanoTime(), listener));
                 return;
             }
         }
         listener.committed(failure);
     }
 
-    /**
-     * Looks who has fallen behind or caught up.
-     *
-     * @return what the controller is to be asked for, or null
-     */
-    synchronized List<Follower> wish(long logEnd) {
-        return over != null ? null : replicas.wish(highWatermark, logEnd, TimeUnit.MILLISECONDS.toNanos(context.maxLagMs().getAsLong()),
-                context.clock().nanoTime());
+    /** See {@link InSyncReplicas#wish}. Returns null once the epoch has ended. */
+    synchronized List<Follower> wish(long logEndOffset) {
+        return endReason != null ? null : replicas.wish(highWatermark, logEndOffset,
+                TimeUnit.MILLISECONDS.toNanos(context.maxLagMs().getAsLong()), context.clock().nanoTime());
     }
 
     /** Whether the partition is fully replicated and no append waits. Takes no lock if that was so before, and nothing has changed. */
-    boolean isSettled(long logEnd) {
-        if (settledEnd == logEnd) {
+    boolean isSettled(long logEndOffset) {
+        if (settledEndOffset == logEndOffset) {
             return true;
         }
         synchronized (this) {
-            settledEnd = awaited.isEmpty() && replicas.isFullyReplicated(logEnd) ? logEnd : -1;
-            return settledEnd == logEnd;
+            settledEndOffset = pending.isEmpty() && replicas.isFullyReplicated(logEndOffset) ? logEndOffset : -1;
+            return settledEndOffset == logEndOffset;
         }
     }
 
@@ -173,11 +177,11 @@ final class ReplicatedCommits {
 
     /** See {@link InSyncReplicas#unflushed}. */
     synchronized List<Follower> unflushed() {
-        return over != null ? List.of() : replicas.unflushed(highWatermark);
+        return endReason != null ? List.of() : replicas.unflushed(highWatermark);
     }
 
-    synchronized void flushed(Follower follower, long end) {
-        replicas.flushed(follower, end);
+    synchronized void flushed(Follower follower, long endOffset) {
+        replicas.flushed(follower, endOffset);
     }
 
     synchronized long promisedEnd() {
@@ -185,8 +189,8 @@ final class ReplicatedCommits {
     }
 
     /** See {@link InSyncReplicas#promise}. */
-    synchronized Set<Integer> promise(long end) {
-        return replicas.promise(end);
+    synchronized Set<Integer> promise(long endOffset) {
+        return replicas.promise(endOffset);
     }
 
     synchronized PartitionImage state() {
@@ -199,35 +203,35 @@ final class ReplicatedCommits {
 
     /** Fails the listeners that have waited for their {@code timeoutMs}. */
     void expire(ToLongFunction<CommitListener> timeoutMs, Function<CommitListener, ApiException> reason) {
-        List<Awaited> late = new ArrayList<>();
+        List<PendingCommit> expired = new ArrayList<>();
         long now = context.clock().nanoTime();
         synchronized (this) {
-            awaited.removeIf(each -> now - each.sinceNanos >= TimeUnit.MILLISECONDS.toNanos(timeoutMs.applyAsLong(each.listener))
-                    && late.add(each));
+            pending.removeIf(commit -> now - commit.sinceNanos >= TimeUnit.MILLISECONDS.toNanos(timeoutMs.applyAsLong(commit.listener))
+                    && expired.add(commit));
         }
-        late.forEach(each -> each.listener.committed(reason.apply(each.listener)));
+        expired.forEach(commit -> commit.listener.committed(reason.apply(commit.listener)));
     }
 
-    /** This broker leads no longer, or not in this epoch: nobody here can say what becomes of what is not committed. */
+    /** This broker is no longer the leader in this epoch. Fails the waiting appends, because it cannot know whether they will be committed. */
     void end(ApiException reason) {
-        List<Awaited> left;
+        List<PendingCommit> failed;
         synchronized (this) {
-            if (over != null) {
+            if (endReason != null) {
                 return;
             }
-            over = reason;
-            left = List.copyOf(awaited);
-            awaited.clear();
+            endReason = reason;
+            failed = List.copyOf(pending);
+            pending.clear();
         }
-        left.forEach(each -> each.listener.committed(reason));
+        failed.forEach(commit -> commit.listener.committed(reason));
     }
 
     @Override
     public synchronized String toString() {
-        return "high watermark " + highWatermark + ", written " + written + ", " + replicas;
+        return "high watermark " + highWatermark + ", written " + leaderEndOffset + ", " + replicas;
     }
 
-    synchronized Map<Integer, Long> lags(long logEnd) {
-        return replicas.lags(logEnd);
+    synchronized Map<Integer, Long> lags(long logEndOffset) {
+        return replicas.lags(logEndOffset);
     }
 }

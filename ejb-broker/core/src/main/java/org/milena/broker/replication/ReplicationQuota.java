@@ -12,54 +12,58 @@ import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.time.BrokerClock;
 
 /**
- * Keeps what a broker copies of throttled partitions within a number of bytes a second (KIP-73), so that a replica that is new or was away leaves
- * disks and network to producers. There is one for what the broker's leaders send and one for what its followers take.
+ * Limits the replication traffic of throttled partitions to a byte rate (KIP-73), so that a new or recovering replica leaves disk and network
+ * capacity to producers. A broker has one quota for what its leaders send and one for what its followers fetch. Each is a token bucket.
  *
- * <p>Only replicas that lack committed records wait: one in sync never does, however much the others take, or producers would wait with it.
+ * <p>Only replicas that lack committed records are throttled. An in-sync replica never is, even when the quota is exhausted, because producers
+ * would have to wait for it.
  *
  * <p>Thread-safe; nothing blocks.
  */
 public final class ReplicationQuota {
 
-    /** Of a broker that has no others beside it. */
+    /** Throttles nothing; for a standalone broker. */
     static final ReplicationQuota NONE = new ReplicationQuota(() -> Long.MAX_VALUE, partition -> false, BrokerClock.SYSTEM);
 
-    /** For so long unused bytes can be made up for. */
+    /** Unused quota accumulates for at most this long. */
     private static final double BURST_SECONDS = 1;
 
     private final LongSupplier bytesPerSecond;
     private final Predicate<TopicPartition> throttled;
     private final BrokerClock clock;
     private final LongAdder totalBytes = new LongAdder();
-    /** Has to be kept to as well; or null. Set before the quota is used. */
-    private ReplicationQuota further;
-    /** What may be copied now. Below 0 when an answer was larger, which is waited for afterwards. */
-    private double left;
-    private long sinceNanos;
+    /** A second quota that applies as well; null if there is none. Set before this quota is used. */
+    private ReplicationQuota additionalQuota;
+    /** The bytes that may be replicated now. Negative after a response that exceeded them; throttled replicas then wait until it is positive. */
+    private double availableBytes;
+    private long lastRefillNanos;
 
-    /** @param bytesPerSecond asked for each time; the largest number for no limit */
+    /** @param bytesPerSecond read on every use; {@link Long#MAX_VALUE} means unlimited */
     ReplicationQuota(LongSupplier bytesPerSecond, Predicate<TopicPartition> throttled, BrokerClock clock) {
         this.bytesPerSecond = bytesPerSecond;
         this.throttled = throttled;
         this.clock = clock;
-        this.sinceNanos = clock.nanoTime();
+        this.lastRefillNanos = clock.nanoTime();
     }
 
-    /** For what leaders on this broker send. */
+    /** The quota for what the leaders on this broker send. */
     public static ReplicationQuota ofLeaders(Supplier<BrokerConfig> config, Supplier<MetadataImage> metadata, BrokerClock clock) {
         return of("leader", config, metadata, clock);
     }
 
-    /** For what followers on this broker take: by Kafka's settings, and by Milena's own for all partitions that are moving here. */
+    /**
+     * The quota for what the followers on this broker fetch. It combines Kafka's follower throttle with {@code milena.move.bytes.per.second}, which
+     * applies to all replicas that a reassignment is adding to this broker.
+     */
     public static ReplicationQuota ofFollowers(Supplier<BrokerConfig> config, Supplier<MetadataImage> metadata, BrokerClock clock) {
         int broker = config.get().nodeId();
-        ReplicationQuota moves = new ReplicationQuota(() -> config.get().longValue("milena.move.bytes.per.second"),
-                partition -> isMovingTo(broker, partition, metadata.get()), clock);
-        moves.further = of("follower", config, metadata, clock);
-        return moves;
+        ReplicationQuota reassignmentQuota = new ReplicationQuota(() -> config.get().longValue("milena.move.bytes.per.second"),
+                partition -> isAddingReplica(broker, partition, metadata.get()), clock);
+        reassignmentQuota.additionalQuota = of("follower", config, metadata, clock);
+        return reassignmentQuota;
     }
 
-    private static boolean isMovingTo(int broker, TopicPartition partition, MetadataImage image) {
+    private static boolean isAddingReplica(int broker, TopicPartition partition, MetadataImage image) {
         TopicImage topic = image.topic(partition.topic());
         return topic != null && partition.partition() < topic.partitions().size()
                 && topic.partitions().get(partition.partition()).reassignment().adding().contains(broker);
@@ -71,27 +75,28 @@ public final class ReplicationQuota {
         return new ReplicationQuota(() -> config.get().longValue(rate), replicas::contains, clock);
     }
 
-    /** Whether a replica that lacks committed records gets none now. */
+    /** Whether a replica of this partition that lacks committed records must currently get no records. */
     boolean holdsBack(TopicPartition partition) {
-        return isUsedUp() && throttled.test(partition) || further != null && further.holdsBack(partition);
+        return isExhausted() && throttled.test(partition) || additionalQuota != null && additionalQuota.holdsBack(partition);
     }
 
     /**
-     * Counts records that were copied, as the limit is for all together. Nothing holds back what replicas in sync copy: the others wait for it, but
-     * only for a second once it ends.
+     * Counts replicated bytes. The traffic of in-sync replicas is not throttled but counts too, because the rate is a limit for all replicas
+     * together. It can overdraw the quota by at most {@link #BURST_SECONDS}, so throttled replicas resume soon after it ends.
      *
-     * @param lacking the replica lacked committed records
+     * @param lacksCommitted whether the replica lacked committed records
      */
-    void copied(TopicPartition partition, int bytes, boolean lacking) {
+    void copied(TopicPartition partition, int bytes, boolean lacksCommitted) {
         totalBytes.add(bytes);
-        if (further != null) {
-            further.copied(partition, bytes, lacking);
+        if (additionalQuota != null) {
+            additionalQuota.copied(partition, bytes, lacksCommitted);
         }
         long rate = bytesPerSecond.getAsLong();
         if (bytes > 0 && rate != Long.MAX_VALUE && throttled.test(partition)) {
             synchronized (this) {
                 refill(rate);
-                left = lacking ? left - bytes : Math.max(left - bytes, Math.min(left, -rate * BURST_SECONDS));
+                availableBytes = lacksCommitted ? availableBytes - bytes
+                        : Math.max(availableBytes - bytes, Math.min(availableBytes, -rate * BURST_SECONDS));
             }
         }
     }
@@ -101,20 +106,20 @@ public final class ReplicationQuota {
         return totalBytes.sum();
     }
 
-    private boolean isUsedUp() {
+    private boolean isExhausted() {
         long rate = bytesPerSecond.getAsLong();
         if (rate == Long.MAX_VALUE) {
             return false;
         }
         synchronized (this) {
             refill(rate);
-            return left <= 0;
+            return availableBytes <= 0;
         }
     }
 
     private void refill(long rate) {
         long now = clock.nanoTime();
-        left = Math.min(rate * BURST_SECONDS, left + (double) (now - sinceNanos) / TimeUnit.SECONDS.toNanos(1) * rate);
-        sinceNanos = now;
+        availableBytes = Math.min(rate * BURST_SECONDS, availableBytes + (double) (now - lastRefillNanos) / TimeUnit.SECONDS.toNanos(1) * rate);
+        lastRefillNanos = now;
     }
 }

@@ -13,53 +13,53 @@ import org.apache.kafka.common.Uuid;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 
-/** The partitions whose replicas on one broker are throttled, by a setting of their topics. Thread-safe; read anew only when topics have changed. */
+/** The partitions whose replicas on one broker are throttled by a topic config. Thread-safe; the configs are parsed again only when topics change. */
 final class ThrottledReplicas {
 
-    private record Read(Map<Uuid, TopicImage> topics, Map<String, IntPredicate> partitions) {
+    private record Parsed(Map<Uuid, TopicImage> topics, Map<String, IntPredicate> partitions) {
     }
 
-    private final String key;
+    private final String configKey;
     private final int broker;
     private final Supplier<MetadataImage> metadata;
-    private volatile Read last = new Read(null, Map.of());
+    private volatile Parsed cached = new Parsed(null, Map.of());
 
-    /** @param key of the topics' setting, a list of {@code partition:broker}, or {@code *} */
-    ThrottledReplicas(String key, int broker, Supplier<MetadataImage> metadata) {
-        this.key = key;
+    /** @param configKey the name of the topic config, whose value is a list of {@code partition:broker}, or {@code *} */
+    ThrottledReplicas(String configKey, int broker, Supplier<MetadataImage> metadata) {
+        this.configKey = configKey;
         this.broker = broker;
         this.metadata = metadata;
     }
 
     boolean contains(TopicPartition partition) {
         Map<Uuid, TopicImage> topics = metadata.get().topicsById();
-        Read now = last;
-        if (now.topics != topics) {
-            now = read(topics);
-            last = now;
+        Parsed current = cached;
+        if (current.topics != topics) {
+            current = parse(topics);
+            cached = current;
         }
-        IntPredicate throttled = now.partitions.get(partition.topic());
+        IntPredicate throttled = current.partitions.get(partition.topic());
         return throttled != null && throttled.test(partition.partition());
     }
 
-    private Read read(Map<Uuid, TopicImage> topics) {
+    private Parsed parse(Map<Uuid, TopicImage> topics) {
         Map<String, IntPredicate> partitions = new HashMap<>();
         topics.values().forEach(topic -> {
-            String replicas = topic.configs().get(key);
+            String replicas = topic.configs().get(configKey);
             if (replicas != null) {
-                partitions.put(topic.name(), partitions(replicas));
+                partitions.put(topic.name(), parsePartitions(replicas));
             }
         });
-        return new Read(topics, partitions);
+        return new Parsed(topics, partitions);
     }
 
-    private IntPredicate partitions(String replicas) {
-        List<String> members = Arrays.stream(replicas.split(",")).map(String::trim).filter(member -> !member.isEmpty()).toList();
-        if (members.contains("*")) {
+    private IntPredicate parsePartitions(String replicas) {
+        List<String> entries = Arrays.stream(replicas.split(",")).map(String::trim).filter(entry -> !entry.isEmpty()).toList();
+        if (entries.contains("*")) {
             return partition -> true;
         }
-        Set<Long> here = members.stream().map(member -> member.split(":")).filter(member -> Long.parseLong(member[1]) == broker)
-                .map(member -> Long.parseLong(member[0])).collect(Collectors.toSet());
-        return partition -> here.contains((long) partition);
+        Set<Long> localPartitions = entries.stream().map(entry -> entry.split(":")).filter(entry -> Long.parseLong(entry[1]) == broker)
+                .map(entry -> Long.parseLong(entry[0])).collect(Collectors.toSet());
+        return partition -> localPartitions.contains((long) partition);
     }
 }

@@ -20,39 +20,41 @@ import org.milena.broker.transaction.TransactionMarkers;
 import org.milena.protocol.PrivateApiKey;
 
 /**
- * The partitions of transactions at whichever broker leads them: those that this one leads are served here, the others by requests. Where the leader
- * has just changed, the answer is an error, and whoever asked comes again.
+ * Routes a transaction coordinator's marker writes and flushes to the leader of each partition: directly if this broker is the leader, and
+ * otherwise by a request. If the leader has just changed, the operation fails and the caller retries it.
  */
 public final class TransactionPartitions implements TransactionMarkers, TransactionDurability {
 
-    /** Of the tagged field, empty and unknown to Kafka, that asks for a marker on disk. */
-    private static final int FLUSHED_TAG = 10_000;
+    /** The tag of an empty tagged field, unknown to Kafka, which asks the receiver to flush the marker. */
+    private static final int FLUSH_TAG = 10_000;
 
     private final int self;
     private final Supplier<MetadataImage> metadata;
     private final ReplicaManager replicas;
-    private final TransactionMarkers markers;
-    private final TransactionDurability durability;
+    private final TransactionMarkers localMarkers;
+    private final TransactionDurability localDurability;
     private final Peers peers;
-    private final MarkerRequests requests;
+    private final MarkerRequests markerRequests;
 
     /**
-     * @param markers    of the partitions that this broker leads
-     * @param durability likewise
+     * @param localMarkers    writes markers to the partitions that this broker leads
+     * @param localDurability flushes the partitions that this broker leads
      */
-    public TransactionPartitions(int self, Supplier<MetadataImage> metadata, ReplicaManager replicas, TransactionMarkers markers,
-                                 TransactionDurability durability, Peers peers) {
+    public TransactionPartitions(int self, Supplier<MetadataImage> metadata, ReplicaManager replicas, TransactionMarkers localMarkers,
+                                 TransactionDurability localDurability, Peers peers) {
         this.self = self;
         this.metadata = metadata;
         this.replicas = replicas;
-        this.markers = markers;
-        this.durability = durability;
+        this.localMarkers = localMarkers;
+        this.localDurability = localDurability;
         this.peers = peers;
-        this.requests = new MarkerRequests(peers);
+        this.markerRequests = new MarkerRequests(peers);
     }
 
-    /** The other broker that leads a partition; -1 where it is this one, or nobody: then to ask here gives the right error. */
-    private int leaderElsewhere(TopicPartition tp) {
+    /**
+     * The partition's leader if that is another broker. Returns -1 if it is this broker or there is none; a local call then gives the right error.
+     */
+    private int remoteLeader(TopicPartition tp) {
         if (replicas.led(tp.topic(), tp.partition()) != null) {
             return -1;
         }
@@ -62,7 +64,8 @@ public final class TransactionPartitions implements TransactionMarkers, Transact
     }
 
     /**
-     * Another broker may not have heard of a new topic yet. What is gone only the metadata of this one says, which knew it when the transaction grew.
+     * Converts another broker's error. UNKNOWN_TOPIC_OR_PARTITION becomes a leadership error, because that broker may not have learned of a new topic
+     * yet. Only this broker's metadata, which had the topic when it was added to the transaction, can show that the topic was deleted.
      */
     private static RuntimeException error(Errors error, String message, TopicPartition tp) {
         return error == Errors.UNKNOWN_TOPIC_OR_PARTITION ? new NotLeaderOrFollowerException("The leader of " + tp + " has not loaded the "
@@ -75,64 +78,64 @@ public final class TransactionPartitions implements TransactionMarkers, Transact
     @Override
     public CompletableFuture<Void> write(TopicPartition tp, long producerId, short producerEpoch, int coordinatorEpoch, boolean commit,
                                          short transactionVersion, boolean flushed) {
-        int leader = leaderElsewhere(tp);
+        int leader = remoteLeader(tp);
         if (leader < 0) {
-            return markers.write(tp, producerId, producerEpoch, coordinatorEpoch, commit, transactionVersion, flushed);
+            return localMarkers.write(tp, producerId, producerEpoch, coordinatorEpoch, commit, transactionVersion, flushed);
         }
         WritableTxnMarker marker = new WritableTxnMarker().setProducerId(producerId).setProducerEpoch(producerEpoch)
                 .setCoordinatorEpoch(coordinatorEpoch)
                 .setTransactionResult(commit).setTransactionVersion((byte) transactionVersion)
                 .setTopics(List.of(new WritableTxnMarkerTopic().setName(tp.topic()).setPartitionIndexes(List.of(tp.partition()))));
         if (flushed) {
-            marker.unknownTaggedFields().add(new RawTaggedField(FLUSHED_TAG, new byte[0]));
+            marker.unknownTaggedFields().add(new RawTaggedField(FLUSH_TAG, new byte[0]));
         }
-        return requests.write(leader, tp, marker).thenAccept(error -> {
+        return markerRequests.write(leader, tp, marker).thenAccept(error -> {
             if (error != Errors.NONE) {
                 throw error(error, error.message(), tp);
             }
         });
     }
 
-    /** Whether another broker wants its marker on disk before the answer. */
+    /** Whether the sending broker requires the marker to be flushed before the response. */
     public static boolean isFlushed(WritableTxnMarker marker) {
-        return marker.unknownTaggedFields().stream().anyMatch(field -> field.tag() == FLUSHED_TAG);
+        return marker.unknownTaggedFields().stream().anyMatch(field -> field.tag() == FLUSH_TAG);
     }
 
     @Override
     public boolean hangs(long producerId, Set<TopicPartition> known) {
-        return markers.hangs(producerId, known);
+        return localMarkers.hangs(producerId, known);
     }
 
     @Override
     public int lastCoordinatorEpoch(TopicPartition tp, long producerId) {
-        return markers.lastCoordinatorEpoch(tp, producerId);
+        return localMarkers.lastCoordinatorEpoch(tp, producerId);
     }
 
     @Override
     public short lastEpoch(long producerId) {
-        return markers.lastEpoch(producerId);
+        return localMarkers.lastEpoch(producerId);
     }
 
     // ---- durability
 
     @Override
     public CompletableFuture<Set<BranchContent>> secure(TopicPartition tp, long producerId, short producerEpoch) {
-        int leader = leaderElsewhere(tp);
+        int leader = remoteLeader(tp);
         if (leader < 0) {
-            return durability.secure(tp, producerId, producerEpoch);
+            return localDurability.secure(tp, producerId, producerEpoch);
         }
         Struct request = PartitionMessages.write(new PartitionMessages.Secure(tp, producerId, producerEpoch));
-        return peers.send(leader, PrivateApiKey.SECURE_TRANSACTION, request).thenApply(answer ->
-                PartitionMessages.secured(answer, (error, message) -> error(error, message, tp)));
+        return peers.send(leader, PrivateApiKey.SECURE_TRANSACTION, request).thenApply(response ->
+                PartitionMessages.secured(response, (error, message) -> error(error, message, tp)));
     }
 
     @Override
     public CompletableFuture<Void> flushState(int partition) {
-        return durability.flushState(partition);
+        return localDurability.flushState(partition);
     }
 
     @Override
     public boolean allOnline() {
-        return durability.allOnline();
+        return localDurability.allOnline();
     }
 }

@@ -4,31 +4,31 @@ import java.util.ArrayList;
 import java.util.List;
 import org.milena.broker.replication.ReadableReplica.Waiter;
 
-/** Those who wait for one partition. Thread-safe; to wake nobody takes no lock. */
+/** The waiters of one partition. Thread-safe; {@link #wake} takes no lock if there are none. */
 final class Waiters {
 
     private final List<Waiter> waiters = new ArrayList<>(0);
-    private volatile boolean any;
+    private volatile boolean hasWaiters;
 
     synchronized void add(Waiter waiter) {
         waiters.add(waiter);
-        any = true;
+        hasWaiters = true;
     }
 
     synchronized void remove(Waiter waiter) {
         waiters.remove(waiter);
-        any = !waiters.isEmpty();
+        hasWaiters = !waiters.isEmpty();
     }
 
     void wake() {
-        if (!any) {
+        if (!hasWaiters) {
             return;
         }
-        Waiter[] all;
+        Waiter[] snapshot;
         synchronized (this) {
-            all = waiters.toArray(Waiter[]::new);
+            snapshot = waiters.toArray(Waiter[]::new);
         }
-        for (Waiter waiter : all) {
+        for (Waiter waiter : snapshot) {
             waiter.grown();
         }
     }

@@ -1,6 +1,6 @@
 /**
- * The partitions of this broker: it has those that the metadata image gives it, and knows of each the leader epoch, the high watermark and who waits
- * for records. It decides nothing about topics, which is the {@code controller}'s part, and must not know a server, Netty or whose request it
- * serves. Start with {@link org.milena.broker.replication.Partition}.
+ * The replicas that the metadata image assigns to this broker, with their leader epochs, high watermarks and waiting fetches. Decisions about topics
+ * belong to the {@code controller} package, and this package must not depend on the application server, on Netty or on the origin of a request.
+ * Start with {@link org.milena.broker.replication.Partition}.
  */
 package org.milena.broker.replication;

@@ -13,8 +13,11 @@ import org.milena.broker.log.TransactionEnd;
 import org.milena.broker.transaction.HangingTransactions.Owner;
 
 /**
- * Writes a marker that a client asks for. A transaction that its coordinator knows is never ended by such a marker, which would tear it: the
- * coordinator aborts it everywhere, and its producer is fenced. To commit it in its producer's place is refused, and so is a prepared branch.
+ * Writes a transaction marker that a client has requested with WriteTxnMarkers, for example to abort a hanging transaction.
+ *
+ * <p>The marker is written directly only to partitions where no coordinator knows the transaction, because ending a known transaction in some
+ * partitions would break its atomicity. The coordinator aborts a known transaction in all its partitions instead, and fences the producer. A request
+ * to commit a known transaction, or to abort a prepared XA branch, is refused.
  */
 final class ClientMarkers {
 
@@ -28,33 +31,34 @@ final class ClientMarkers {
         this.marker = marker;
     }
 
-    /** @param owner whose producer id it is, or was last; null: no coordinator knows it */
+    /** @param owner the transactional id that has the marker's producer id, or had it last; null if no coordinator knows the producer id */
     CompletableFuture<Map<TopicPartition, Errors>> write(Owner owner, Collection<TopicPartition> partitions) {
         boolean current = owner != null && owner.transaction().producerId() == marker.producerId();
         Set<TopicPartition> open = current ? owner.transaction().partitions() : Set.of();
-        List<TopicPartition> known = partitions.stream().filter(open::contains).toList();
-        CompletableFuture<Errors> aborted = known.isEmpty() ? null : abort(owner, known).handle((done, error) -> answer(error));
-        Map<TopicPartition, CompletableFuture<Errors>> answers = new HashMap<>();
-        partitions.forEach(partition -> answers.put(partition, open.contains(partition) ? aborted : write(partition)));
-        return CompletableFuture.allOf(answers.values().toArray(CompletableFuture[]::new)).thenApply(done -> {
+        List<TopicPartition> inTransaction = partitions.stream().filter(open::contains).toList();
+        CompletableFuture<Errors> aborted = inTransaction.isEmpty() ? null : abort(owner, inTransaction).handle((done, error) -> toError(error));
+        Map<TopicPartition, CompletableFuture<Errors>> results = new HashMap<>();
+        partitions.forEach(partition -> results.put(partition, open.contains(partition) ? aborted : write(partition)));
+        return CompletableFuture.allOf(results.values().toArray(CompletableFuture[]::new)).thenApply(done -> {
             Map<TopicPartition, Errors> errors = new HashMap<>();
-            answers.forEach((partition, answer) -> errors.put(partition, answer.join()));
+            results.forEach((partition, result) -> errors.put(partition, result.join()));
             return errors;
         });
     }
 
     private CompletableFuture<Errors> write(TopicPartition partition) {
         return markers.write(partition, marker.producerId(), marker.producerEpoch(), marker.coordinatorEpoch(), marker.commit(),
-                marker.transactionVersion(), false).handle((done, error) -> answer(error));
+                marker.transactionVersion(), false).handle((done, error) -> toError(error));
     }
 
-    private CompletableFuture<Void> abort(Owner owner, List<TopicPartition> known) {
+    private CompletableFuture<Void> abort(Owner owner, List<TopicPartition> inTransaction) {
         if (marker.commit()) {
             return CompletableFuture.failedFuture(Errors.CONCURRENT_TRANSACTIONS.exception());
         }
         try {
             // The partition would refuse the marker of an older coordinator.
-            if (known.stream().anyMatch(partition -> markers.lastCoordinatorEpoch(partition, marker.producerId()) > marker.coordinatorEpoch())) {
+            if (inTransaction.stream()
+                    .anyMatch(partition -> markers.lastCoordinatorEpoch(partition, marker.producerId()) > marker.coordinatorEpoch())) {
                 return CompletableFuture.failedFuture(Errors.TRANSACTION_COORDINATOR_FENCED.exception());
             }
         } catch (ApiException e) {
@@ -63,7 +67,7 @@ final class ClientMarkers {
         return coordinator.abort(owner.transactionalId(), marker.producerId(), marker.producerEpoch());
     }
 
-    private static Errors answer(Throwable error) {
+    private static Errors toError(Throwable error) {
         return error == null ? Errors.NONE : TransactionCoordinator.error(error);
     }
 }

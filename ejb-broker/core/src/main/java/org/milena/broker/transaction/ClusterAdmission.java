@@ -7,23 +7,23 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Asks the coordinator of the transactional id, at whichever broker it is. */
+/** Verifies or adds a transaction's partitions at the coordinator of its transactional id, on this broker or on another one. */
 final class ClusterAdmission implements TransactionAdmission {
 
-    private final TransactionCoordinator here;
-    private final RemoteCoordinators others;
+    private final TransactionCoordinator local;
+    private final RemoteCoordinators remote;
 
-    ClusterAdmission(TransactionCoordinator here, RemoteCoordinators others) {
-        this.here = here;
-        this.others = others;
+    ClusterAdmission(TransactionCoordinator local, RemoteCoordinators remote) {
+        this.local = local;
+        this.remote = remote;
     }
 
     @Override
     public CompletableFuture<Map<TopicPartition, Errors>> admit(String transactionalId, long producerId, short producerEpoch,
                                                                 Collection<TopicPartition> partitions, boolean add) {
-        int broker = transactionalId == null ? -1 : others.broker(here.partitionFor(transactionalId));
-        return broker < 0 ? here.admit(transactionalId, producerId, producerEpoch, partitions, add)
-                : others.admit(broker, transactionalId, producerId, producerEpoch, partitions, add).exceptionally(e ->
+        int broker = transactionalId == null ? -1 : remote.broker(local.partitionFor(transactionalId));
+        return broker < 0 ? local.admit(transactionalId, producerId, producerEpoch, partitions, add)
+                : remote.admit(broker, transactionalId, producerId, producerEpoch, partitions, add).exceptionally(e ->
                         partitions.stream().collect(Collectors.toMap(partition -> partition, partition -> Errors.NETWORK_EXCEPTION)));
     }
 }

@@ -7,7 +7,10 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.types.Struct;
 import org.milena.broker.transaction.CoordinatorMessages.Action;
 
-/** Answers what coordinators of other brokers ask: {@link CoordinatorMessages}. Who asks has looked whom to ask, so nothing is passed on. */
+/**
+ * Handles the CoordinateTransactions requests of other brokers; see {@link CoordinatorMessages}. The sender has looked up the coordinator, so a
+ * request is never forwarded.
+ */
 final class CoordinatorAnswers {
 
     private static final System.Logger LOG = System.getLogger(CoordinatorAnswers.class.getName());
@@ -26,7 +29,7 @@ final class CoordinatorAnswers {
             case WAITING, UNFINISHED, OWNERS ->
                     queries.here(action, CoordinatorMessages.producerIds(request), CoordinatorMessages.partitions(request))
                     .thenApply(CoordinatorMessages::response);
-            default -> act(action, CoordinatorMessages.transactions(request).get(0)).thenApply(CoordinatorMessages::response);
+            default -> execute(action, CoordinatorMessages.transactions(request).get(0)).thenApply(CoordinatorMessages::response);
         }).exceptionally(e -> {
             Throwable cause = Errors.maybeUnwrapException(e);
             LOG.log(cause instanceof ApiException ? Level.DEBUG : Level.ERROR, "A transaction request of another broker failed", cause);
@@ -34,19 +37,21 @@ final class CoordinatorAnswers {
         });
     }
 
-    private CompletableFuture<XaAnswer> act(Action action, TransactionRecord of) {
-        TransactionMetadata value = of.value();
+    private CompletableFuture<XaAnswer> execute(Action action, TransactionRecord transaction) {
+        TransactionMetadata value = transaction.value();
         return switch (action) {
-            case ABORT -> coordinator.abortHere(of.transactionalId(), value.producerId(), value.producerEpoch()).thenApply(done -> XaAnswer.OK);
-            case FENCE -> coordinator.fenceHere(of.transactionalId(), value, HangingTransactions.TORN_BY_POWER_CUT).thenApply(done -> XaAnswer.OK);
-            case COMMIT_HEURISTICALLY -> coordinator.branches().completeHere(branch(of), true);
-            case ROLL_BACK_HEURISTICALLY -> coordinator.branches().completeHere(branch(of), false);
-            case FORGET_HEURISTICALLY -> coordinator.branches().forgetHere(branch(of));
+            case ABORT -> coordinator.abortHere(transaction.transactionalId(), value.producerId(), value.producerEpoch())
+                    .thenApply(done -> XaAnswer.OK);
+            case FENCE -> coordinator.fenceHere(transaction.transactionalId(), value, HangingTransactions.TORN_BY_POWER_CUT)
+                    .thenApply(done -> XaAnswer.OK);
+            case COMMIT_HEURISTICALLY -> coordinator.branches().completeHere(branch(transaction), true);
+            case ROLL_BACK_HEURISTICALLY -> coordinator.branches().completeHere(branch(transaction), false);
+            case FORGET_HEURISTICALLY -> coordinator.branches().forgetHere(branch(transaction));
             default -> throw new IllegalArgumentException(action + " does not apply to a transaction");
         };
     }
 
-    private static BranchRequest branch(TransactionRecord of) {
-        return RecoveredBranch.of(of).request();
+    private static BranchRequest branch(TransactionRecord transaction) {
+        return RecoveredBranch.of(transaction).request();
     }
 }

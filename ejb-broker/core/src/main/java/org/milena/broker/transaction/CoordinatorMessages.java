@@ -23,15 +23,15 @@ import org.apache.kafka.common.protocol.types.Struct;
 /** Reads and writes the messages of CoordinateTransactions. */
 public final class CoordinatorMessages {
 
-    /** What is asked, by its number. */
+    /** The operation that a request asks for. Its ordinal is sent on the wire, so the order must not change. */
     enum Action {
-        /** Branches in doubt, or heuristically completed and not forgotten. */
+        /** Lists the XA branches that are in doubt, or heuristically completed and not yet forgotten. */
         WAITING,
-        /** Branches that are just being voted on, in doubt, or decided and not carried out everywhere. */
+        /** Lists the XA branches that are being prepared, in doubt, or decided but not yet completed in all partitions. */
         UNFINISHED,
-        /** The transactional ids that producer ids are of, or were of last. */
+        /** Finds the transactional ids that have the given producer ids, or had them last. */
         OWNERS,
-        /** What an operator, or a repair, wants of one transaction or branch. */
+        /** These actions apply to one transaction or XA branch, and are requested by an operator or by the repair of hanging transactions. */
         ABORT, FENCE, COMMIT_HEURISTICALLY, ROLL_BACK_HEURISTICALLY, FORGET_HEURISTICALLY
     }
 
@@ -44,8 +44,8 @@ public final class CoordinatorMessages {
         return request.set(TRANSACTIONS.name, write(request, transactions));
     }
 
-    private static Object[] write(Struct in, List<TransactionRecord> transactions) {
-        return transactions.stream().map(each -> in.instance(TRANSACTIONS.name).set(ID.name, each.transactionalId())
+    private static Object[] write(Struct message, List<TransactionRecord> transactions) {
+        return transactions.stream().map(each -> message.instance(TRANSACTIONS.name).set(ID.name, each.transactionalId())
                 .set(VALUE.name, ByteBuffer.wrap(each.encodeValue()))).toArray();
     }
 
@@ -63,7 +63,7 @@ public final class CoordinatorMessages {
         return ids;
     }
 
-    /** Of a request or an answer. */
+    /** Reads the transactions of a request or a response. */
     static List<TransactionRecord> transactions(Struct message) {
         return Arrays.stream(message.getArray(TRANSACTIONS.name)).map(each -> (Struct) each)
                 .map(each -> new TransactionRecord(each.getString(ID.name),

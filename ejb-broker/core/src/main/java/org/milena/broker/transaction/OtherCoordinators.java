@@ -22,10 +22,13 @@ public abstract sealed class OtherCoordinators permits RemoteCoordinators, Other
     /** Completes when this broker's metadata shows {@code __transaction_state}, if another broker has created it. */
     abstract CompletableFuture<?> makeStateTopic();
 
-    /** The other broker that coordinates a partition; -1 if this broker does, or none: then the local coordinator returns the right error. */
+    /**
+     * The coordinator of a state partition if that is another broker. Returns -1 if it is this broker or there is none; a local call then gives the
+     * right error.
+     */
     abstract int broker(int partition);
 
-    /** Queries partitions that a broker coordinates; fails unless it can respond for all of them. */
+    /** Queries state partitions that another broker coordinates; fails unless that broker can respond for all of them. */
     abstract CompletableFuture<List<TransactionRecord>> list(int broker, Action action, Collection<Integer> partitions, Set<Long> producerIds);
 
     /** Requests an action from the coordinator of a transaction. */

@@ -5,52 +5,55 @@ import java.util.Map;
 import org.milena.broker.time.BrokerClock;
 
 /**
- * How long the transactions of a shard have been open and its transactional ids unused, by the monotonic clock: when the wall clock is set,
- * no transaction ends early, and none of a dead producer stays open. Lives as long as the shard's state; runs on the shard's thread.
+ * Tracks how long each transaction of a shard has been open, and how long each transactional id has been unused. It uses the monotonic clock, so a
+ * change of the wall clock neither aborts a transaction early nor keeps that of a dead producer open. It lives as long as the shard's state, and is
+ * used only on the shard's thread.
  */
 final class TransactionAges {
 
     private final BrokerClock clock;
-    /** When the open transactions began, milliseconds of the monotonic clock. */
-    private final Map<String, Long> begun = new HashMap<>();
-    /** When the ids were last changed, likewise. */
-    private final Map<String, Long> changed = new HashMap<>();
+    /** When each open transaction began, by transactional id, on the monotonic clock. */
+    private final Map<String, Long> startTimesMs = new HashMap<>();
+    /** When each transactional id was last updated, on the monotonic clock. */
+    private final Map<String, Long> updateTimesMs = new HashMap<>();
 
     TransactionAges(BrokerClock clock) {
         this.clock = clock;
     }
 
     /**
-     * An id that was read from the log, where there are only dates. An open transaction gets its whole time again: its producer could not end it
-     * while there was no coordinator, and nobody knows whether the wall clock was set meanwhile. An unused id would live for ever that way in a
-     * broker that is often restarted, so its date counts; whoever uses it still has until the first check.
+     * Registers a transactional id that was loaded from the log, which has only wall-clock timestamps.
+     *
+     * <p>An open transaction gets its full timeout again, because its producer could not end it while there was no coordinator, and the wall clock
+     * may have been changed meanwhile. The expiration of the id does use the stored timestamp, or an unused id would never expire on a broker that
+     * is restarted often. A producer that still uses the id has until the first expiration check to update it.
      */
     void loaded(String transactionalId, TransactionMetadata value) {
         changed(transactionalId, value);
-        changed.put(transactionalId, clock.monotonicMillisOf(value.lastUpdateTimeMs()));
+        updateTimesMs.put(transactionalId, clock.monotonicMillisOf(value.lastUpdateTimeMs()));
     }
 
-    /** @param value null: the id is not known any more */
+    /** @param value null if the id was deleted */
     void changed(String transactionalId, TransactionMetadata value) {
         if (value == null) {
-            begun.remove(transactionalId);
-            changed.remove(transactionalId);
+            startTimesMs.remove(transactionalId);
+            updateTimesMs.remove(transactionalId);
             return;
         }
         long now = clock.monotonicMillis();
-        changed.put(transactionalId, now);
+        updateTimesMs.put(transactionalId, now);
         if (value.state() == TransactionState.ONGOING) {
-            begun.putIfAbsent(transactionalId, now);
+            startTimesMs.putIfAbsent(transactionalId, now);
         } else {
-            begun.remove(transactionalId);
+            startTimesMs.remove(transactionalId);
         }
     }
 
     boolean isTimedOut(String transactionalId, TransactionMetadata value) {
-        return value.mayTimeOut() && clock.monotonicMillis() - begun.get(transactionalId) > value.timeoutMs();
+        return value.mayTimeOut() && clock.monotonicMillis() - startTimesMs.get(transactionalId) > value.timeoutMs();
     }
 
     boolean isExpired(String transactionalId, TransactionMetadata value, long expirationMs) {
-        return value.mayExpire() && clock.monotonicMillis() - changed.get(transactionalId) >= expirationMs;
+        return value.mayExpire() && clock.monotonicMillis() - updateTimesMs.get(transactionalId) >= expirationMs;
     }
 }

@@ -20,55 +20,55 @@ import org.milena.broker.testing.UnsyncedDisk;
 import org.milena.testing.Ports;
 import org.milena.testing.Wait;
 
-/** Three whole brokers in this JVM, each with its own directory and port; all topics have three replicas, of which two are enough. */
+/** A test cluster of three embedded brokers, each with its own directory and port. Topics default to replication factor 3 and min ISR 2. */
 public final class Brokers implements AutoCloseable {
 
     static final long PATIENCE_S = 60;
 
     private final Path dir;
     private final InMemoryMetadataStore store = new InMemoryMetadataStore();
-    private final Map<Integer, InMemoryMetadataStore> handles = new HashMap<>();
+    private final Map<Integer, InMemoryMetadataStore> storeHandles = new HashMap<>();
     private final Map<Integer, EmbeddedBroker> running = new TreeMap<>();
-    /** Each broker keeps its own, as clients remember where the brokers were. */
+    /** A broker keeps its port across restarts, because clients remember the addresses. */
     private final Map<Integer, Integer> ports = new HashMap<>();
-    /** Of each broker, beside those that all have. */
-    private final IntFunction<Map<String, String>> settings;
+    /** Returns the configs of a broker id, which override those that all brokers share. */
+    private final IntFunction<Map<String, String>> overrides;
     private final Disk disk;
 
     public Brokers(Path dir) {
         this(dir, id -> Map.of());
     }
 
-    Brokers(Path dir, IntFunction<Map<String, String>> settings) {
-        this(dir, settings, new UnsyncedDisk());
+    Brokers(Path dir, IntFunction<Map<String, String>> overrides) {
+        this(dir, overrides, new UnsyncedDisk());
     }
 
-    public Brokers(Path dir, IntFunction<Map<String, String>> settings, Disk disk) {
+    public Brokers(Path dir, IntFunction<Map<String, String>> overrides, Disk disk) {
         this.disk = disk;
-        this.settings = settings;
+        this.overrides = overrides;
         this.dir = dir;
         List.of(1, 2, 3).forEach(this::start);
-        Wait.until("all know each other", () -> images().stream().allMatch(image -> image.brokers().size() == 3));
+        Wait.until("all brokers know each other", () -> images().stream().allMatch(image -> image.brokers().size() == 3));
     }
 
-    /** Saves the start of Infinispan, which takes several seconds of CPU time. */
+    /** Starts a cluster without Infinispan, whose start takes several seconds of CPU time. */
     public static Brokers withoutSegmentCache(Path dir) {
         return new Brokers(dir, id -> Map.of("milena.segment.cache.bytes", "0"));
     }
 
     public void start(int id) {
-        Map<String, String> all = new HashMap<>(Map.of("node.id", String.valueOf(id),
+        Map<String, String> config = new HashMap<>(Map.of("node.id", String.valueOf(id),
                 "listeners", "PLAINTEXT://127.0.0.1:" + ports.computeIfAbsent(id, any -> Ports.reserve()),
                 "default.replication.factor", "3", "min.insync.replicas", "2", "offsets.topic.replication.factor", "3",
                 "transaction.state.log.replication.factor", "3", "transaction.state.log.min.isr", "2"));
-        all.putAll(settings.apply(id));
-        handles.put(id, store.forAnother());
-        running.put(id, EmbeddedBroker.startMember(dir.resolve("node-" + id), handles.get(id), all, disk));
+        config.putAll(overrides.apply(id));
+        storeHandles.put(id, store.forAnother());
+        running.put(id, EmbeddedBroker.startMember(dir.resolve("node-" + id), storeHandles.get(id), config, disk));
     }
 
-    /** @param error of every call that a running broker makes to the metadata store from now on; null ends the outage */
+    /** @param error thrown by every later call of a running broker to the metadata store; null ends the outage */
     void failStoreWith(RuntimeException error) {
-        handles.values().forEach(handle -> handle.failWith(error));
+        storeHandles.values().forEach(handle -> handle.failWith(error));
     }
 
     public void stop(int id) {
@@ -83,11 +83,11 @@ public final class Brokers implements AutoCloseable {
         return List.copyOf(running.values());
     }
 
-    public Properties properties(String... more) {
-        return EmbeddedBroker.clientProperties(all().stream().map(EmbeddedBroker::bootstrap).collect(Collectors.joining(",")), more);
+    public Properties properties(String... extra) {
+        return EmbeddedBroker.clientProperties(all().stream().map(EmbeddedBroker::bootstrap).collect(Collectors.joining(",")), extra);
     }
 
-    /** One partition for each broker, which leads it. */
+    /** Creates a topic with three partitions, of which each broker leads one. */
     public void create(String topic) throws Exception {
         try (Admin admin = Admin.create(properties())) {
             admin.createTopics(List.of(new NewTopic(topic, Map.of(0, List.of(1, 2, 3), 1, List.of(2, 3, 1), 2, List.of(3, 1, 2))))).all()
@@ -95,12 +95,12 @@ public final class Brokers implements AutoCloseable {
         }
     }
 
-    /** As all running brokers see it. */
+    /** The metadata images of all running brokers. */
     private List<MetadataImage> images() {
         return all().stream().map(broker -> broker.broker().metadata().image()).toList();
     }
 
-    /** Waits until all brokers know the partition's leader, which is one that runs. */
+    /** Waits until all running brokers agree on the partition's leader and that leader is running, and returns its id. */
     public int leader(String topic, int partition) {
         Wait.until(topic + "-" + partition + " has a leader",
                 () -> images().stream().map(image -> leader(image, topic, partition)).distinct().count() == 1

@@ -7,18 +7,18 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.function.IntFunction;
 
-/** Splits what another broker sends into responses. Each is gathered in its own buffer, of which the records of a Fetch are slices. */
+/** Splits the bytes from another broker into responses. Each response gets its own buffer, and the records of a Fetch response are slices of it. */
 final class AnswerDecoder extends ChannelInboundHandlerAdapter {
 
     private final ByteBuffer size = ByteBuffer.allocate(Integer.BYTES);
     private final IntFunction<ByteBuffer> allocator;
-    private int largest;
-    private ByteBuffer answer;
+    private int maxResponseBytes;
+    private ByteBuffer response;
     private boolean stopped;
 
-    /** @param largest answer that is taken, without its size, in bytes */
-    AnswerDecoder(int largest, IntFunction<ByteBuffer> allocator) {
-        this.largest = largest;
+    /** @param maxResponseBytes the limit for the size of a response, excluding its size prefix */
+    AnswerDecoder(int maxResponseBytes, IntFunction<ByteBuffer> allocator) {
+        this.maxResponseBytes = maxResponseBytes;
         this.allocator = allocator;
     }
 
@@ -28,26 +28,26 @@ final class AnswerDecoder extends ChannelInboundHandlerAdapter {
     }
 
     void accept(int bytes) {
-        largest = bytes;
+        maxResponseBytes = bytes;
     }
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) throws IOException {
         ByteBuf in = (ByteBuf) message;
         try {
-            while (!stopped && (in.isReadable() || answer != null && !answer.hasRemaining())) {
-                if (answer == null) {
+            while (!stopped && (in.isReadable() || response != null && !response.hasRemaining())) {
+                if (response == null) {
                     fill(size, in);
                     if (!size.hasRemaining()) {
-                        answer = allocator.apply(announced());
+                        response = allocator.apply(readSize());
                         size.clear();
                     }
                 } else {
-                    fill(answer, in);
-                    if (!answer.hasRemaining()) {
-                        ByteBuffer whole = answer.flip();
-                        answer = null;
-                        context.fireChannelRead(whole);
+                    fill(response, in);
+                    if (!response.hasRemaining()) {
+                        ByteBuffer complete = response.flip();
+                        response = null;
+                        context.fireChannelRead(complete);
                     }
                 }
             }
@@ -56,10 +56,10 @@ final class AnswerDecoder extends ChannelInboundHandlerAdapter {
         }
     }
 
-    private int announced() throws IOException {
+    private int readSize() throws IOException {
         int bytes = size.getInt(0);
-        if (bytes < 0 || bytes > largest) {
-            throw new IOException("the response size of " + bytes + " bytes is negative or exceeds the limit of " + largest + " bytes");
+        if (bytes < 0 || bytes > maxResponseBytes) {
+            throw new IOException("the response size of " + bytes + " bytes is negative or exceeds the limit of " + maxResponseBytes + " bytes");
         }
         return bytes;
     }

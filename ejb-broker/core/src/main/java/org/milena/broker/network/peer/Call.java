@@ -21,53 +21,56 @@ import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.StructMessage;
 
 /**
- * A request to another broker, encoded, and the way back to whoever waits for its answer.
+ * An encoded request to another broker, together with the future for its response.
  *
- * @param key     of its API
- * @param number  by which the answer is known; no other request under way has it
- * @param frame   with its size
- * @param envelope the same request with its principal, for a broker that serves envelopes; null for a request of this broker's own
- * @param lane    whom it may share a connection with
- * @param due     by {@link System#nanoTime}: without an answer until then it fails
- * @param reader  of the answer without its header
- * @param consumed completes when the response's memory may be reused; null if the caller may keep it
+ * @param name          the name of the API, for messages
+ * @param correlationId unique among the requests in flight
+ * @param frame         the request, including its size prefix
+ * @param envelope      the same request wrapped with its principal, for a broker that supports envelopes; null for this broker's own requests
+ * @param lane          determines which requests may share a connection with this one
+ * @param deadlineNanos the {@link System#nanoTime} after which the call fails if there is no response
+ * @param reader        parses the response body
+ * @param consumed      completes when the response's memory may be reused; null if the caller may keep it
  */
 record Call<T>(String name, short key, int number, ByteBuffer frame, ByteBuffer envelope, Lane lane, long due, short responseHeaderVersion,
                Function<ByteBuffer, T> reader, CompletableFuture<T> answer, CompletionStage<?> consumed) {
 
-    private static final AtomicInteger NUMBERS = new AtomicInteger();
+    private static final AtomicInteger CORRELATION_IDS = new AtomicInteger();
 
-    /** Answers come in the order of the requests: none may stand behind one that waits for what it brings. */
+    /**
+     * A class of requests that may share a connection. Responses arrive in request order, so a request must never queue behind one that waits for
+     * its effect.
+     */
     enum Lane {
-        /** Waits at the other broker for records to come: shares with nobody. */
+        /** A Fetch may wait for records at the other broker, so it never shares a connection. */
         FETCH,
-        /** Is answered without a request to a third; see {@link PrivateApiKey#isDirect}. */
+        /** Requests that the receiver serves without sending a request itself; see {@link PrivateApiKey#isDirect}. */
         DIRECT,
         /** See {@link PrivateApiKey#CACHE_PACKET}. */
         CACHE,
         /** May wait for an AddPartitionsToTxn request from the receiver, so such requests must never queue behind it. */
         SHARE_STATE,
-        /** All others: may wait for those before. */
+        /** All other requests. They may safely queue behind each other. */
         ANY
     }
 
-    static Call<ApiMessage> of(ApiKeys api, short version, ApiMessage request, long due) {
-        int number = NUMBERS.getAndIncrement();
-        return new Call<>(api.name, api.id, number, frame(number, api.id, version, api.requestHeaderVersion(version), request), null,
-                api == ApiKeys.FETCH ? Lane.FETCH : Lane.ANY, due,
+    static Call<ApiMessage> of(ApiKeys api, short version, ApiMessage request, long deadlineNanos) {
+        int correlationId = CORRELATION_IDS.getAndIncrement();
+        return new Call<>(api.name, api.id, correlationId, frame(correlationId, api.id, version, api.requestHeaderVersion(version), request), null,
+                api == ApiKeys.FETCH ? Lane.FETCH : Lane.ANY, deadlineNanos,
                 api.responseHeaderVersion(version), bytes -> {
-                    ApiMessage answer = api.messageType.newResponse();
-                    answer.read(new ByteBufferAccessor(bytes), version);
-                    return answer;
+                    ApiMessage response = api.messageType.newResponse();
+                    response.read(new ByteBufferAccessor(bytes), version);
+                    return response;
                 }, new CompletableFuture<>(), null);
     }
 
-    static Call<Struct> of(PrivateApiKey api, Struct request, long due) {
-        int number = NUMBERS.getAndIncrement();
+    static Call<Struct> of(PrivateApiKey api, Struct request, long deadlineNanos) {
+        int correlationId = CORRELATION_IDS.getAndIncrement();
         short version = api.versionOf(request);
-        return new Call<>(api.apiName(), api.id(), number,
-                frame(number, api.id(), version, PrivateApiKey.REQUEST_HEADER_VERSION, new StructMessage(api, request)), null,
-                laneOf(api), due,
+        return new Call<>(api.apiName(), api.id(), correlationId,
+                frame(correlationId, api.id(), version, PrivateApiKey.REQUEST_HEADER_VERSION, new StructMessage(api, request)), null,
+                laneOf(api), deadlineNanos,
                 PrivateApiKey.RESPONSE_HEADER_VERSION, api.responseSchema(version)::read, new CompletableFuture<>(), null);
     }
 
@@ -82,7 +85,8 @@ record Call<T>(String name, short key, int number, ByteBuffer frame, ByteBuffer 
     Call<T> onBehalfOf(Principal principal) {
         PrivateApiKey api = PrivateApiKey.ENVELOPE;
         Struct request = new Envelope(principal, frame.slice(Integer.BYTES, frame.remaining() - Integer.BYTES)).toStruct();
-        ByteBuffer wrapped = frame(number, api.id(), api.versionOf(request), PrivateApiKey.REQUEST_HEADER_VERSION, new StructMessage(api, request));
+        ByteBuffer wrapped = frame(number, api.id(), api.versionOf(request), PrivateApiKey.REQUEST_HEADER_VERSION,
+                new StructMessage(api, request));
         return new Call<>(name, key, number, frame, wrapped, lane, due, responseHeaderVersion, reader, answer, consumed);
     }
 
@@ -90,8 +94,8 @@ record Call<T>(String name, short key, int number, ByteBuffer frame, ByteBuffer 
         return new Call<>(name, key, number, frame, envelope, lane, due, responseHeaderVersion, reader, answer, done);
     }
 
-    private static ByteBuffer frame(int number, short api, short version, short headerVersion, Message body) {
-        RequestHeaderData header = new RequestHeaderData().setRequestApiKey(api).setRequestApiVersion(version).setCorrelationId(number)
+    private static ByteBuffer frame(int correlationId, short api, short version, short headerVersion, Message body) {
+        RequestHeaderData header = new RequestHeaderData().setRequestApiKey(api).setRequestApiVersion(version).setCorrelationId(correlationId)
                 .setClientId(ClientSoftware.BROKER.softwareName());
         ObjectSerializationCache cache = new ObjectSerializationCache();
         MessageSizeAccumulator size = new MessageSizeAccumulator();
@@ -106,18 +110,21 @@ record Call<T>(String name, short key, int number, ByteBuffer frame, ByteBuffer 
     }
 
     /**
-     * @param bytes the answer with its header; byte fields of the answer are slices of it
-     * @throws RuntimeException it is none to this request
+     * Parses the response and completes this call's future with it.
+     *
+     * @param bytes the response, including its header; byte fields of the parsed response are slices of this buffer
+     * @throws RuntimeException if the bytes are not a valid response to this request
      */
     void answered(ByteBuffer bytes) {
         ResponseHeaderData header = new ResponseHeaderData(new ByteBufferAccessor(bytes), responseHeaderVersion);
         if (header.correlationId() != number) {
-            throw new IllegalStateException("The response to " + name + " has correlation id " + header.correlationId() + " instead of " + number);
+            throw new IllegalStateException("The response to " + name + " has correlation id " + header.correlationId()
+                    + " instead of " + number);
         }
         answer.complete(reader.apply(bytes));
     }
 
-    void fail(RuntimeException why) {
-        answer.completeExceptionally(why);
+    void fail(RuntimeException cause) {
+        answer.completeExceptionally(cause);
     }
 }

@@ -20,15 +20,16 @@ import org.milena.protocol.ClientSoftware;
 import org.milena.protocol.PrivateApiKey;
 
 /**
- * What is said first on a connection to another broker: who calls, and by which codes both prove that they belong to the cluster.
+ * The handshake that begins a connection to another broker. Both brokers prove by challenge and response that they know the cluster's secret.
  *
- * @param called that is meant
- * @param pin    see {@link Route#pin}
- * @param due    for all of it, by {@link System#nanoTime}
+ * @param remoteBroker  the id of the broker that is expected at the other end
+ * @param self          this broker's id
+ * @param pin           see {@link Route#pin}
+ * @param deadlineNanos the {@link System#nanoTime} by which the whole handshake must be complete
  */
 record Introduction(int called, int self, String clusterId, List<byte[]> secrets, String pin, long due) {
 
-    /** The limit for a response until the other end has proved to be the broker. */
+    /** The size limit for responses until the other end is authenticated. */
     static final int LARGEST_RESPONSE = 64 * 1024;
 
     private static final short API_VERSIONS_VERSION = 3;
@@ -39,18 +40,21 @@ record Introduction(int called, int self, String clusterId, List<byte[]> secrets
                 System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs));
     }
 
-    /** Gives what the other broker serves. Fails with the reason, as a part of a sentence, when somebody else is there. */
+    /**
+     * Runs the handshake and returns the API versions that the other broker supports. If another process is at that address, the future fails with
+     * a message that is worded as a clause, for use in a log line.
+     */
     CompletableFuture<ApiVersionsResponseData> run(Consumer<Call<?>> connection) {
         String version = Monitoring.class.getPackage().getImplementationVersion(); // This module's manifest has no version.
-        ApiVersionsRequestData name = new ApiVersionsRequestData().setClientSoftwareName(ClientSoftware.BROKER.softwareName())
+        ApiVersionsRequestData request = new ApiVersionsRequestData().setClientSoftwareName(ClientSoftware.BROKER.softwareName())
                 .setClientSoftwareVersion(version == null ? "unknown" : version);
-        Call<ApiMessage> hello = Call.of(ApiKeys.API_VERSIONS, API_VERSIONS_VERSION, name, due);
-        connection.accept(hello);
-        return hello.answer().thenCompose(answer -> {
-            if (((ApiVersionsResponseData) answer).apiKeys().find(PrivateApiKey.PROVE_MEMBERSHIP.id()) == null) {
+        Call<ApiMessage> apiVersions = Call.of(ApiKeys.API_VERSIONS, API_VERSIONS_VERSION, request, due);
+        connection.accept(apiVersions);
+        return apiVersions.answer().thenCompose(response -> {
+            if (((ApiVersionsResponseData) response).apiKeys().find(PrivateApiKey.PROVE_MEMBERSHIP.id()) == null) {
                 throw new ClusterAuthorizationException("the process at its address is not a broker of a Milena cluster");
             }
-            return prove(connection, Side.CALLER).thenApply(proved -> (ApiVersionsResponseData) answer);
+            return prove(connection, Side.CALLER).thenApply(proved -> (ApiVersionsResponseData) response);
         });
     }
 
@@ -61,30 +65,31 @@ record Introduction(int called, int self, String clusterId, List<byte[]> secrets
 
     private CompletableFuture<Void> prove(Consumer<Call<?>> connection, Side side) {
         byte[] challenge = Meeting.newChallenge();
-        return ask(connection, MemberMessages.challenge(self, challenge))
-                .thenCompose(answer -> ask(connection, MemberMessages.proof(self, proof(side, challenge, answer))))
-                .thenAccept(answer -> {
-                    if (answer.error() != Errors.NONE) {
+        return sendStep(connection, MemberMessages.challenge(self, challenge))
+                .thenCompose(response -> sendStep(connection, MemberMessages.proof(self, proof(side, challenge, response))))
+                .thenAccept(response -> {
+                    if (response.error() != Errors.NONE) {
                         throw new ClusterAuthorizationException("it did not accept this broker as broker " + self + " of its cluster ("
-                                + answer.error() + ")");
+                                + response.error() + ")");
                     }
                 });
     }
 
-    private CompletableFuture<Response> ask(Consumer<Call<?>> connection, Struct request) {
+    private CompletableFuture<Response> sendStep(Consumer<Call<?>> connection, Struct request) {
         Call<Struct> call = Call.of(PrivateApiKey.PROVE_MEMBERSHIP, request, due);
         connection.accept(call);
         return call.answer().thenApply(MemberMessages::response);
     }
 
-    /** Not given to anybody who has not proved to be the one that is meant. */
-    private byte[] proof(Side side, byte[] challenge, Response answer) {
-        if (!answer.clusterId().equals(clusterId) || answer.called() != called) {
-            throw new ClusterAuthorizationException("the process at its address is broker " + answer.called() + " of cluster " + answer.clusterId()
-                    + ". Check advertised.listeners there");
+    /** Verifies the other end's proof and returns this broker's proof, so that only the expected broker ever receives it. */
+    private byte[] proof(Side side, byte[] challenge, Response response) {
+        if (!response.clusterId().equals(clusterId) || response.called() != called) {
+            throw new ClusterAuthorizationException("the process at its address is broker " + response.called() + " of cluster "
+                    + response.clusterId() + ". Check advertised.listeners there");
         }
-        Meeting meeting = new Meeting(clusterId, self, called, challenge, answer.challenge(), pin);
-        byte[] secret = secrets.stream().filter(each -> answer.proof() != null && meeting.isProved(Side.CALLED, each, answer.proof())).findAny()
+        Meeting meeting = new Meeting(clusterId, self, called, challenge, response.challenge(), pin);
+        byte[] secret = secrets.stream()
+                .filter(each -> response.proof() != null && meeting.isProved(Side.CALLED, each, response.proof())).findAny()
                 .orElseThrow(() -> new ClusterAuthorizationException("the process at its address failed to authenticate as that broker. "
                         + "Both brokers must use the same metadata database"));
         return meeting.proof(side, secret);

@@ -17,23 +17,23 @@ import org.milena.broker.network.peer.PeerConnection.Ended;
 import org.milena.common.retry.Backoff;
 
 /**
- * Another broker, and the connections to it. Answers come in the order of the requests, so one that takes long holds up those behind it on its
- * connection: a request takes a connection with nothing under way, or opens one, and shares the least busy one only when there are enough.
+ * The pool of connections to one other broker. Responses arrive in request order, so a slow request delays all later ones on its connection. A
+ * request therefore uses an idle connection of its {@link Lane} or opens a new one, and shares the least loaded one only if the lane is full.
  *
- * <p>All of it belongs to one event loop.
+ * <p>Threading: all state is confined to one event loop. Methods that other threads may call say so.
  */
 final class Peer {
 
     private static final Logger LOG = System.getLogger(Peer.class.getName());
 
-    /** Enough that a few long requests don't hold up all others. A Fetch, which may wait for records, never shares one. */
-    private static final int SHARED_CONNECTIONS = 8;
-    /** What a burst has opened is closed when it hasn't been needed for so long. One connection stays, and breaks when the other process ends. */
+    /** Enough that a few slow requests do not delay all others. The FETCH lane has no limit, and the CACHE lane has a single connection. */
+    private static final int MAX_CONNECTIONS_PER_LANE = 8;
+    /** A connection that is idle for this long is closed. The last one stays open, so that its loss reveals the end of the other process. */
     private static final long IDLE_NANOS = TimeUnit.MINUTES.toNanos(1);
-    /** So long a broker that is back may be missed. */
-    private static final long LONGEST_REST_MS = 1_000;
-    private static final Backoff BACKOFF = new Backoff(20, LONGEST_REST_MS);
-    private static final long COMPLAIN_EVERY_NANOS = TimeUnit.MINUTES.toNanos(1);
+    /** The longest delay before a reconnect, and so the longest that a recovered broker stays unnoticed. */
+    private static final long MAX_BACKOFF_MS = 1_000;
+    private static final Backoff BACKOFF = new Backoff(20, MAX_BACKOFF_MS);
+    private static final long WARNING_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     /** How the connections to the broker are protected. Each change is logged. */
     enum Protection {
@@ -57,14 +57,14 @@ final class Peer {
     private final List<PeerConnection> connections = new ArrayList<>();
     private final Set<RelayedConnection> relays = new HashSet<>();
     private ScheduledFuture<?> sweeper;
-    /** Null until a connection is proved. Read by any thread. */
+    /** Null until a connection is authenticated. Read by any thread. */
     private volatile Protection protection;
-    /** After each failure twice as long, until a connection is proved. */
-    private long restMs;
-    private long restUntil = System.nanoTime();
-    /** A connection broke, and it has not turned out yet whether the other process is gone. */
-    private boolean missed;
-    private long complainAgain = System.nanoTime();
+    /** The delay before the next connect. It doubles with each failure, and is reset when a connection is authenticated. */
+    private long backoffMs;
+    private long backoffUntilNanos = System.nanoTime();
+    /** A connection has broken, and this peer keeps reconnecting until it knows whether the other process has ended. */
+    private boolean isProbing;
+    private long nextWarningNanos = System.nanoTime();
 
     Peer(PeerClient client, int id, EventLoop loop) {
         this.client = client;
@@ -84,7 +84,7 @@ final class Peer {
         return client;
     }
 
-    /** From any thread. */
+    /** May be called from any thread. */
     void send(Call<?> call) {
         loop.execute(() -> {
             if (client.isClosed()) {
@@ -96,23 +96,23 @@ final class Peer {
     }
 
     private PeerConnection connectionFor(Lane lane) {
-        List<PeerConnection> kind = connections.stream().filter(each -> each.lane() == lane && !each.isOutdated()).toList();
-        PeerConnection free = kind.stream().min(Comparator.comparingInt(PeerConnection::load)).orElse(null);
-        boolean enough = lane == Lane.CACHE || lane != Lane.FETCH && kind.size() >= SHARED_CONNECTIONS;
-        return free != null && (free.load() == 0 || enough) ? free : open(lane);
+        List<PeerConnection> candidates = connections.stream().filter(each -> each.lane() == lane && !each.isOutdated()).toList();
+        PeerConnection leastLoaded = candidates.stream().min(Comparator.comparingInt(PeerConnection::load)).orElse(null);
+        boolean mustShare = lane == Lane.CACHE || lane != Lane.FETCH && candidates.size() >= MAX_CONNECTIONS_PER_LANE;
+        return leastLoaded != null && (leastLoaded.load() == 0 || mustShare) ? leastLoaded : open(lane);
     }
 
     private PeerConnection open(Lane lane) {
         PeerConnection connection = new PeerConnection(this, lane);
         connections.add(connection);
         startSweeping();
-        connection.open(restUntil - System.nanoTime());
+        connection.open(backoffUntilNanos - System.nanoTime());
         return connection;
     }
 
-    /** From any thread. */
-    RelayedConnection relay(Route route, Runnable closed) {
-        RelayedConnection relay = new RelayedConnection(this, route, closed);
+    /** May be called from any thread. */
+    RelayedConnection relay(Route route, Runnable onClose) {
+        RelayedConnection relay = new RelayedConnection(this, route, onClose);
         loop.execute(() -> {
             if (client.isClosed()) {
                 relay.end(PeerClient.stopped());
@@ -160,73 +160,74 @@ final class Peer {
             }
         }
         List.copyOf(relays).forEach(relay -> relay.review(now));
-        reviewProtection();
+        updateProtection();
     }
 
-    private void reviewProtection() {
+    private void updateProtection() {
         Route route = client.route(id);
-        List<PeerConnection> proved = connections.stream().filter(PeerConnection::isProved).toList();
-        if (route == null || proved.isEmpty() || proved.stream().anyMatch(PeerConnection::isOutdated)) {
+        List<PeerConnection> authenticated = connections.stream().filter(PeerConnection::isProved).toList();
+        if (route == null || authenticated.isEmpty() || authenticated.stream().anyMatch(PeerConnection::isOutdated)) {
             return;
         }
-        Protection now = proved.stream().allMatch(PeerConnection::isEncrypted) ? Protection.ENCRYPTED
+        Protection current = authenticated.stream().allMatch(PeerConnection::isEncrypted) ? Protection.ENCRYPTED
                 : route.tlsWanted() ? Protection.NOT_SUPPORTED : Protection.NOT_REQUIRED;
-        if (now != protection) {
-            protection = now;
-            LOG.log(now.level, "The connections to broker {0} are {1}", String.valueOf(id), now.message);
+        if (current != protection) {
+            protection = current;
+            LOG.log(current.level, "The connections to broker {0} are {1}", String.valueOf(id), current.message);
         }
     }
 
     void proved() {
-        restMs = 0;
-        missed = false;
-        reviewProtection();
+        backoffMs = 0;
+        isProbing = false;
+        updateProtection();
     }
 
-    /** Told by a connection when it holds nothing any more. */
-    void ended(PeerConnection connection, Ended how, Throwable why) {
+    /** Called by a connection after it has ended and failed all its pending requests. */
+    void ended(PeerConnection connection, Ended reason, Throwable cause) {
         connections.remove(connection);
         if (client.isClosed()) {
             return;
         }
-        switch (how) {
+        switch (reason) {
             case REFUSED, UNREACHABLE, UNPROVED -> {
-                restMs = BACKOFF.nextDelayMs(restMs);
-                restUntil = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(restMs);
-                missed &= how == Ended.UNREACHABLE;
-                if (how == Ended.REFUSED) {
+                backoffMs = BACKOFF.nextDelayMs(backoffMs);
+                backoffUntilNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(backoffMs);
+                isProbing &= reason == Ended.UNREACHABLE;
+                if (reason == Ended.REFUSED) {
                     client.listener().refused(id);
-                } else if (how == Ended.UNPROVED) {
-                    complain(why);
+                } else if (reason == Ended.UNPROVED) {
+                    warnUnreachable(cause);
                 }
-                lookForIt();
+                maybeProbe();
             }
             case BROKEN -> {
-                LOG.log(Level.DEBUG, () -> "A connection to broker " + id + " failed: " + why);
-                missed = true;
+                LOG.log(Level.DEBUG, () -> "A connection to broker " + id + " failed: " + cause);
+                isProbing = true;
                 client.listener().lost(id);
-                lookForIt();
+                maybeProbe();
             }
             case CLOSED -> { }
-            default -> throw new IllegalStateException("Ended " + how);
+            default -> throw new IllegalStateException("Ended " + reason);
         }
     }
 
-    private void lookForIt() {
-        if (missed && connections.isEmpty() && client.route(id) != null) {
+    /** Opens a connection without a request, to find out whether the broker is still running. */
+    private void maybeProbe() {
+        if (isProbing && connections.isEmpty() && client.route(id) != null) {
             open(Lane.ANY);
         }
     }
 
-    private void complain(Throwable why) {
+    private void warnUnreachable(Throwable cause) {
         long now = System.nanoTime();
-        if (now - complainAgain >= 0) {
-            complainAgain = now + COMPLAIN_EVERY_NANOS;
-            LOG.log(Level.WARNING, "Broker {0} is unreachable: {1}. Requests to it wait and are retried", String.valueOf(id), why.getMessage());
+        if (now - nextWarningNanos >= 0) {
+            nextWarningNanos = now + WARNING_INTERVAL_NANOS;
+            LOG.log(Level.WARNING, "Broker {0} is unreachable: {1}. Requests to it wait and are retried", String.valueOf(id), cause.getMessage());
         }
     }
 
-    /** From any thread. */
+    /** May be called from any thread. */
     CompletableFuture<Void> close() {
         CompletableFuture<Void> closed = new CompletableFuture<>();
         try {

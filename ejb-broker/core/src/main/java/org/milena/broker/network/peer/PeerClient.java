@@ -34,29 +34,30 @@ import org.milena.broker.network.tls.InterBrokerAcceptor;
 import org.milena.protocol.PrivateApiKey;
 
 /**
- * Speaks with the other brokers of the cluster, over sockets. What goes to one broker is the business of one control loop, so there is no lock; see
- * {@link Peer}.
+ * The network client for requests to the other brokers of the cluster. It keeps one {@link Peer} per broker, and each peer is confined to one
+ * control loop, so no locks are needed. Any thread may send requests.
  */
 public final class PeerClient implements Peers, PeerLinks, AutoCloseable {
 
     private static final Logger LOG = System.getLogger(PeerClient.class.getName());
 
-    /** As long as Kafka's brokers wait for each other: longer than their requests wait by themselves, and no longer than clients have patience. */
+    /** Kafka's default {@code request.timeout.ms}: longer than a request waits at the receiver, and no longer than clients wait. */
     static final long ANSWER_MS = 30_000;
 
-    /** What an answer may add to the largest batch of records: the other partitions of a Fetch, and all that is no record. */
-    private static final int BESIDE_RECORDS = 16 << 20;
+    /** By how much a response may exceed the largest record batch, for the other partitions of a Fetch and all fields besides records. */
+    private static final int RESPONSE_OVERHEAD_BYTES = 16 << 20;
     static final int LARGEST_ARRAY = Integer.MAX_VALUE - 8;
 
     /**
-     * How this broker speaks with others.
+     * The configuration of the client.
      *
-     * @param self            this broker's id
-     * @param listener        the inter-broker listener; a broker that has none of this name is reached at its own inter-broker listener
-     * @param requiresTls     this broker encrypts its connections, whatever the others have registered
-     * @param maxRequestBytes {@code socket.request.max.bytes}: no batch of records is larger, so an answer is at most 16 MiB larger. One is in
-     *                        memory for each Fetch under way
-     * @param answerMs        after which an answer is not waited for any more
+     * @param self             this broker's id
+     * @param listener         the name of the inter-broker listener; a broker without a listener of this name is reached at its own inter-broker
+     *                         listener
+     * @param requiresTls      whether this broker encrypts its connections regardless of whether the other brokers require it
+     * @param maxRequestBytes  {@code socket.request.max.bytes}. No record batch is larger, so a response is at most 16 MiB larger. Each Fetch in
+     *                         flight may hold one such response in memory
+     * @param requestTimeoutMs how long to wait for a response
      */
     public record Settings(int self, String listener, boolean requiresTls, int maxRequestBytes, long answerMs) {
 
@@ -65,13 +66,13 @@ public final class PeerClient implements Peers, PeerLinks, AutoCloseable {
         }
 
         int maxAnswerBytes() {
-            return (int) Math.min(LARGEST_ARRAY, (long) maxRequestBytes + BESIDE_RECORDS);
+            return (int) Math.min(LARGEST_ARRAY, (long) maxRequestBytes + RESPONSE_OVERHEAD_BYTES);
         }
     }
 
     private final Settings settings;
     private final EventLoops loops;
-    private final Executor lookups;
+    private final Executor dnsExecutor;
     private final Supplier<MetadataImage> image;
     private final List<byte[]> secrets;
     private final InterBrokerTls tls;
@@ -82,16 +83,16 @@ public final class PeerClient implements Peers, PeerLinks, AutoCloseable {
     private volatile boolean closed;
 
     /**
-     * @param lookups finds the addresses of hosts, and may block; asked only for hosts that have names
-     * @param image   the current one
-     * @param secrets see {@link org.milena.broker.cluster.MemberStore#secrets}
-     * @param tls     is closed with this client
+     * @param dnsExecutor resolves host names, and may block; not used for IP addresses
+     * @param image       supplies the current metadata image
+     * @param secrets     see {@link org.milena.broker.cluster.MemberStore#secrets}
+     * @param tls         is closed with this client
      */
-    public PeerClient(Settings settings, EventLoops loops, Executor lookups, Supplier<MetadataImage> image, List<byte[]> secrets, InterBrokerTls tls,
-                      PeerListener listener) {
+    public PeerClient(Settings settings, EventLoops loops, Executor dnsExecutor, Supplier<MetadataImage> image, List<byte[]> secrets,
+                      InterBrokerTls tls, PeerListener listener) {
         this.settings = settings;
         this.loops = loops;
-        this.lookups = lookups;
+        this.dnsExecutor = dnsExecutor;
         this.image = image;
         this.secrets = secrets.stream().map(byte[]::clone).toList();
         this.tls = tls;
@@ -100,17 +101,17 @@ public final class PeerClient implements Peers, PeerLinks, AutoCloseable {
 
     @Override
     public CompletableFuture<ApiMessage> send(int broker, ApiKeys api, short version, ApiMessage request) {
-        return send(broker, due -> Call.of(api, version, request, due));
+        return send(broker, deadline -> Call.of(api, version, request, deadline));
     }
 
     @Override
     public CompletableFuture<Struct> send(int broker, PrivateApiKey api, Struct request) {
-        return send(broker, due -> Call.of(api, request, due));
+        return send(broker, deadline -> Call.of(api, request, deadline));
     }
 
     @Override
     public CompletableFuture<ApiMessage> fetch(int broker, short version, FetchRequestData request, CompletionStage<?> consumed) {
-        return send(broker, due -> Call.of(ApiKeys.FETCH, version, request, due).pooledUntil(consumed));
+        return send(broker, deadline -> Call.of(ApiKeys.FETCH, version, request, deadline).pooledUntil(consumed));
     }
 
     @Override
@@ -118,12 +119,12 @@ public final class PeerClient implements Peers, PeerLinks, AutoCloseable {
         return new Peers() {
             @Override
             public CompletableFuture<ApiMessage> send(int broker, ApiKeys api, short version, ApiMessage request) {
-                return PeerClient.this.send(broker, due -> Call.of(api, version, request, due).onBehalfOf(principal));
+                return PeerClient.this.send(broker, deadline -> Call.of(api, version, request, deadline).onBehalfOf(principal));
             }
 
             @Override
             public CompletableFuture<Struct> send(int broker, PrivateApiKey api, Struct request) {
-                return PeerClient.this.send(broker, due -> Call.of(api, request, due).onBehalfOf(principal));
+                return PeerClient.this.send(broker, deadline -> Call.of(api, request, deadline).onBehalfOf(principal));
             }
         };
     }
@@ -177,7 +178,7 @@ public final class PeerClient implements Peers, PeerLinks, AutoCloseable {
                 .collect(Collectors.toMap(Peer::id, peer -> peer.protection() == Peer.Protection.ENCRYPTED));
     }
 
-    /** Ends every connection; what is under way fails. To be called before the event loops are closed, and not on one of them. */
+    /** Closes all connections and fails their pending requests. Must be called before the event loops are closed, and not on one of them. */
     @Override
     public void close() throws InterruptedException {
         closed = true;
@@ -206,14 +207,14 @@ public final class PeerClient implements Peers, PeerLinks, AutoCloseable {
     }
 
     Executor lookups() {
-        return lookups;
+        return dnsExecutor;
     }
 
     String clusterId() {
         return image.get().clusterId();
     }
 
-    /** Null while the broker is not up. */
+    /** Returns null while the broker is offline. */
     Route route(int broker) {
         return Route.to(broker, settings, image.get());
     }

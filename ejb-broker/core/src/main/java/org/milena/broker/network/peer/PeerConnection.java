@@ -22,45 +22,47 @@ import org.milena.broker.network.peer.Call.Lane;
 import org.milena.protocol.PrivateApiKey;
 
 /**
- * One connection to another broker: it is opened, both sides prove that they belong to the cluster, then requests go out as they come, and answers
- * belong to them in their order. When it ends, so does all that is under way on it. It is not opened again.
+ * One connection to another broker. After connecting, both brokers authenticate in a {@link Introduction}. Requests are then pipelined, and
+ * responses are matched to them in order. When the connection ends, all its pending requests fail; it is never reopened.
+ *
+ * <p>Threading: confined to the event loop of its {@link Peer}.
  */
 final class PeerConnection extends ChannelInboundHandlerAdapter {
 
-    /** How it ended. */
+    /** Why a connection has ended. */
     enum Ended {
-        /** Nobody listens there. */
+        /** Nothing listens on the broker's port. */
         REFUSED,
-        /** There was no connection for another reason. */
+        /** The connection could not be established for another reason. */
         UNREACHABLE,
-        /** Who listens there is not the broker that was meant. */
+        /** The handshake failed: the process at the address is not the expected broker, or it rejected this one. */
         UNPROVED,
-        /** After it had been proved. */
+        /** The connection failed after the handshake. */
         BROKEN,
-        /** By this broker. */
+        /** This broker closed the connection, which it also does when a request times out. */
         CLOSED
     }
 
     private enum State {
-        OPENING, PROVING, READY, ENDED
+        OPENING, AUTHENTICATING, READY, ENDED
     }
 
     private final Peer peer;
     private final Lane lane;
     private final AnswerDecoder decoder = new AnswerDecoder(Introduction.LARGEST_RESPONSE, this::allocateResponse);
-    /** Until the connection is proved. */
-    private final Deque<Call<?>> waiting = new ArrayDeque<>();
-    private final Deque<Call<?>> underWay = new ArrayDeque<>();
+    /** The requests that wait for the handshake to complete. */
+    private final Deque<Call<?>> unsent = new ArrayDeque<>();
+    private final Deque<Call<?>> inFlight = new ArrayDeque<>();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private State state = State.OPENING;
     /** Null until it connects. */
     private Route route;
     private Channel channel;
-    /** Once it is proved. */
-    private ApiVersionCollection served;
-    /** Once it has ended. */
+    /** Null until the handshake is complete. */
+    private ApiVersionCollection supportedApis;
+    /** Null until the connection has ended. */
     private RuntimeException failure;
-    private long usedNanos = System.nanoTime();
+    private long lastUsedNanos = System.nanoTime();
 
     PeerConnection(Peer peer, Lane lane) {
         this.peer = peer;
@@ -72,7 +74,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     }
 
     int load() {
-        return waiting.size() + underWay.size();
+        return unsent.size() + inFlight.size();
     }
 
     /** Whether it is in plaintext although a new connection would be encrypted. */
@@ -89,41 +91,42 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     }
 
     long usedNanos() {
-        return usedNanos;
+        return lastUsedNanos;
     }
 
     void send(Call<?> call) {
-        usedNanos = System.nanoTime();
+        lastUsedNanos = System.nanoTime();
         switch (state) {
             case READY -> write(call);
             case ENDED -> call.fail(failure);
-            default -> waiting.add(call);
+            default -> unsent.add(call);
         }
     }
 
     private void write(Call<?> call) {
         PrivateApiKey api = PrivateApiKey.forId(call.key());
-        if (api != null && api.isOptional() && served.find(call.key()) == null) { // it would close the connection
+        // The other broker would close the connection on an API that it does not know.
+        if (api != null && api.isOptional() && supportedApis.find(call.key()) == null) {
             call.fail(new UnsupportedVersionException("The release of broker " + peer.id() + " does not support " + call.name()));
             return;
         }
-        underWay.add(call);
-        boolean inEnvelope = call.envelope() != null && served.find(PrivateApiKey.ENVELOPE.id()) != null;
+        inFlight.add(call);
+        boolean inEnvelope = call.envelope() != null && supportedApis.find(PrivateApiKey.ENVELOPE.id()) != null;
         channel.writeAndFlush(Unpooled.wrappedBuffer(inEnvelope ? call.envelope() : call.frame()), channel.voidPromise());
     }
 
-    /** What was not sent has not been carried out; behind an answer that doesn't come there is no other. */
+    /** Fails overdue requests. An unsent one fails alone. An overdue response ends the connection, because no later response can overtake it. */
     void failOverdue(long now) {
-        while (!waiting.isEmpty() && now - waiting.peek().due() > 0) {
-            waiting.poll().fail(new TimeoutException("The connection to broker " + peer.id() + " timed out"));
+        while (!unsent.isEmpty() && now - unsent.peek().due() > 0) {
+            unsent.poll().fail(new TimeoutException("The connection to broker " + peer.id() + " timed out"));
         }
-        if (!underWay.isEmpty() && now - underWay.peek().due() > 0) {
-            end(state == State.PROVING ? Ended.UNREACHABLE : Ended.CLOSED,
-                    new TimeoutException("Broker " + peer.id() + " did not respond to " + underWay.peek().name() + " in time"));
+        if (!inFlight.isEmpty() && now - inFlight.peek().due() > 0) {
+            end(state == State.AUTHENTICATING ? Ended.UNREACHABLE : Ended.CLOSED,
+                    new TimeoutException("Broker " + peer.id() + " did not respond to " + inFlight.peek().name() + " in time"));
         }
     }
 
-    // ---- the way to a connection
+    // ---- connecting
 
     void open(long delayNanos) {
         if (delayNanos > 0) {
@@ -146,7 +149,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         channel = connecting.channel();
         connecting.addListener(done -> {
             if (done.isSuccess()) {
-                prove();
+                authenticate();
             } else {
                 boolean refused = done.cause() instanceof ConnectException && !(done.cause() instanceof ConnectTimeoutException);
                 end(refused ? Ended.REFUSED : Ended.UNREACHABLE, done.cause());
@@ -154,13 +157,13 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         });
     }
 
-    private void prove() {
+    private void authenticate() {
         if (state != State.OPENING) {
             return;
         }
-        state = State.PROVING;
+        state = State.AUTHENTICATING;
         Introduction.of(peer.client(), route).run(this::write).whenComplete((versions, error) -> {
-            if (state != State.PROVING) {
+            if (state != State.AUTHENTICATING) {
                 return;
             }
             if (error != null) {
@@ -168,18 +171,18 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
                 return;
             }
             state = State.READY;
-            served = versions.apiKeys();
+            supportedApis = versions.apiKeys();
             decoder.accept(peer.client().settings().maxAnswerBytes());
             peer.proved();
-            waiting.forEach(this::write);
-            waiting.clear();
+            unsent.forEach(this::write);
+            unsent.clear();
         });
     }
 
-    // ---- answers
+    // ---- responses
 
     private ByteBuffer allocateResponse(int bytes) {
-        Call<?> call = underWay.peek();
+        Call<?> call = inFlight.peek();
         return call == null || call.consumed() == null ? ByteBuffer.allocate(bytes) : peer.client().fetchBuffers().allocate(bytes, call.consumed());
     }
 
@@ -188,44 +191,45 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         if (state == State.ENDED) {
             return;
         }
-        Call<?> call = underWay.poll();
+        Call<?> call = inFlight.poll();
         if (call == null) {
             end(Ended.BROKEN, new IOException("it sent a response that belongs to no request"));
             return;
         }
-        usedNanos = System.nanoTime();
+        lastUsedNanos = System.nanoTime();
         try {
             call.answered((ByteBuffer) message);
         } catch (RuntimeException e) {
-            call.fail(new NetworkException("Broker " + peer.id() + " gave an answer to " + call.name() + " that can't be read: " + e, e));
-            end(state == State.PROVING ? Ended.UNPROVED : Ended.BROKEN, e);
+            call.fail(new NetworkException("Broker " + peer.id() + " sent a malformed response to " + call.name() + ": " + e, e));
+            end(state == State.AUTHENTICATING ? Ended.UNPROVED : Ended.BROKEN, e);
         }
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         if (state != State.READY && (cause instanceof SSLException || cause.getCause() instanceof SSLException)) {
-            end(Ended.UNPROVED, new IOException("the TLS handshake failed (" + cause.getMessage() + "). The process at its address does not have the "
-                    + "key that the broker registered. Unless it has just restarted, check its advertised.listeners and the network", cause));
+            end(Ended.UNPROVED, new IOException("the TLS handshake failed (" + cause.getMessage()
+                    + "). The process at its address does not have the key that the broker registered. "
+                    + "Unless it has just restarted, check its advertised.listeners and the network", cause));
         } else {
-            end(state == State.PROVING ? Ended.UNREACHABLE : Ended.BROKEN, cause);
+            end(state == State.AUTHENTICATING ? Ended.UNREACHABLE : Ended.BROKEN, cause);
         }
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        end(state == State.PROVING ? Ended.UNREACHABLE : Ended.BROKEN, new IOException("it closed the connection"));
+        end(state == State.AUTHENTICATING ? Ended.UNREACHABLE : Ended.BROKEN, new IOException("it closed the connection"));
     }
 
-    // ---- the end
+    // ---- closing
 
-    /** On the event loop. */
+    /** Must be called on the event loop. */
     CompletableFuture<Void> close() {
         end(Ended.CLOSED, null);
         return closed;
     }
 
-    private void end(Ended how, Throwable why) {
+    private void end(Ended reason, Throwable cause) {
         if (state == State.ENDED) {
             return;
         }
@@ -236,10 +240,10 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         } else {
             PeerSockets.close(channel).addListener(done -> closed.complete(null));
         }
-        failure = why instanceof TimeoutException late ? late : why == null ? PeerClient.stopped()
-                : new NetworkException("The connection to broker " + peer.id() + " is closed: " + why.getMessage(), why);
-        underWay.forEach(call -> call.fail(failure));
-        waiting.forEach(call -> call.fail(failure));
-        peer.ended(this, how, why);
+        failure = cause instanceof TimeoutException timeout ? timeout : cause == null ? PeerClient.stopped()
+                : new NetworkException("The connection to broker " + peer.id() + " is closed: " + cause.getMessage(), cause);
+        inFlight.forEach(call -> call.fail(failure));
+        unsent.forEach(call -> call.fail(failure));
+        peer.ended(this, reason, cause);
     }
 }

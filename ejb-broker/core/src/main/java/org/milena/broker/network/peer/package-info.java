@@ -1,5 +1,6 @@
 /**
- * This broker's own connections to the other brokers of its cluster: opened when they are needed, proved at both ends, and given up when they break.
- * It may know Netty and the requests' form, and must not know what a request is for. Start with {@link org.milena.broker.network.peer.PeerClient}.
+ * This broker's outgoing connections to the other brokers of its cluster. They are opened on demand, authenticated at both ends, and discarded when
+ * they break. This package may depend on Netty and on the wire format of requests, but not on their purpose; start with
+ * {@link org.milena.broker.network.peer.PeerClient}.
  */
 package org.milena.broker.network.peer;

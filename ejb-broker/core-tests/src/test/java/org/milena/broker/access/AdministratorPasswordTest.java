@@ -17,10 +17,10 @@ import org.milena.broker.controller.context.RegisteredBrokers;
 import org.milena.broker.handler.audit.AuditLog;
 import org.milena.broker.testing.Logged;
 
-/** How the first administrator gets in, and one who has lost the password. */
+/** Tests how the first administrator's password is created, and how a lost password is reset. */
 class AdministratorPasswordTest {
 
-    private static final String HERE = "192.0.2.1";
+    private static final String ADDRESS = "192.0.2.1";
 
     @TempDir
     Path dir;
@@ -38,30 +38,30 @@ class AdministratorPasswordTest {
                 administrator::changed);
     }
 
-    /** That the log tells last. */
-    private String told() {
-        Matcher words = Pattern.compile("Milena's console is at /events/ on this server's web port. Log in as admin with the password (\\w{20}) "
+    /** Returns the password in the most recent log message. */
+    private String loggedPassword() {
+        Matcher matcher = Pattern.compile("Milena's console is at /events/ on this server's web port. Log in as admin with the password (\\w{20}) "
                 + "and change it there. It is also in " + dir + "/admin-password, which only its owner can read")
                 .matcher(log.messages().get(log.messages().size() - 1));
-        assertThat(words.matches()).as(words.toString()).isTrue();
-        return words.group(1);
+        assertThat(matcher.matches()).as(matcher.toString()).isTrue();
+        return matcher.group(1);
     }
 
     @Test
-    void theFirstStartTellsARandomPasswordOnce() throws Exception {
+    void theFirstStartLogsARandomPasswordOnce() throws Exception {
         AdministratorPassword administrator = new AdministratorPassword(dir, null, "/events/", false);
         UserDirectory users = users(administrator);
         administrator.makeFirst(users);
-        String password = told();
-        assertThat(users.login("admin", password, HERE).name()).isEqualTo("admin");
+        String password = loggedPassword();
+        assertThat(users.login("admin", password, ADDRESS).name()).isEqualTo("admin");
         Path file = dir.resolve("admin-password");
         assertThat(Files.readString(file).strip()).isEqualTo(password);
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file))).isEqualTo("rw-------");
 
         administrator.makeFirst(users(administrator));
-        assertThat(log.messages()).as("of the second start").hasSize(1);
-        users.setPassword(new Caller("admin", Caller.Origin.CONSOLE, HERE), "admin", "a new password");
-        assertThat(file).as("it would be wrong").doesNotExist();
+        assertThat(log.messages()).as("the second start logs nothing").hasSize(1);
+        users.setPassword(new Caller("admin", Caller.Origin.CONSOLE, ADDRESS), "admin", "a new password");
+        assertThat(file).as("the file with the outdated password").doesNotExist();
     }
 
     @Test
@@ -73,27 +73,27 @@ class AdministratorPasswordTest {
     }
 
     @Test
-    void aFileInTheDataDirectorySetsItAnew() throws Exception {
+    void aResetFileInTheDataDirectoryResetsThePassword() throws Exception {
         AdministratorPassword administrator = new AdministratorPassword(dir, null, "/events/", false);
         UserDirectory users = users(administrator);
         administrator.makeFirst(users);
-        String first = told();
+        String first = loggedPassword();
         administrator.resetIfAsked(users);
-        assertThat(told()).isEqualTo(first);
+        assertThat(loggedPassword()).isEqualTo(first);
         Files.createFile(dir.resolve("reset-admin-password"));
         administrator.resetIfAsked(users);
-        assertThat(told()).isNotEqualTo(first);
-        assertThat(users.login("admin", told(), HERE).name()).isEqualTo("admin");
+        assertThat(loggedPassword()).isNotEqualTo(first);
+        assertThat(users.login("admin", loggedPassword(), ADDRESS).name()).isEqualTo("admin");
         administrator.resetIfAsked(users);
-        assertThat(log.messages()).as("the file is gone").hasSize(2);
+        assertThat(log.messages()).as("the reset file was deleted, so there is no second reset").hasSize(2);
     }
 
     @Test
-    void theConfiguredOneIsWrittenNowhere() throws Exception {
+    void aConfiguredPasswordIsNeitherLoggedNorWrittenToAFile() throws Exception {
         AdministratorPassword administrator = new AdministratorPassword(dir, "of the company", "/milena/", false);
         UserDirectory users = users(administrator);
         administrator.makeFirst(users);
-        assertThat(users.login("admin", "of the company", HERE).name()).isEqualTo("admin");
+        assertThat(users.login("admin", "of the company", ADDRESS).name()).isEqualTo("admin");
         assertThat(log.messages()).containsExactly("Milena's console is at /milena/ on this server's web port. "
                 + "Log in as admin with the password of milena.admin.password");
         assertThat(dir).isEmptyDirectory();

@@ -21,7 +21,7 @@ import org.milena.broker.api.operation.TopicOperations;
 import org.milena.broker.operation.Operations;
 import org.milena.broker.testing.EmbeddedBroker;
 
-/** What the audit says of changes: who, what, and what held before. */
+/** Tests that the audit log records the principal, the operation, and the old and new values of each change. */
 class AuditedChangesTest {
 
     private static final Caller ANNA = new Caller("anna", Caller.Origin.REST, "192.0.2.7");
@@ -33,34 +33,35 @@ class AuditedChangesTest {
         return stage.toCompletableFuture().get(60, TimeUnit.SECONDS);
     }
 
-    private static String inWords(Entry entry) {
+    private static String format(Entry entry) {
         return entry.operation() + " " + entry.subject() + " [" + entry.before() + "] -> [" + entry.after() + "] " + entry.result();
     }
 
     @Test
-    void beforeAndAfterAreKnown() throws Exception {
+    void eachEntryHasTheOldAndTheNewValue() throws Exception {
         try (EmbeddedBroker broker = EmbeddedBroker.start(dir)) {
-            Operations all = broker.broker().operations();
-            get(all.topics().create(ANNA, new TopicOperations.NewTopic("t", 1, 1, Map.of("retention.ms", "5"))));
-            get(all.topics().addPartitions(ANNA, "t", 2));
+            Operations operations = broker.broker().operations();
+            get(operations.topics().create(ANNA, new TopicOperations.NewTopic("t", 1, 1, Map.of("retention.ms", "5"))));
+            get(operations.topics().addPartitions(ANNA, "t", 2));
             Map<String, String> changes = new java.util.HashMap<>(Map.of("segment.ms", "7000"));
             changes.put("retention.ms", null);
-            get(all.topics().alterSettings(ANNA, "t", changes));
-            get(all.brokers().alterSettings(ANNA, 1, Map.of("max.connections", "5000")));
+            get(operations.topics().alterSettings(ANNA, "t", changes));
+            get(operations.brokers().alterSettings(ANNA, 1, Map.of("max.connections", "5000")));
             for (int i = 0; i < 4; i++) {
-                get(all.records().send(ANNA, "t", new NewRecord(0, null, null, new byte[1], List.of())));
+                get(operations.records().send(ANNA, "t", new NewRecord(0, null, null, new byte[1], List.of())));
             }
-            get(all.groups().setOffsets(ANNA, "g", List.of(new NewOffset("t", 0, 3)), Members.NEW_GROUP));
-            get(all.groups().setOffsets(ANNA, "g", List.of(new NewOffset("t", 0, 4)), Members.NONE));
-            get(all.groups().forgetOffsets(ANNA, "g", "t"));
-            get(all.records().deleteBefore(ANNA, "t", 0, 0));
-            all.topics().create(ANNA, new TopicOperations.NewTopic("t", 1, 1, Map.of())).toCompletableFuture().exceptionally(refused -> null).get();
-            get(all.topics().delete(ANNA, "t"));
+            get(operations.groups().setOffsets(ANNA, "g", List.of(new NewOffset("t", 0, 3)), Members.NEW_GROUP));
+            get(operations.groups().setOffsets(ANNA, "g", List.of(new NewOffset("t", 0, 4)), Members.NONE));
+            get(operations.groups().forgetOffsets(ANNA, "g", "t"));
+            get(operations.records().deleteBefore(ANNA, "t", 0, 0));
+            operations.topics().create(ANNA, new TopicOperations.NewTopic("t", 1, 1, Map.of())).toCompletableFuture()
+                    .exceptionally(refused -> null).get();
+            get(operations.topics().delete(ANNA, "t"));
             try (Admin admin = Admin.create(broker.properties())) {
                 admin.createTopics(List.of(new NewTopic("by-client", 1, (short) 1))).all().get();
             }
             List<Entry> entries = broker.broker().access().trail().search(ANNA, new Query("", null, null, Long.MAX_VALUE, 100));
-            assertThat(entries.stream().map(AuditedChangesTest::inWords)).containsExactly(
+            assertThat(entries.stream().map(AuditedChangesTest::format)).containsExactly(
                     "CreateTopics by-client [null] -> [partitions=1] done",
                     "DeleteTopics t [partitions=2, segment.ms=7000] -> [null] done",
                     "CreateTopics t [null] -> [partitions=1] TOPIC_ALREADY_EXISTS",

@@ -13,7 +13,7 @@ import org.milena.broker.handler.audit.FormerState;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.time.BrokerClock;
 
-/** Two brokers share users: each finds out what the other has changed, and reads them only then. */
+/** Tests two brokers that share one user store. Each broker detects the other's changes without reloading all users on every refresh. */
 class ChangesOfOthersTest {
 
     private static final Caller ANNA = new Caller("anna", Caller.Origin.REST, "192.0.2.1");
@@ -30,46 +30,46 @@ class ChangesOfOthersTest {
     }
 
     @Test
-    void usersAreReadWhenAnotherBrokerHasChangedThem() throws Exception {
-        try (AccessControl here = open()) {
-            here.lookAtOthers();
+    void usersAreReloadedWhenAnotherBrokerHasChangedThem() throws Exception {
+        try (AccessControl local = open()) {
+            local.lookAtOthers();
             int reads = store.reads;
             for (int i = 0; i < 20; i++) {
-                here.lookAtOthers();
+                local.lookAtOthers();
             }
             assertThat(store.reads).as("while nothing changes").isEqualTo(reads);
             String token;
-            try (AccessControl there = open()) {
-                token = there.users().createToken(ANNA, "anna", "ci", null);
-            } // has written its audit
-            here.lookAtOthers();
-            assertThat(here.users().loginByToken(token, "192.0.2.1").name()).isEqualTo("anna");
+            try (AccessControl remote = open()) {
+                token = remote.users().createToken(ANNA, "anna", "ci", null);
+            } // closing writes the pending audit entries
+            local.lookAtOthers();
+            assertThat(local.users().loginByToken(token, "192.0.2.1").name()).isEqualTo("anna");
         }
     }
 
     @Test
     void theUseOfATokenOnAnotherBrokerIsShown() throws Exception {
-        try (AccessControl here = open()) {
-            String token = here.users().createToken(ANNA, "anna", "büro", null);
-            try (AccessControl there = open()) {
-                there.users().loginByToken(token, "192.0.2.1");
-                there.tidy();
+        try (AccessControl local = open()) {
+            String token = local.users().createToken(ANNA, "anna", "büro", null);
+            try (AccessControl remote = open()) {
+                remote.users().loginByToken(token, "192.0.2.1");
+                remote.tidy();
             }
-            here.lookAtOthers();
-            assertThat(here.users().tokens(ANNA, "anna")).singleElement().satisfies(shown -> assertThat(shown.usedAt()).isNotNull());
+            local.lookAtOthers();
+            assertThat(local.users().tokens(ANNA, "anna")).singleElement().satisfies(listed -> assertThat(listed.usedAt()).isNotNull());
         }
     }
 
-    /** The broker that changed them ended before it wrote that down. */
+    /** Simulates a broker that stopped after changing a user and before writing the audit entry. */
     @Test
-    void usersAreReadNowAndThenWhateverTheAuditSays() throws Exception {
-        try (AccessControl here = open()) {
-            here.lookAtOthers();
+    void usersAreReloadedPeriodicallyWithoutAnAuditEntry() throws Exception {
+        try (AccessControl local = open()) {
+            local.lookAtOthers();
             store.deleteUser("anna");
             for (int i = 0; i < 60; i++) {
-                here.lookAtOthers();
+                local.lookAtOthers();
             }
-            assertThat(here.users().find("anna")).isEmpty();
+            assertThat(local.users().find("anna")).isEmpty();
         }
     }
 }

@@ -45,7 +45,7 @@ class PasswordsTest {
     }
 
     @Test
-    void keysCountOnlyBesideTheLegacyHashThatTheyWereDerivedWith() {
+    void keysAreValidOnlyWithTheLegacyHashTheyWereDerivedWith() {
         StoredUser stored = stored(true);
         assertThat(Password.decode(stored).keys()).hasSize(2);
         assertThat(Password.decode(stored.withPassword(stored(true).password(), stored.scram(), Instant.EPOCH)).keys()).hasSize(1);

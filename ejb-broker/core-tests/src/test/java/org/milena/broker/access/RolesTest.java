@@ -51,7 +51,7 @@ import org.milena.broker.api.operation.TransactionOperations;
 import org.milena.broker.operation.Operations;
 import org.milena.broker.testing.EmbeddedBroker;
 
-/** Each operation against each role, and against a user who is limited to some topics and groups. */
+/** Tests each operation with each role, and with a user that is limited to topic and group prefixes. */
 class RolesTest {
 
     private static final Caller ANNA = new Caller("anna", Origin.CONSOLE, null);
@@ -66,7 +66,7 @@ class RolesTest {
     static Path dir;
     private static EmbeddedBroker broker;
 
-    /** @param name of the method that is called */
+    /** A call of the method {@code name} of the interface {@code subject}, which requires at least {@code role}. */
     private record Operation(Class<?> subject, String name, Role role, Function<Caller, CompletionStage<?>> call) {
 
         @Override
@@ -106,13 +106,13 @@ class RolesTest {
         return stage.toCompletableFuture().get(60, TimeUnit.SECONDS);
     }
 
-    /** Harmless where they are permitted: most of what they change is not there. */
-    private static List<Operation> table() {
+    /** Returns a call of every operation. The calls are harmless when they are authorized, because most of their targets do not exist. */
+    private static List<Operation> allOperations() {
         List<Operation> all = new ArrayList<>();
-        topics(all, operations().topics());
-        records(all, operations().records());
-        groups(all, operations().groups());
-        transactions(all, operations().transactions());
+        addTopicOperations(all, operations().topics());
+        addRecordOperations(all, operations().records());
+        addGroupOperations(all, operations().groups());
+        addTransactionOperations(all, operations().transactions());
         BrokerOperations brokers = operations().brokers();
         all.add(new Operation(BrokerOperations.class, "cluster", Role.VIEWER, brokers::cluster));
         all.add(new Operation(BrokerOperations.class, "logDirectories", Role.VIEWER, caller -> brokers.logDirectories(caller, 1)));
@@ -131,7 +131,7 @@ class RolesTest {
         return all;
     }
 
-    private static void topics(List<Operation> all, TopicOperations topics) {
+    private static void addTopicOperations(List<Operation> all, TopicOperations topics) {
         Class<?> subject = TopicOperations.class;
         all.add(new Operation(subject, "list", Role.VIEWER, caller -> topics.list(caller, ALL)));
         all.add(new Operation(subject, "overview", Role.VIEWER,
@@ -154,7 +154,7 @@ class RolesTest {
         all.add(new Operation(subject, "addReplicas", Role.OPERATOR, caller -> topics.addReplicas(caller, List.of())));
     }
 
-    private static void records(List<Operation> all, RecordOperations records) {
+    private static void addRecordOperations(List<Operation> all, RecordOperations records) {
         Class<?> subject = RecordOperations.class;
         all.add(new Operation(subject, "offsets", Role.VIEWER, caller -> records.offsets(caller, TOPIC, 0)));
         all.add(new Operation(subject, "offsetAt", Role.VIEWER, caller -> records.offsetAt(caller, TOPIC, 0, Instant.EPOCH)));
@@ -167,7 +167,7 @@ class RolesTest {
         all.add(new Operation(subject, "deleteBefore", Role.OPERATOR, caller -> records.deleteBefore(caller, TOPIC, 0, 0)));
     }
 
-    private static void groups(List<Operation> all, GroupOperations groups) {
+    private static void addGroupOperations(List<Operation> all, GroupOperations groups) {
         Class<?> subject = GroupOperations.class;
         all.add(new Operation(subject, "list", Role.VIEWER, caller -> groups.list(caller, ALL)));
         all.add(new Operation(subject, "overview", Role.VIEWER,
@@ -189,7 +189,7 @@ class RolesTest {
         all.add(new Operation(subject, "delete", Role.OPERATOR, caller -> groups.delete(caller, "orders.none")));
     }
 
-    private static void transactions(List<Operation> all, TransactionOperations transactions) {
+    private static void addTransactionOperations(List<Operation> all, TransactionOperations transactions) {
         Class<?> subject = TransactionOperations.class;
         all.add(new Operation(subject, "list", Role.VIEWER, caller -> transactions.list(caller, ALL)));
         all.add(new Operation(subject, "describe", Role.VIEWER, caller -> transactions.describe(caller, "orders.none")));
@@ -201,16 +201,16 @@ class RolesTest {
     }
 
     @Test
-    void theTableIsComplete() {
+    void allOperationsAreCovered() {
         TreeSet<String> operations = new TreeSet<>();
-        Stream.of(TopicOperations.class, RecordOperations.class, GroupOperations.class, TransactionOperations.class, BrokerOperations.class).forEach(
-                subject -> Stream.of(subject.getMethods()).map(Method::getName).forEach(name -> operations.add(subject.getSimpleName() + "."
-                + name)));
-        assertThat(table().stream().map(Operation::toString)).containsExactlyInAnyOrderElementsOf(operations);
+        Stream.of(TopicOperations.class, RecordOperations.class, GroupOperations.class, TransactionOperations.class, BrokerOperations.class)
+                .forEach(subject -> Stream.of(subject.getMethods()).map(Method::getName)
+                        .forEach(name -> operations.add(subject.getSimpleName() + "." + name)));
+        assertThat(allOperations().stream().map(Operation::toString)).containsExactlyInAnyOrderElementsOf(operations);
     }
 
-    /** Null when it was permitted: also when it failed for another reason. */
-    private static String refusal(Operation operation, Caller caller) throws Exception {
+    /** Calls the operation and returns the message of its authorization error, or null if it succeeded or failed for another reason. */
+    private static String authorizationError(Operation operation, Caller caller) throws Exception {
         try {
             get(operation.call.apply(caller));
             return null;
@@ -221,22 +221,23 @@ class RolesTest {
     }
 
     @Test
-    void eachRoleMayDoWhatItIsFor() throws Exception {
+    void eachOperationRequiresItsRole() throws Exception {
         Serializer<byte[]> bytes = new ByteArraySerializer();
         try (Producer<byte[], byte[]> producer = new KafkaProducer<>(broker.properties("transactional.id", TRANSACTION), bytes, bytes)) {
             producer.initTransactions();
             producer.beginTransaction();
-            producer.send(new ProducerRecord<>(TOPIC, new byte[1])).get(); // abort asks first whether there is anything to abort
+            producer.send(new ProducerRecord<>(TOPIC, new byte[1])).get(); // abort first checks that the transaction is open
             checkEachRole();
         }
     }
 
     private static void checkEachRole() throws Exception {
-        // A user without a role cannot log in. Lists are filtered rather than refused, so they would be empty for it.
+        // A user without a role cannot log in. Lists are filtered rather than refused, so that user gets empty lists.
         assertThat(get(operations().topics().list(new Caller(name(Role.NONE), Origin.CONSOLE, "192.0.2.1"), ALL)).entries()).isEmpty();
-        for (Operation operation : table()) {
+        for (Operation operation : allOperations()) {
             for (Role role : List.of(Role.VIEWER, Role.READER, Role.OPERATOR, Role.ADMINISTRATOR)) {
-                String refusal = refusal(operation, new Caller(name(role), role == Role.READER ? Origin.REST : Origin.CONSOLE, "192.0.2.1"));
+                String refusal = authorizationError(operation,
+                        new Caller(name(role), role == Role.READER ? Origin.REST : Origin.CONSOLE, "192.0.2.1"));
                 if (role.includes(operation.role)) {
                     assertThat(refusal).as(operation + " by " + role).isNull();
                 } else {
@@ -244,16 +245,17 @@ class RolesTest {
                             + name(role) + " has the role " + name(role));
                 }
             }
-            assertThat(refusal(operation, new Caller("somebody", Origin.APPLICATION, null))).as(operation + " by an application").isNull();
+            assertThat(authorizationError(operation, new Caller("somebody", Origin.APPLICATION, null)))
+                    .as(operation + " by an application").isNull();
         }
     }
 
-    /** Lists are made from memory, and name nobody's topics. */
+    /** Lists that are built from in-memory state are not refused. They are filtered, so they are empty for an unknown user. */
     @Test
-    void whoIsNoUserMayNothing() throws Exception {
+    void anUnknownUserIsDeniedEverything() throws Exception {
         Caller eve = new Caller("eve", Origin.REST, null);
-        for (Operation operation : table()) {
-            String refusal = refusal(operation, eve);
+        for (Operation operation : allOperations()) {
+            String refusal = authorizationError(operation, eve);
             if (refusal != null) {
                 assertThat(refusal).endsWith(": There is no user eve. Log in");
             } else {
@@ -266,10 +268,10 @@ class RolesTest {
     }
 
     @Test
-    void limitsHoldForNamesAndForLists() throws Exception {
+    void prefixLimitsApplyToSingleResourcesAndToLists() throws Exception {
         Caller limited = new Caller("limited", Origin.CONSOLE, null);
-        for (Operation operation : table()) {
-            String refusal = refusal(operation, limited);
+        for (Operation operation : allOperations()) {
+            String refusal = authorizationError(operation, limited);
             if (operation.role == Role.ADMINISTRATOR) {
                 assertThat(refusal).contains("requires the role administrator");
             } else if (operation.name.endsWith("Branch")) {
@@ -286,15 +288,14 @@ class RolesTest {
         assertThat(get(all.groups().list(limited, ALL)).entries()).extracting(GroupOperations.Group::name).containsExactly(GROUP);
         assertThat(get(all.brokers().logDirectories(limited, 1)).get(0).partitions()).isEqualTo(1);
         assertThat(get(all.brokers().planBalance(limited, Set.of())).brokers().get(0).before().replicas()).isEqualTo(1);
-        Map<String, CompletionStage<?>> foreign = Map.of("limited may only use topics that begin with orders., not bills",
-                all.topics().describe(limited,
-                "bills"),
+        Map<String, CompletionStage<?>> deniedByMessage = Map.of(
+                "limited may only use topics that begin with orders., not bills", all.topics().describe(limited, "bills"),
                 "limited may only use groups that begin with orders., not bills.app", all.groups().progress(limited, "bills.app"),
                 "limited is limited to topics [orders.] and groups [orders.], and the transactional id bills.tx has none of these prefixes",
                 all.transactions().abort(limited, "bills.tx"));
-        for (Map.Entry<String, CompletionStage<?>> each : foreign.entrySet()) {
-            assertThat(each.getValue().toCompletableFuture()).failsWithin(60, TimeUnit.SECONDS).withThrowableThat().withMessageEndingWith(": "
-                    + each.getKey());
+        for (Map.Entry<String, CompletionStage<?>> denied : deniedByMessage.entrySet()) {
+            assertThat(denied.getValue().toCompletableFuture()).failsWithin(60, TimeUnit.SECONDS).withThrowableThat()
+                    .withMessageEndingWith(": " + denied.getKey());
         }
     }
 }

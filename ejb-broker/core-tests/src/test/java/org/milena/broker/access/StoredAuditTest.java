@@ -17,14 +17,14 @@ import org.milena.broker.api.operation.Caller;
 import org.milena.broker.handler.audit.AuditedChange;
 import org.milena.broker.testing.Logged;
 
-/** The audit in the database: complete, also when that was away, and shown to whom it concerns. */
+/** Tests that the audit log in the database stays complete across an outage, and that users see only the entries they are authorized for. */
 class StoredAuditTest {
 
     private static final Query ALL = new Query("", null, null, Long.MAX_VALUE, 100);
 
     private final InMemoryAccessStore store = new InMemoryAccessStore();
-    private final List<Runnable> later = new ArrayList<>();
-    private final StoredAudit audit = new StoredAudit(store, new RoleAuthorizer(principal -> user(principal.name()), () -> 0), later::add);
+    private final List<Runnable> scheduledWrites = new ArrayList<>();
+    private final StoredAudit audit = new StoredAudit(store, new RoleAuthorizer(principal -> user(principal.name()), () -> 0), scheduledWrites::add);
 
     private static Optional<User> user(String name) {
         return switch (name) {
@@ -48,12 +48,12 @@ class StoredAuditTest {
     }
 
     @Test
-    void everybodySeesWhatConcernsHim() {
+    void eachUserSeesOnlyTheEntriesItIsAuthorizedFor() {
         audit.add(List.of(change("CreateTopics", "orders.new", "orders.new", null), change("CreateTopics", "bills", "bills", null)));
-        audit.add(List.of(change("DeleteGroups", "orders.app", null, "orders.app"), change("OffsetCommit", "bills-0 of group orders.app", "bills",
-                "orders.app"),
+        audit.add(List.of(change("DeleteGroups", "orders.app", null, "orders.app"),
+                change("OffsetCommit", "bills-0 of group orders.app", "bills", "orders.app"),
                 change("IncrementalAlterConfigs", "broker 1", null, null), change("CreateUser", "kim", null, null)));
-        assertThat(later).as("one writes for all").hasSize(1);
+        assertThat(scheduledWrites).as("one task writes all queued entries").hasSize(1);
         assertThat(subjects(audit.latest(caller("limited"), 10))).containsExactly("orders.app", "orders.new");
         assertThat(subjects(audit.latest(caller("viewer"), 2))).containsExactly("broker 1", "bills-0 of group orders.app");
         assertThat(subjects(audit.latest(caller("admin"), 1))).containsExactly("kim");
@@ -64,18 +64,18 @@ class StoredAuditTest {
     }
 
     @Test
-    void whatTheDatabaseDoesNotTakeWaits() {
+    void entriesAreQueuedWhileTheDatabaseIsDown() {
         store.down = true;
         audit.add(List.of(change("CreateTopics", "first", "first", null)));
-        later.remove(0).run();
+        scheduledWrites.remove(0).run();
         audit.add(List.of(change("CreateTopics", "second", "second", null)));
         store.down = false;
-        later.remove(0).run();
+        scheduledWrites.remove(0).run();
         assertThat(subjects(store.audit(ALL))).containsExactly("second", "first");
     }
 
     @Test
-    void whatIsTooMuchIsSaid() {
+    void aQueueOverflowIsLogged() {
         try (Logged log = new Logged(StoredAudit.class.getName())) {
             audit.add(Collections.nCopies(StoredAudit.MOST_WAITING + 3, change("CreateTopics", "t", "t", null)));
             audit.write();

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.concurrent.atomic.AtomicLong;
 import org.milena.broker.time.BrokerClock;
 
-/** A clock that goes when a test says so. */
+/** A clock that advances only when a test advances it. */
 final class Ticking implements BrokerClock {
 
     private final AtomicLong millis = new AtomicLong(1_000_000_000_000L);

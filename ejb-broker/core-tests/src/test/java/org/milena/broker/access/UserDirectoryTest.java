@@ -23,14 +23,14 @@ import org.milena.broker.controller.context.RegisteredBrokers;
 import org.milena.broker.handler.audit.AuditLog;
 import org.milena.broker.handler.audit.AuditedChange;
 
-/** Users and tokens: who may log in, who may change them, and that each change is recorded. */
+/** Tests users and tokens: login, the authorization of changes, and the audit entry for each change. */
 class UserDirectoryTest {
 
-    private static final String HERE = "192.0.2.1";
-    private static final Caller ADMIN = new Caller("admin", Caller.Origin.CONSOLE, HERE);
-    private static final Caller ANNA = new Caller("anna", Caller.Origin.REST, HERE);
-    private static final CompanyLogin COMPANY = CompanyLogin.of(BrokerConfig.of(Map.of("milena.login.user.header", "X-User",
-            "milena.login.proxies", HERE, "milena.login.roles", "ops:operator,*:viewer")));
+    private static final String ADDRESS = "192.0.2.1";
+    private static final Caller ADMIN = new Caller("admin", Caller.Origin.CONSOLE, ADDRESS);
+    private static final Caller ANNA = new Caller("anna", Caller.Origin.REST, ADDRESS);
+    private static final CompanyLogin SINGLE_SIGN_ON = CompanyLogin.of(BrokerConfig.of(Map.of("milena.login.user.header", "X-User",
+            "milena.login.proxies", ADDRESS, "milena.login.roles", "ops:operator,*:viewer")));
 
     private final Ticking clock = new Ticking();
     private final InMemoryAccessStore store = new InMemoryAccessStore();
@@ -45,9 +45,8 @@ class UserDirectoryTest {
     }
 
     private UserDirectory open() {
-        return new UserDirectory(store, clock, new AuditLog(org.milena.broker.handler.audit.FormerState.UNKNOWN, audit::addAll), COMPANY,
-                new Passwords(2),
-                new RegisteredBrokers(0), new RegisteredBrokers(0), Runnable::run, name -> { });
+        return new UserDirectory(store, clock, new AuditLog(org.milena.broker.handler.audit.FormerState.UNKNOWN, audit::addAll), SINGLE_SIGN_ON,
+                new Passwords(2), new RegisteredBrokers(0), new RegisteredBrokers(0), Runnable::run, name -> { });
     }
 
     private static User user(String name, Role role, String... topics) {
@@ -59,44 +58,44 @@ class UserDirectoryTest {
                 .satisfies(thrown -> assertThat(((OperationException) thrown).error()).isEqualTo(error));
     }
 
-    private List<String> audited() {
+    private List<String> auditLines() {
         return audit.stream().map(AuditedChange::entry).map(entry -> entry.operation() + " " + entry.subject() + " by " + entry.user() + ": "
                 + entry.before() + " -> " + entry.after() + " " + entry.result()).toList();
     }
 
     @Test
-    void whoHasThePasswordGetsInAlsoAfterARestart() throws Exception {
+    void onlyTheRightPasswordLogsInAfterARestart() throws Exception {
         users = open();
-        assertThat(users.login("anna", "anna's password", HERE).role()).isEqualTo(Role.VIEWER);
+        assertThat(users.login("anna", "anna's password", ADDRESS).role()).isEqualTo(Role.VIEWER);
         for (String[] wrong : new String[][] {{"anna", "admin's password"}, {"eve", "anna's password"}, {"anna", ""}, {"anna", "x".repeat(10_000)}}) {
-            assertThatThrownBy(() -> users.login(wrong[0], wrong[1], HERE)).isInstanceOf(LoginRefusedException.class)
+            assertThatThrownBy(() -> users.login(wrong[0], wrong[1], ADDRESS)).isInstanceOf(LoginRefusedException.class)
                     .hasMessage("The user name or the password is wrong");
         }
     }
 
     @Test
-    void whatAnotherBrokerChangesHoldsHereToo() throws Exception {
-        UserDirectory others = open();
+    void changesOnAnotherBrokerApplyAfterAReload() throws Exception {
+        UserDirectory otherBroker = open();
         String token = users.createToken(ADMIN, "anna", "ci", null);
         users.setPassword(ADMIN, "anna", "anna's next one");
         users.save(ADMIN, user("ben", Role.VIEWER));
-        others.accounts().reload();
-        assertThat(others.login("anna", "anna's next one", HERE).name()).isEqualTo("anna");
-        assertThatThrownBy(() -> others.login("anna", "anna's password", HERE)).isInstanceOf(LoginRefusedException.class);
-        assertThat(others.loginByToken(token, HERE).name()).isEqualTo("anna");
+        otherBroker.accounts().reload();
+        assertThat(otherBroker.login("anna", "anna's next one", ADDRESS).name()).isEqualTo("anna");
+        assertThatThrownBy(() -> otherBroker.login("anna", "anna's password", ADDRESS)).isInstanceOf(LoginRefusedException.class);
+        assertThat(otherBroker.loginByToken(token, ADDRESS).name()).isEqualTo("anna");
         users.revokeToken(ADMIN, "anna", "ci");
         users.delete(ADMIN, "ben");
-        others.accounts().reload();
-        assertThatThrownBy(() -> others.loginByToken(token, HERE)).isInstanceOf(LoginRefusedException.class);
-        assertThat(others.find("ben")).isEmpty();
+        otherBroker.accounts().reload();
+        assertThatThrownBy(() -> otherBroker.loginByToken(token, ADDRESS)).isInstanceOf(LoginRefusedException.class);
+        assertThat(otherBroker.find("ben")).isEmpty();
     }
 
     @Test
-    void whoGuessesWaitsEvenWhenTheGuessIsRight() {
+    void theRightPasswordIsRefusedDuringTheBackoff() {
         for (int i = 0; i < LoginThrottle.FREE; i++) {
-            assertThatThrownBy(() -> users.login("anna", "a guess", HERE)).hasMessage("The user name or the password is wrong");
+            assertThatThrownBy(() -> users.login("anna", "a guess", ADDRESS)).hasMessage("The user name or the password is wrong");
         }
-        assertThatThrownBy(() -> users.login("anna", "anna's password", HERE)).hasMessage("Too many failed logins. Try again in 1 s")
+        assertThatThrownBy(() -> users.login("anna", "anna's password", ADDRESS)).hasMessage("Too many failed logins. Try again in 1 s")
                 .satisfies(thrown -> assertThat(((LoginRefusedException) thrown).getWait()).isEqualTo(Duration.ofSeconds(1)));
         clock.pass(Duration.ofSeconds(1));
         assertThat(users.find("anna")).isPresent();
@@ -106,15 +105,15 @@ class UserDirectoryTest {
     void aTokenActsAsItsUserUntilItIsRevokedOrExpires() throws Exception {
         String forever = users.createToken(ANNA, "anna", "ci", null);
         String day = users.createToken(ADMIN, "anna", "day", clock.instant().plus(Duration.ofDays(1)));
-        assertThat(users.loginByToken(forever, HERE).name()).isEqualTo("anna");
+        assertThat(users.loginByToken(forever, ADDRESS).name()).isEqualTo("anna");
         users.accounts().storeTokenUse(new HashMap<>());
         users = open();
         assertThat(users.tokens(ANNA, "anna")).extracting(token -> token.usedAt() == null).containsExactly(false, true);
-        assertThat(users.loginByToken(day, HERE).name()).isEqualTo("anna");
+        assertThat(users.loginByToken(day, ADDRESS).name()).isEqualTo("anna");
         clock.pass(Duration.ofDays(1));
-        assertThatThrownBy(() -> users.loginByToken(day, HERE)).isInstanceOf(LoginRefusedException.class);
+        assertThatThrownBy(() -> users.loginByToken(day, ADDRESS)).isInstanceOf(LoginRefusedException.class);
         users.revokeToken(ANNA, "anna", "ci");
-        assertThatThrownBy(() -> users.loginByToken(forever, HERE)).hasMessage("There is no such token, or it has expired");
+        assertThatThrownBy(() -> users.loginByToken(forever, ADDRESS)).hasMessage("There is no such token, or it has expired");
         assertThat(store.tokens()).extracting(token -> token.token().name()).containsExactly("day");
         assertThat(store.tokens().toString()).doesNotContain(day);
         assertRefused("DUPLICATE_RESOURCE", "anna already has a token named day. Revoke it first, or choose another name",
@@ -124,7 +123,7 @@ class UserDirectoryTest {
     }
 
     @Test
-    void aPasswordOrANewUserEndsSessions() {
+    void changingAPasswordOrRecreatingAUserEndsSessions() {
         Instant before = users.passwordChangedAt("anna");
         clock.pass(Duration.ofSeconds(1));
         users.setPassword(ANNA, "anna", "another password");
@@ -136,25 +135,26 @@ class UserDirectoryTest {
         clock.pass(Duration.ofSeconds(1));
         users.save(ADMIN, user("anna", Role.VIEWER));
         assertThat(users.passwordChangedAt("anna")).isAfter(deleted);
-        assertThatThrownBy(() -> users.login("anna", "another password", HERE)).as("of her predecessor").isInstanceOf(LoginRefusedException.class);
+        assertThatThrownBy(() -> users.login("anna", "another password", ADDRESS)).as("the password of the deleted user")
+                .isInstanceOf(LoginRefusedException.class);
     }
 
     @Test
-    void onlyAdministratorsManageOthers() {
+    void onlyAdministratorsManageOtherUsers() {
         String message = "This operation requires the role administrator, but anna has the role viewer";
-        for (ThrowingCallable change : List.<ThrowingCallable>of(() -> users.save(ANNA, user("anna", Role.ADMINISTRATOR)), () -> users.delete(ANNA,
-                "admin"),
+        for (ThrowingCallable change : List.<ThrowingCallable>of(() -> users.save(ANNA, user("anna", Role.ADMINISTRATOR)),
+                () -> users.delete(ANNA, "admin"),
                 () -> users.setPassword(ANNA, "admin", "a new password"), () -> users.list(ANNA), () -> users.tokens(ANNA, "admin"),
                 () -> users.createToken(ANNA, "admin", "t", null), () -> users.revokeToken(ANNA, "admin", "t"))) {
             assertRefused("CLUSTER_AUTHORIZATION_FAILED", message, change);
         }
         assertRefused("CLUSTER_AUTHORIZATION_FAILED", "There is no user eve. Log in",
                 () -> users.setPassword(new Caller("eve", Caller.Origin.CONSOLE, null), "eve", "a new password"));
-        assertThat(audited()).hasSize(6).allMatch(line -> line.endsWith("CLUSTER_AUTHORIZATION_FAILED"));
+        assertThat(auditLines()).hasSize(6).allMatch(line -> line.endsWith("CLUSTER_AUTHORIZATION_FAILED"));
     }
 
     @Test
-    void theLastAdministratorStays() {
+    void theLastAdministratorCannotBeDeletedOrDemoted() {
         String message = "admin is the last administrator who can log in. Create another administrator first";
         users.save(ADMIN, user("second", Role.ADMINISTRATOR));
         assertRefused("POLICY_VIOLATION", message, () -> users.delete(ADMIN, "admin"));
@@ -165,14 +165,14 @@ class UserDirectoryTest {
     }
 
     @Test
-    void aRefusedNameHasItsOwnType() {
+    void anInvalidUserNameHasItsOwnExceptionType() {
         for (String name : List.of(" anna", "*", "_milena-sql")) {
             assertThatThrownBy(() -> users.save(ADMIN, user(name, Role.VIEWER))).isInstanceOf(InvalidUserNameException.class);
         }
     }
 
     @Test
-    void whatCantBeIsRefusedWithTheReason() {
+    void invalidInputIsRefusedWithTheReason() {
         for (String name : List.of("", " anna", "a\nb", "x".repeat(513), Caller.ANONYMOUS, "\ud800")) {
             assertRefused("INVALID_REQUEST", "A user name must have 1 to 512 characters, no control characters and no leading or trailing space, and "
                     + "must not be ANONYMOUS",
@@ -191,7 +191,7 @@ class UserDirectoryTest {
         String token = users.createToken(ANNA, "anna", "ci", null);
         users.revokeToken(ANNA, "anna", "ci");
         users.delete(ADMIN, "anna");
-        assertThat(audited()).containsExactly("AlterUser anna by admin: role=viewer -> role=operator, topics=[orders.] done",
+        assertThat(auditLines()).containsExactly("AlterUser anna by admin: role=viewer -> role=operator, topics=[orders.] done",
                 "SetPassword anna by anna: null -> null done", "CreateToken ci of anna by anna: null -> null done",
                 "RevokeToken ci of anna by anna: null -> null done", "DeleteUser anna by admin: role=operator, topics=[orders.] -> null done");
         assertThat(audit.toString()).doesNotContain("another password", token);
@@ -207,20 +207,20 @@ class UserDirectoryTest {
     }
 
     @Test
-    void theCompanysUsersComeAndChangeWithTheirGroups() throws Exception {
+    void singleSignOnCreatesUsersAndUpdatesTheirRoles() throws Exception {
         Map<String, List<String>> headers = Map.of("X-User", List.of("kim"));
-        assertThat(users.loginByHeaders(name -> headers.getOrDefault(name, List.of()), HERE)).contains(new User("kim", Role.VIEWER, List.of(),
+        assertThat(users.loginByHeaders(name -> headers.getOrDefault(name, List.of()), ADDRESS)).contains(new User("kim", Role.VIEWER, List.of(),
                 List.of(), true));
         users.save(ADMIN, user("kim", Role.VIEWER, "orders."));
-        assertThat(users.loginByProxy("kim", Set.of("ops"), HERE)).isEqualTo(new User("kim", Role.OPERATOR, List.of("orders."), List.of(), true));
+        assertThat(users.loginByProxy("kim", Set.of("ops"), ADDRESS)).isEqualTo(new User("kim", Role.OPERATOR, List.of("orders."), List.of(), true));
         int changes = audit.size();
-        users.loginByProxy("kim", Set.of("ops"), HERE);
+        users.loginByProxy("kim", Set.of("ops"), ADDRESS);
         assertThat(audit).as("nothing has changed").hasSize(changes);
         assertRefused("INVALID_REQUEST", "kim logs in through single sign-on and has no password in Milena",
                 () -> users.setPassword(ADMIN, "kim", "12345678"));
-        assertThatThrownBy(() -> users.loginByProxy("admin", Set.of("ops"), HERE)).isInstanceOf(LoginRefusedException.class)
+        assertThatThrownBy(() -> users.loginByProxy("admin", Set.of("ops"), ADDRESS)).isInstanceOf(LoginRefusedException.class)
                 .hasMessage("A local user named admin already exists. An administrator must delete that user first");
-        assertThatThrownBy(() -> users.loginByProxy("a\nb", Set.of(), HERE)).isInstanceOf(LoginRefusedException.class)
+        assertThatThrownBy(() -> users.loginByProxy("a\nb", Set.of(), ADDRESS)).isInstanceOf(LoginRefusedException.class)
                 .hasMessageContaining("no control characters");
     }
 }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.testing.AddedSources;
 
-/** Which files count as added since a release. */
+/** Tests which files count as added since a release. */
 class AddedSourcesTest {
 
     private static final String OLD = "package a;\n/** One. */\nclass Old {\n    int one;\n    int two;\n}\n";
@@ -23,8 +23,8 @@ class AddedSourcesTest {
     Path root;
 
     @Test
-    void aMovedFileIsAsOldAsItWas() throws Exception {
-        assumeTrue(git("init", "-q"), "there is no git here");
+    void aMovedFileKeepsItsAge() throws Exception {
+        assumeTrue(git("init", "-q"), "git is not available");
         write("a/Old.java", OLD);
         commit("the release");
         assertThat(git("tag", "release")).isTrue();
@@ -44,8 +44,8 @@ class AddedSourcesTest {
     }
 
     @Test
-    void withoutTheReleaseNothingIsTold() throws Exception {
-        assumeTrue(git("init", "-q"), "there is no git here");
+    void addedFilesAreUnknownWithoutTheReleaseCommit() throws Exception {
+        assumeTrue(git("init", "-q"), "git is not available");
         write("a/Old.java", OLD);
         commit("all that a clone without history has");
 

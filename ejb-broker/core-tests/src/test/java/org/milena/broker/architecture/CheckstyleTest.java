@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.milena.testing.AddedSources;
 import org.milena.testing.SecondTier;
 
-/** Runs Checkstyle on the sources of all modules that were added since the first release; older files are left as they stand. */
+/** Runs Checkstyle on the source files that were added to any module since the first release. Older files are not checked. */
 @SecondTier
 class CheckstyleTest {
 
@@ -29,39 +29,39 @@ class CheckstyleTest {
     void newSourcesFollowTheRules() throws Exception {
         AddedSources sources = new AddedSources(SourceTree.root());
         assumeTrue(sources.canBeToldSince(FIRST_RELEASE),
-                "Checkstyle is skipped: git tells which files are new, but its history has no commit " + FIRST_RELEASE + " here");
+                "Checkstyle is skipped: new files cannot be determined, because the git history has no commit " + FIRST_RELEASE);
         List<File> added = sources.since(FIRST_RELEASE).stream().map(Path::toFile).toList();
 
         assertThat(added).as("files added since " + FIRST_RELEASE).anyMatch(file -> file.getName().equals("CheckstyleTest.java"));
-        assertThat(complaints(added)).isEmpty();
+        assertThat(violations(added)).isEmpty();
     }
 
     @Test
-    void brokenRulesAreNamed(@TempDir Path directory) throws Exception {
+    void violationsAreReported(@TempDir Path directory) throws Exception {
         Path source = Files.writeString(directory.resolve("Bad.java"), "import java.util.List;\npublic class Bad { }\n");
 
-        assertThat(complaints(List.of(source.toFile()))).hasSize(2)
-                .anyMatch(complaint -> complaint.contains("Bad.java:1: Unused import"))
-                .anyMatch(complaint -> complaint.contains("Missing a Javadoc"));
+        assertThat(violations(List.of(source.toFile()))).hasSize(2)
+                .anyMatch(violation -> violation.contains("Bad.java:1: Unused import"))
+                .anyMatch(violation -> violation.contains("Missing a Javadoc"));
     }
 
-    private static List<String> complaints(List<File> files) throws Exception {
+    private static List<String> violations(List<File> files) throws Exception {
         Checker checker = new Checker();
         checker.setModuleClassLoader(Checker.class.getClassLoader());
         checker.configure(ConfigurationLoader.loadConfiguration(CheckstyleTest.class.getResource("/checkstyle.xml").toString(),
                 new PropertiesExpander(new Properties())));
-        Complaints complaints = new Complaints();
-        checker.addListener(complaints);
+        ViolationCollector violations = new ViolationCollector();
+        checker.addListener(violations);
         try {
             checker.process(files);
         } finally {
             checker.destroy();
         }
-        return complaints.texts;
+        return violations.texts;
     }
 
-    /** Collects what Checkstyle finds, one line for each. */
-    private static final class Complaints implements AuditListener {
+    /** Collects one line for each violation. */
+    private static final class ViolationCollector implements AuditListener {
 
         private final List<String> texts = new ArrayList<>();
 

@@ -15,8 +15,8 @@ import org.w3c.dom.Element;
 import org.w3c.dom.Node;
 
 /**
- * {@code mvn install} brings what an application names into its build, and nothing else: an internal module there would be a promise to
- * whoever builds against it.
+ * Checks that {@code mvn install} installs only the artifacts that applications and servers need. An internal module that was installed would
+ * become a public API, because applications could build against it.
  */
 class InstallTest {
 
@@ -31,12 +31,12 @@ class InstallTest {
         assertThat(modules).as("modules under " + SourceTree.root()).contains("milena-broker-core", "milena-server-tests");
     }
 
-    private void visit(Path module, boolean skippedAbove) throws Exception {
+    private void visit(Path module, boolean skippedByParent) throws Exception {
         Document pom = DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(module.resolve("pom.xml").toFile());
         Element project = pom.getDocumentElement();
         String name = text(project, "artifactId");
-        List<String> own = texts(project, "properties", "maven.install.skip");
-        boolean skipped = own.isEmpty() ? skippedAbove : Boolean.parseBoolean(own.get(0));
+        List<String> skipProperty = texts(project, "properties", "maven.install.skip");
+        boolean skipped = skipProperty.isEmpty() ? skippedByParent : Boolean.parseBoolean(skipProperty.get(0));
         modules.add(name);
         if (!skipped) {
             installed.put(name, project);
@@ -52,25 +52,25 @@ class InstallTest {
                 "milena-cdi", "milena-connector-spi", "milena-test");
     }
 
-    /** Else the build of an application looks for parents and internal modules, which are not installed. */
+    /** Otherwise an application's build would look for parent POMs and internal modules, which are not installed. */
     @Test
-    void whatIsInstalledHasAFlatPom() {
+    void installedModulesHaveFlattenedPoms() {
         installed.forEach((name, project) -> assertThat(texts(project, "build", "plugins", "plugin", "artifactId")).as(name)
             .contains("flatten-maven-plugin"));
     }
 
     @Test
-    void theBomNamesAllThatIsInstalled() {
-        List<String> named = new ArrayList<>(texts(installed.get(BOM), "dependencyManagement", "dependencies", "dependency", "artifactId"));
-        named.add(BOM);
-        assertThat(named).containsExactlyInAnyOrderElementsOf(installed.keySet());
+    void theBomListsAllInstalledModules() {
+        List<String> listed = new ArrayList<>(texts(installed.get(BOM), "dependencyManagement", "dependencies", "dependency", "artifactId"));
+        listed.add(BOM);
+        assertThat(listed).containsExactlyInAnyOrderElementsOf(installed.keySet());
     }
 
     private static String text(Element element, String... path) {
         return texts(element, path).get(0);
     }
 
-    /** The texts of all elements that {@code path} leads to, from child to child. */
+    /** Returns the text of every element reached by following {@code path}, a sequence of child element names. */
     private static List<String> texts(Element element, String... path) {
         List<Element> found = List.of(element);
         for (String name : path) {

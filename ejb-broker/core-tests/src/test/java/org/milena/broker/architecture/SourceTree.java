@@ -10,15 +10,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Where the project's sources are, whichever module's tests ask. */
+/** Locates the project's source files from the tests of any module. */
 final class SourceTree {
 
-    private static final Set<String> NOT_OURS = Set.of("target", "node_modules", ".git", ".idea");
+    private static final Set<String> SKIPPED_DIRECTORIES = Set.of("target", "node_modules", ".git", ".idea");
 
     private SourceTree() {
     }
 
-    /** The topmost directory with a pom above the module under test. */
+    /** Returns the topmost directory with a {@code pom.xml} above the module under test. */
     static Path root() {
         Path directory = Path.of("").toAbsolutePath();
         while (directory.getParent() != null && Files.exists(directory.getParent().resolve("pom.xml"))) {
@@ -27,13 +27,13 @@ final class SourceTree {
         return directory;
     }
 
-    /** The files of all modules that have one of the extensions, without build output. */
+    /** Returns the files of all modules that have one of the extensions, excluding build output. */
     static List<Path> files(Set<String> extensions) throws IOException {
         List<Path> files = new ArrayList<>();
         Files.walkFileTree(root(), new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
-                return NOT_OURS.contains(directory.getFileName().toString()) ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
+                return SKIPPED_DIRECTORIES.contains(directory.getFileName().toString()) ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
             }
 
             @Override
@@ -47,7 +47,7 @@ final class SourceTree {
 
             @Override
             public FileVisitResult visitFileFailed(Path file, IOException error) {
-                return FileVisitResult.CONTINUE; // another build removes its files while we look
+                return FileVisitResult.CONTINUE; // a concurrent build may delete files during the walk
             }
         });
         return files;

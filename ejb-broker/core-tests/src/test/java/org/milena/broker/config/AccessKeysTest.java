@@ -21,7 +21,7 @@ import org.milena.broker.handler.audit.FormerState;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.time.BrokerClock;
 
-/** Keys about users of the console, and about its audit. */
+/** Tests the configs for console users and the audit log. */
 class AccessKeysTest {
 
     private static final String PROXY = "192.0.2.1";
@@ -29,10 +29,10 @@ class AccessKeysTest {
     @TempDir
     Path dir;
 
-    private AccessControl open(InMemoryAccessStore store, Map<String, String> settings) {
-        Map<String, String> all = new java.util.HashMap<>(settings);
-        all.put("milena.data.dir", dir.toString());
-        AccessControl access = new AccessControl(store, BrokerConfig.of(all), BrokerClock.SYSTEM, Thread::new, FormerState.UNKNOWN, "/milena/",
+    private AccessControl open(InMemoryAccessStore store, Map<String, String> configs) {
+        Map<String, String> allConfigs = new java.util.HashMap<>(configs);
+        allConfigs.put("milena.data.dir", dir.toString());
+        AccessControl access = new AccessControl(store, BrokerConfig.of(allConfigs), BrokerClock.SYSTEM, Thread::new, FormerState.UNKNOWN, "/milena/",
                 new RegisteredBrokers(0), new RegisteredBrokers(0),
                 EmbeddedBroker.PASSWORD_ITERATIONS);
         access.start();
@@ -54,28 +54,28 @@ class AccessKeysTest {
 
     @Test
     @Proves({"milena.login.user.header", "milena.login.groups.header", "milena.login.proxies", "milena.login.roles"})
-    void aProxyLogsInAsItIsConfigured() throws Exception {
+    void proxyLoginFollowsItsConfigs() throws Exception {
         Function<String, List<String>> headers = Map.of("X-User", List.of("kim"), "X-Groups", List.of("ops"))::get;
-        Map<String, String> settings = Map.of("milena.login.user.header", "X-User", "milena.login.groups.header", "X-Groups", "milena.login.proxies",
-                PROXY,
-                "milena.login.roles", "ops:operator,*:viewer");
-        Function<String, List<String>> asked = name -> headers.apply(name) == null ? List.of() : headers.apply(name);
+        Map<String, String> configs = Map.of("milena.login.user.header", "X-User", "milena.login.groups.header", "X-Groups",
+                "milena.login.proxies", PROXY, "milena.login.roles", "ops:operator,*:viewer");
+        Function<String, List<String>> headersOrEmpty = name -> headers.apply(name) == null ? List.of() : headers.apply(name);
         InMemoryAccessStore store = InMemoryAccessStore.withAdministrator("anna");
-        try (AccessControl access = open(store, settings)) {
-            assertThat(access.users().loginByHeaders(asked, PROXY)).hasValueSatisfying(user -> assertThat(user.role()).isEqualTo(Role.OPERATOR));
+        try (AccessControl access = open(store, configs)) {
+            assertThat(access.users().loginByHeaders(headersOrEmpty, PROXY))
+                    .hasValueSatisfying(user -> assertThat(user.role()).isEqualTo(Role.OPERATOR));
         }
-        for (Map.Entry<String, String> other : Map.of("milena.login.user.header", "X-Other", "milena.login.proxies", "192.0.2.2").entrySet()) {
-            Map<String, String> changed = new java.util.HashMap<>(settings);
-            changed.put(other.getKey(), other.getValue());
+        for (Map.Entry<String, String> override : Map.of("milena.login.user.header", "X-Other", "milena.login.proxies", "192.0.2.2").entrySet()) {
+            Map<String, String> changed = new java.util.HashMap<>(configs);
+            changed.put(override.getKey(), override.getValue());
             try (AccessControl access = open(store, changed)) {
-                assertThat(access.users().loginByHeaders(asked, PROXY)).as(other.getKey()).isEmpty();
+                assertThat(access.users().loginByHeaders(headersOrEmpty, PROXY)).as(override.getKey()).isEmpty();
             }
         }
-        for (Map.Entry<String, String> other : Map.of("milena.login.groups.header", "X-Other", "milena.login.roles", "*:viewer").entrySet()) {
-            Map<String, String> changed = new java.util.HashMap<>(settings);
-            changed.put(other.getKey(), other.getValue());
+        for (Map.Entry<String, String> override : Map.of("milena.login.groups.header", "X-Other", "milena.login.roles", "*:viewer").entrySet()) {
+            Map<String, String> changed = new java.util.HashMap<>(configs);
+            changed.put(override.getKey(), override.getValue());
             try (AccessControl access = open(store, changed)) {
-                assertThat(access.users().loginByHeaders(asked, PROXY)).as(other.getKey())
+                assertThat(access.users().loginByHeaders(headersOrEmpty, PROXY)).as(override.getKey())
                         .hasValueSatisfying(user -> assertThat(user.role()).isEqualTo(Role.VIEWER));
             }
         }
@@ -83,17 +83,17 @@ class AccessKeysTest {
 
     @Test
     @Proves({"milena.audit.retention.ms", "milena.audit.max.entries"})
-    void oldChangesAreForgotten() throws Exception {
-        assertThat(kept(Map.of())).isEqualTo(3);
-        assertThat(kept(Map.of("milena.audit.max.entries", "1"))).isEqualTo(1);
-        assertThat(kept(Map.of("milena.audit.retention.ms", "0"))).isZero();
+    void oldAuditEntriesAreDeleted() throws Exception {
+        assertThat(retainedEntries(Map.of())).isEqualTo(3);
+        assertThat(retainedEntries(Map.of("milena.audit.max.entries", "1"))).isEqualTo(1);
+        assertThat(retainedEntries(Map.of("milena.audit.retention.ms", "0"))).isZero();
     }
 
-    private int kept(Map<String, String> settings) throws Exception {
+    private int retainedEntries(Map<String, String> configs) throws Exception {
         InMemoryAccessStore store = InMemoryAccessStore.withAdministrator("anna");
         Entry entry = new Entry(0, Instant.now().minusSeconds(1), "anna", "", "console", "CreateTopics", "t", null, null, "done");
         store.append(List.of(new AuditedChange(entry, "t", null), new AuditedChange(entry, "t", null), new AuditedChange(entry, "t", null)));
-        try (AccessControl access = open(store, settings)) {
+        try (AccessControl access = open(store, configs)) {
             access.tidy();
             return store.audit(new Query("", null, null, Long.MAX_VALUE, 10)).size();
         }

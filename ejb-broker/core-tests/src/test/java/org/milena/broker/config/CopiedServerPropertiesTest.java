@@ -16,10 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The {@code server.properties} of an Apache Kafka is a configuration of Milena. */
+/** Tests that a {@code server.properties} file copied from Apache Kafka is a valid Milena configuration. */
 class CopiedServerPropertiesTest {
 
-    /** What the files of all releases set. */
+    /** The configs that the files of all Kafka releases have in common. */
     private static final String COMMON = """
             num.network.threads=3
             num.io.threads=8
@@ -35,7 +35,7 @@ class CopiedServerPropertiesTest {
             log.retention.check.interval.ms=300000
             """;
 
-    private static final String OF_KRAFT = COMMON + """
+    private static final String KRAFT_COMMON = COMMON + """
             process.roles=broker,controller
             node.id=1
             listeners=PLAINTEXT://:9092,CONTROLLER://:9093
@@ -47,13 +47,13 @@ class CopiedServerPropertiesTest {
             log.segment.bytes=1073741824
             """;
 
-    private static final String KAFKA_4 = OF_KRAFT + """
+    private static final String KAFKA_4 = KRAFT_COMMON + """
             controller.quorum.bootstrap.servers=localhost:9093
             share.coordinator.state.topic.replication.factor=1
             share.coordinator.state.topic.min.isr=1
             """;
 
-    private static final String KAFKA_3_WITH_KRAFT = OF_KRAFT + "controller.quorum.voters=1@localhost:9093\n";
+    private static final String KAFKA_3_WITH_KRAFT = KRAFT_COMMON + "controller.quorum.voters=1@localhost:9093\n";
 
     private static final String KAFKA_3_WITH_ZOOKEEPER = COMMON + """
             broker.id=0
@@ -75,7 +75,7 @@ class CopiedServerPropertiesTest {
     void theFileOfKafka4Works() throws IOException {
         BrokerConfig config = BrokerConfig.of(read(KAFKA_4));
         assertThat(config.nodeId()).isEqualTo(1);
-        assertThat(config.listeners()).as("without the controller's").containsExactly(new Endpoint("PLAINTEXT", "", 9092));
+        assertThat(config.listeners()).as("without the controller listener").containsExactly(new Endpoint("PLAINTEXT", "", 9092));
         assertThat(config.advertisedListeners()).containsExactly(new Endpoint("PLAINTEXT", "localhost", 9092));
         assertThat(config.logDirs()).containsExactly(Path.of("/tmp/kraft-combined-logs"));
         assertThat(KeysWithoutEffect.notice(read(KAFKA_4))).contains("These Apache Kafka configs have no effect in Milena and are ignored: "
@@ -93,10 +93,10 @@ class CopiedServerPropertiesTest {
                 .endsWith("are ignored: zookeeper.connect, zookeeper.connection.timeout.ms");
     }
 
-    /** As on a host with a network of its own for brokers and tools. */
+    /** This is the usual setup for a host that has a separate network for brokers and tools. */
     @Test
     @Proves("listener.security.protocol.map")
-    void listenersMayHaveNamesOfTheirOwn() throws IOException {
+    void listenersMayHaveCustomNames() throws IOException {
         BrokerConfig config = BrokerConfig.of(read(COMMON + """
                 process.roles=broker,controller
                 node.id=1
@@ -113,13 +113,13 @@ class CopiedServerPropertiesTest {
     }
 
     @Test
-    void aFileWithKeysThatActAloneIsNotSpokenOf() throws IOException {
+    void noKeysAreReportedAsIgnoredIfAllTakeEffect() throws IOException {
         assertThat(KeysWithoutEffect.notice(read(COMMON))).isEmpty();
     }
 
-    /** Kafka writes both where nothing is set. */
+    /** In Kafka, -1 is the default of both {@code broker.id} and {@code queued.max.request.bytes}. */
     @Test
-    void minusOneIsTakenWhereKafkaTakesIt() {
+    void minusOneIsAcceptedWhereKafkaAcceptsIt() {
         assertThat(BrokerConfig.of(Map.of("broker.id", "-1", "node.id", "5")).nodeId()).isEqualTo(5);
         assertThat(BrokerConfig.of(Map.of("broker.id", "-1")).nodeId()).isEqualTo(1);
         assertThat(BrokerConfig.of(Map.of("queued.max.request.bytes", "-1")).longValue("queued.max.request.bytes")).isEqualTo(-1);
@@ -127,11 +127,11 @@ class CopiedServerPropertiesTest {
                 .hasMessage("Invalid value 1000 for configuration queued.max.request.bytes: Value must be at least 1048576");
     }
 
-    /** Whoever set it would rely on what is not there. */
+    /** Ignoring such a key would let the operator rely on a feature that Milena does not have. A misspelled key is refused too. */
     @ParameterizedTest
     @CsvSource({"delegation.token.secret.key, secret", "log.cleaner.enable, false", "remote.log.storage.system.enable, true",
         "create.topic.policy.class.name, Policy", "zokeeper.connect, localhost"})
-    void aKeyThatProtectsOrKeepsSomethingIsRefused(String key, String value) throws IOException {
+    void anUnsupportedKeyThatAffectsSecurityOrRetentionIsRefused(String key, String value) throws IOException {
         Map<String, String> file = read(KAFKA_4);
         file.put(key, value);
         assertThatThrownBy(() -> BrokerConfig.of(file)).isInstanceOf(ConfigException.class)
@@ -139,7 +139,7 @@ class CopiedServerPropertiesTest {
     }
 
     @Test
-    void aFileOfAControllerAloneIsRefused() {
+    void aControllerOnlyConfigIsRefused() {
         Map<String, String> file = Map.of("process.roles", "controller", "listeners", "CONTROLLER://:9093",
                 "controller.listener.names", "CONTROLLER");
         assertThatThrownBy(() -> BrokerConfig.of(file)).isInstanceOf(ConfigException.class)
@@ -147,7 +147,7 @@ class CopiedServerPropertiesTest {
     }
 
     @Test
-    void aListenerThatIsNoControllersIsNotLeftOut() {
+    void aListenerNotInControllerListenerNamesIsNotIgnored() {
         assertThatThrownBy(() -> BrokerConfig.of(name -> Optional.ofNullable(Map.of("listeners", "PLAINTEXT://:9092,CONTROLLER://:9093").get(name)),
                 Path.of("/data"))).isInstanceOf(ConfigException.class).hasMessageContaining("CONTROLLER");
     }

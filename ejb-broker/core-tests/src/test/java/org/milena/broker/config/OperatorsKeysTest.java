@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.network.WireClient;
 import org.milena.testing.Wait;
 
-/** Limits that an operator sets while a broker is under fire: they act at once, and outlive a restart. */
+/** Tests the dynamic configs that an operator changes on an overloaded broker. They take effect immediately and survive a restart. */
 class OperatorsKeysTest {
 
     static final List<String> KEYS = List.of("max.connections", "max.connections.per.ip", "log.cleaner.threads", "log.cleaner.backoff.ms",
@@ -40,7 +40,7 @@ class OperatorsKeysTest {
     }
 
     @Test
-    void areShownWithTheirSourceAndOutliveTheBroker() throws Exception {
+    void configsReportTheirSourceAndSurviveARestart() throws Exception {
         LiveBroker broker = LiveBroker.start(dir);
         try {
             for (String key : KEYS) {
@@ -55,7 +55,7 @@ class OperatorsKeysTest {
             broker.close();
             broker = broker.again();
             assertThat(entry(broker, "max.connections.per.ip").value()).isEqualTo("7");
-            assertThat(admitted(broker, 10)).as("after a restart").isLessThan(7);
+            assertThat(acceptedConnections(broker, 10)).as("after a restart").isLessThan(7);
         } finally {
             broker.close();
         }
@@ -83,23 +83,23 @@ class OperatorsKeysTest {
     }
 
     @Test
-    void connectionsAreLimitedFromNowOn() throws Exception {
+    void connectionLimitsTakeEffectImmediately() throws Exception {
         try (LiveBroker broker = LiveBroker.start(dir)) {
             for (String key : List.of("max.connections", "max.connections.per.ip")) {
-                assertThat(admitted(broker, 10)).isEqualTo(10);
+                assertThat(acceptedConnections(broker, 10)).isEqualTo(10);
                 broker.alter(Type.BROKER, "", key, "6");
-                assertThat(admitted(broker, 10)).as(key).isLessThan(6);
+                assertThat(acceptedConnections(broker, 10)).as(key).isLessThan(6);
                 broker.alter(Type.BROKER, "1", key, "1000");
-                assertThat(admitted(broker, 10)).as("of this broker").isEqualTo(10);
+                assertThat(acceptedConnections(broker, 10)).as("the per-broker config overrides the default").isEqualTo(10);
                 broker.alter(Type.BROKER, "1", key, null);
-                assertThat(admitted(broker, 10)).as(key).isLessThan(6);
+                assertThat(acceptedConnections(broker, 10)).as(key).isLessThan(6);
                 broker.alter(Type.BROKER, "", key, null);
             }
         }
     }
 
-    /** A topic that is due: two values of one key in a closed segment. */
-    private static String dirty(LiveBroker broker) throws Exception {
+    /** Creates a topic that is due for compaction: a closed segment holds two values of the same key. */
+    private static String createDirtyTopic(LiveBroker broker) throws Exception {
         String topic = broker.topic(Map.of("cleanup.policy", "compact", "segment.ms", String.valueOf(HOUR)));
         broker.produced(topic, new SimpleRecord(broker.now(), "k".getBytes(), "old".getBytes()));
         broker.produced(topic, new SimpleRecord(broker.now(), "k".getBytes(), "new".getBytes()));
@@ -108,19 +108,19 @@ class OperatorsKeysTest {
         return topic;
     }
 
-    private static long throttled(LiveBroker broker) {
+    private static long throttledCleaners(LiveBroker broker) {
         return broker.threads("milena-cleaner").stream().filter(thread -> Arrays.stream(thread.getStackTrace())
                 .anyMatch(frame -> frame.getClassName().endsWith("Throttle"))).count();
     }
 
     @Test
-    void compactionGoesFasterAndWider() throws Exception {
+    void cleanerThreadsAndThrottleCanBeRaisedDuringCompaction() throws Exception {
         try (LiveBroker broker = LiveBroker.start(dir, "log.dirs", dir.resolve("a") + "," + dir.resolve("b"), "log.cleaner.backoff.ms", "20",
                 "log.cleaner.io.max.bytes.per.second", "1")) {
-            List<String> topics = List.of(dirty(broker), dirty(broker));
-            Wait.until("one compacts, at a byte a second", () -> throttled(broker) == 1);
+            List<String> topics = List.of(createDirtyTopic(broker), createDirtyTopic(broker));
+            Wait.until("one cleaner thread is throttled to a byte per second", () -> throttledCleaners(broker) == 1);
             broker.alter(Type.BROKER, "", "log.cleaner.threads", "2");
-            Wait.until("both compact", () -> throttled(broker) == 2);
+            Wait.until("two cleaner threads are compacting", () -> throttledCleaners(broker) == 2);
             broker.alter(Type.BROKER, "1", "log.cleaner.io.max.bytes.per.second", "1000000");
             for (String topic : topics) {
                 Wait.until("compaction", () -> broker.values(topic).equals(List.of("new")));
@@ -128,19 +128,19 @@ class OperatorsKeysTest {
         }
     }
 
-    private static int admitted(LiveBroker broker, int asked) throws Exception {
+    private static int acceptedConnections(LiveBroker broker, int attempts) throws Exception {
         List<WireClient> clients = new ArrayList<>();
         try {
-            for (int i = 0; i < asked; i++) {
+            for (int i = 0; i < attempts; i++) {
                 WireClient client = new WireClient(broker.embedded().port());
                 clients.add(client);
                 try {
-                    works(client);
+                    sendApiVersions(client);
                 } catch (IOException refused) {
                     return i;
                 }
             }
-            return asked;
+            return attempts;
         } finally {
             for (WireClient client : clients) {
                 client.close();
@@ -148,7 +148,7 @@ class OperatorsKeysTest {
         }
     }
 
-    private static void works(WireClient client) throws IOException {
+    private static void sendApiVersions(WireClient client) throws IOException {
         client.call(ApiKeys.API_VERSIONS, 3, new ApiVersionsRequestData().setClientSoftwareName("test").setClientSoftwareVersion("1"));
     }
 }

@@ -24,7 +24,7 @@ import org.milena.broker.group.OffsetReset.Members;
 import org.milena.broker.log.TransactionEnd;
 import org.milena.broker.transaction.TransactionAdmission;
 
-/** An operator sets offsets, also of a group that is at work: whatever its members still commit, the operator's offsets stay. */
+/** Tests an operator's offset reset, also for a group with active members. Commits that are still in flight must not overwrite the reset. */
 class OffsetResetTest {
 
     private static final TopicPartition FIRST = new TopicPartition("t", 0);
@@ -33,15 +33,15 @@ class OffsetResetTest {
     private final GroupFixture f = new GroupFixture();
 
     private CompletableFuture<OffsetReset.Done> reset(Members members, long offset) {
-        CompletableFuture<OffsetReset.Done> done = f.coordinator.resetOffsets(
+        CompletableFuture<OffsetReset.Done> result = f.coordinator.resetOffsets(
                 new OffsetReset(GROUP, members, Map.of(FIRST, new OffsetReset.Place(f.image.topic("t").id(), offset))));
         f.world.run();
-        return done;
+        return result;
     }
 
-    private static void assertRefused(CompletableFuture<?> answer, Errors error, String message) {
-        assertThat(answer).isCompletedExceptionally();
-        Throwable cause = Errors.maybeUnwrapException(answer.handle((done, e) -> e).join());
+    private static void assertRefused(CompletableFuture<?> response, Errors error, String message) {
+        assertThat(response).isCompletedExceptionally();
+        Throwable cause = Errors.maybeUnwrapException(response.handle((result, e) -> e).join());
         assertThat(Errors.forException(cause)).isEqualTo(error);
         assertThat(cause).hasMessage(message);
     }
@@ -49,7 +49,7 @@ class OffsetResetTest {
     // ---- the classic protocol
 
     @Test
-    void membersOfTheClassicProtocolAreOutBeforeTheirCommitsArrive() {
+    void classicMembersAreRemovedAndTheirLateCommitsAreRejected() {
         List<String> members = f.stable(2);
         assertThat(f.commit(members.get(0), 1, "t", 0, 5)).isEqualTo(Errors.NONE);
         assertThat(reset(Members.REJOIN, 6)).isCompletedWithValue(new OffsetReset.Done(2, Map.of(FIRST, 5L)));
@@ -58,37 +58,37 @@ class OffsetResetTest {
             assertThat(f.heartbeat(member, 1)).isEqualTo(Errors.UNKNOWN_MEMBER_ID);
         }
         assertThat(f.state()).isEqualTo("Empty");
-        List<String> again = f.stable(2);
-        assertThat(f.heartbeat(again.get(0), 3)).as("the empty one in between was a generation, too").isEqualTo(Errors.NONE);
-        assertThat(f.commit(members.get(0), 1, "t", 0, 5)).as("a commit that took long").isEqualTo(Errors.UNKNOWN_MEMBER_ID);
+        List<String> rejoined = f.stable(2);
+        assertThat(f.heartbeat(rejoined.get(0), 3)).as("the Empty group in between was generation 2").isEqualTo(Errors.NONE);
+        assertThat(f.commit(members.get(0), 1, "t", 0, 5)).as("a delayed commit").isEqualTo(Errors.UNKNOWN_MEMBER_ID);
         f.restart();
         assertThat(f.committed("t", 0)).isEqualTo(6);
-        assertThat(f.commit(again.get(0), 3, "t", 0, 7)).isEqualTo(Errors.NONE);
+        assertThat(f.commit(rejoined.get(0), 3, "t", 0, 7)).isEqualTo(Errors.NONE);
     }
 
     @Test
-    void aStaticMemberOfTheClassicProtocolComesBackUnderItsInstance() {
+    void aStaticClassicMemberRejoinsWithItsInstanceId() {
         var joined = f.join(9, joinRequest("", "A"));
         f.world.advance(2 * GroupFixture.INITIAL_DELAY_MS);
         String member = f.world.get(joined).memberId();
         f.sync(member, 1, Map.of(member, "all"));
         assertThat(f.world.get(reset(Members.REJOIN, 6)).removed()).isEqualTo(1);
-        assertThat(f.heartbeat(member, "A", 1)).as("any other error would end the client").isEqualTo(Errors.UNKNOWN_MEMBER_ID);
+        assertThat(f.heartbeat(member, "A", 1)).as("any other error would be fatal for the client").isEqualTo(Errors.UNKNOWN_MEMBER_ID);
         assertThat(f.commit(9, commitRequest(member, 1, "t", 0, 5).setGroupInstanceId("A"))).isEqualTo(Errors.UNKNOWN_MEMBER_ID);
-        var again = f.join(9, joinRequest("", "A"));
+        var rejoined = f.join(9, joinRequest("", "A"));
         f.world.advance(2 * GroupFixture.INITIAL_DELAY_MS);
-        assertThat(f.world.get(again).errorCode()).isZero();
+        assertThat(f.world.get(rejoined).errorCode()).isZero();
         assertThat(f.committed("t", 0)).isEqualTo(6);
     }
 
-    /** One waits for the others to join, and one for its assignment. */
+    /** Covers a pending JoinGroup request and a pending SyncGroup request. */
     @Test
-    void whoWaitsInARebalanceIsToldToJoinAgain() {
+    void membersWaitingInARebalanceMustRejoin() {
         List<String> members = f.stable(2);
         var joining = f.join(members.get(0));
         assertThat(f.state()).isEqualTo("PreparingRebalance");
         assertThat(f.world.get(reset(Members.REJOIN, 6)).removed()).isEqualTo(2);
-        assertThat(joining).isCompletedWithValueMatching(answer -> answer.errorCode() == Errors.UNKNOWN_MEMBER_ID.code());
+        assertThat(joining).isCompletedWithValueMatching(response -> response.errorCode() == Errors.UNKNOWN_MEMBER_ID.code());
         String first = f.newMemberId();
         String second = f.newMemberId();
         var firstJoin = f.join(first);
@@ -99,16 +99,16 @@ class OffsetResetTest {
         var syncing = f.sync(follower, generation, Map.of());
         assertThat(f.state()).isEqualTo("CompletingRebalance");
         assertThat(f.world.get(reset(Members.REJOIN, 8)).removed()).isEqualTo(2);
-        assertThat(syncing).isCompletedWithValueMatching(answer -> answer.errorCode() == Errors.UNKNOWN_MEMBER_ID.code());
+        assertThat(syncing).isCompletedWithValueMatching(response -> response.errorCode() == Errors.UNKNOWN_MEMBER_ID.code());
         assertThat(f.commit(f.stable(1).get(0), generation + 2, "t", 0, 9)).isEqualTo(Errors.NONE);
     }
 
-    /** What fits into no record batch changes nothing: nobody is removed either. */
+    /** A reset that does not fit into one record batch sets no offset and removes no member. */
     @Test
-    void allOrNothing() {
+    void aResetIsAtomic() {
         List<String> members = f.stable(1);
         f.log.maxBatchBytes = 100;
-        assertThat(Errors.forException(Errors.maybeUnwrapException(reset(Members.REJOIN, 6).handle((done, e) -> e).join())))
+        assertThat(Errors.forException(Errors.maybeUnwrapException(reset(Members.REJOIN, 6).handle((result, e) -> e).join())))
                 .isEqualTo(Errors.MESSAGE_TOO_LARGE);
         assertThat(f.heartbeat(members.get(0), 1)).isEqualTo(Errors.NONE);
         assertThat(f.committed("t", 0)).isEqualTo(-1);
@@ -116,44 +116,42 @@ class OffsetResetTest {
 
     // ---- the consumer protocol
 
-    private ConsumerGroupHeartbeatResponseData beat(String member, String instance, int epoch) {
+    private ConsumerGroupHeartbeatResponseData consumerHeartbeat(String member, String instance, int epoch) {
         return f.world.get(f.coordinator.consumerGroupHeartbeat(version(1), new ConsumerGroupHeartbeatRequestData().setGroupId(GROUP)
-                .setMemberId(member)
-                .setInstanceId(instance).setMemberEpoch(epoch).setRebalanceTimeoutMs(1_000).setSubscribedTopicNames(List.of("t"))
-                .setTopicPartitions(List.of())));
+                .setMemberId(member).setInstanceId(instance).setMemberEpoch(epoch).setRebalanceTimeoutMs(1_000)
+                .setSubscribedTopicNames(List.of("t")).setTopicPartitions(List.of())));
     }
 
-    /** It joins again under the same member id: only the epoch tells its old commits from new ones. */
+    /** A member rejoins with the same member id, so only the member epoch distinguishes its old commits from new ones. */
     @Test
-    void membersOfTheConsumerProtocolAreOutBeforeTheirCommitsArrive() {
+    void consumerProtocolMembersAreRemovedAndTheirLateCommitsAreRejected() {
         for (String instance : new String[] {null, "A"}) {
             String member = "m-" + instance;
-            int epoch = beat(member, instance, 0).memberEpoch();
+            int epoch = consumerHeartbeat(member, instance, 0).memberEpoch();
             assertThat(f.commit(9, commitRequest(member, epoch, "t", 0, 5).setGroupInstanceId(instance))).isEqualTo(Errors.NONE);
             assertThat(reset(Members.REJOIN, 6)).isCompletedWithValue(new OffsetReset.Done(1, Map.of(FIRST, 5L)));
             assertThat(f.commit(9, commitRequest(member, epoch, "t", 0, 5).setGroupInstanceId(instance))).isEqualTo(Errors.UNKNOWN_MEMBER_ID);
-            assertThat(Errors.forCode(beat(member, instance, epoch).errorCode())).isEqualTo(Errors.UNKNOWN_MEMBER_ID);
-            int next = beat(member, instance, 0).memberEpoch();
+            assertThat(Errors.forCode(consumerHeartbeat(member, instance, epoch).errorCode())).isEqualTo(Errors.UNKNOWN_MEMBER_ID);
+            int next = consumerHeartbeat(member, instance, 0).memberEpoch();
             assertThat(next).isGreaterThan(epoch);
-            assertThat(f.commit(9, commitRequest(member, epoch, "t", 0, 5).setGroupInstanceId(instance))).as("a commit that took long")
+            assertThat(f.commit(9, commitRequest(member, epoch, "t", 0, 5).setGroupInstanceId(instance))).as("a delayed commit")
                     .isEqualTo(Errors.STALE_MEMBER_EPOCH);
             f.restart();
             assertThat(f.committed("t", 0)).isEqualTo(6);
             assertThat(f.commit(9, commitRequest(member, next, "t", 0, 7).setGroupInstanceId(instance))).isEqualTo(Errors.NONE);
-            beat(member, instance, -1);
+            consumerHeartbeat(member, instance, -1);
         }
     }
 
     // ---- transactions
 
     private Errors commitInTransaction(String member, int generation, long offset) {
-        TransactionAdmission all = (id, producer, epoch, partitions, add) -> CompletableFuture.completedFuture(admitted(partitions));
+        TransactionAdmission admitAll = (id, producer, epoch, partitions, add) -> CompletableFuture.completedFuture(admitted(partitions));
         return Errors.forCode(f.world.get(f.coordinator.commitOffsets(version(5), new TxnOffsetCommitRequestData().setTransactionalId("tx")
-                .setGroupId(GROUP)
-                .setProducerId(PRODUCER).setProducerEpoch((short) 0).setMemberId(member).setGenerationIdOrMemberEpoch(generation).setTopics(List.of(
-                        new TxnOffsetCommitRequestTopic().setName("t").setPartitions(List.of(new TxnOffsetCommitRequestPartition()
-                                .setPartitionIndex(0).setCommittedOffset(offset).setCommittedMetadata(""))))), all)).topics().get(0).partitions()
-                                .get(0).errorCode());
+                .setGroupId(GROUP).setProducerId(PRODUCER).setProducerEpoch((short) 0).setMemberId(member).setGenerationIdOrMemberEpoch(generation)
+                .setTopics(List.of(new TxnOffsetCommitRequestTopic().setName("t").setPartitions(List.of(new TxnOffsetCommitRequestPartition()
+                        .setPartitionIndex(0).setCommittedOffset(offset).setCommittedMetadata(""))))), admitAll))
+                .topics().get(0).partitions().get(0).errorCode());
     }
 
     private static Map<TopicPartition, Errors> admitted(Collection<TopicPartition> partitions) {
@@ -165,7 +163,7 @@ class OffsetResetTest {
     }
 
     @Test
-    void aTransactionThatIsCommittedAfterwardsDoesNotBringItsOffsetBack() {
+    void aTransactionCommittedLaterDoesNotOverwriteTheReset() {
         String member = f.stable(1).get(0);
         assertThat(commitInTransaction(member, 1, 5)).isEqualTo(Errors.NONE);
         assertThat(f.world.get(reset(Members.REJOIN, 6)).removed()).isEqualTo(1);
@@ -176,22 +174,22 @@ class OffsetResetTest {
         assertThat(f.committed("t", 0)).isEqualTo(6);
     }
 
-    /** Its transaction manager was promised that it can be committed, and its decision is due in a moment. */
+    /** A prepared XA branch must remain committable, and the transaction manager normally decides within moments. */
     @Test
-    void anOffsetInDoubtIsWaitedFor() throws ExecutionException, InterruptedException, TimeoutException {
+    void aResetWaitsForAnInDoubtOffset() throws ExecutionException, InterruptedException, TimeoutException {
         String member = f.stable(1).get(0);
         commitInTransaction(member, 1, 5);
         f.world.get(f.coordinator.sealTransaction(0, PRODUCER, (short) 0));
-        CompletableFuture<OffsetReset.Done> waits = reset(Members.REJOIN, 6);
-        assertThat(waits).isNotDone();
-        assertThat(f.heartbeat(member, 1)).as("until then nothing has changed").isEqualTo(Errors.NONE);
+        CompletableFuture<OffsetReset.Done> pendingReset = reset(Members.REJOIN, 6);
+        assertThat(pendingReset).isNotDone();
+        assertThat(f.heartbeat(member, 1)).as("the member stays while the reset waits").isEqualTo(Errors.NONE);
         commitTransaction();
-        assertThat(f.world.get(waits)).isEqualTo(new OffsetReset.Done(1, Map.of(FIRST, 5L)));
+        assertThat(f.world.get(pendingReset)).isEqualTo(new OffsetReset.Done(1, Map.of(FIRST, 5L)));
         assertThat(f.committed("t", 0)).isEqualTo(6);
     }
 
     @Test
-    void anOffsetThatStaysInDoubtIsNotTouched() {
+    void aResetFailsIfTheOffsetStaysInDoubt() {
         String member = f.stable(1).get(0);
         commitInTransaction(member, 1, 5);
         f.world.get(f.coordinator.sealTransaction(0, PRODUCER, (short) 0));
@@ -205,7 +203,7 @@ class OffsetResetTest {
     // ---- groups without members
 
     @Test
-    void aGroupIsMadeWithItsOffsets() {
+    void aResetCanCreateTheGroup() {
         assertRefused(reset(Members.NONE, 3), Errors.GROUP_ID_NOT_FOUND, "Group g not found.");
         assertRefused(reset(Members.REJOIN, 3), Errors.GROUP_ID_NOT_FOUND, "Group g not found.");
         assertThat(reset(Members.NEW_GROUP, 3)).isCompletedWithValue(new OffsetReset.Done(0, Map.of()));

@@ -30,12 +30,12 @@ import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.time.BrokerClock;
 import org.milena.testing.Wait;
 
-/** A whole broker at work, as the console sees it. */
+/** Tests the monitoring data that a running broker provides to the console. */
 class BrokerMonitoringTest {
 
     @TempDir
     Path dir;
-    private final AtomicLong ahead = new AtomicLong();
+    private final AtomicLong clockOffsetNanos = new AtomicLong();
     private EmbeddedBroker broker;
     private Admin admin;
 
@@ -44,12 +44,12 @@ class BrokerMonitoringTest {
         broker = EmbeddedBroker.start(dir, new InMemoryMetadataStore(), Map.of(), Thread::new, new BrokerClock() {
             @Override
             public long millis() {
-                return System.currentTimeMillis() + TimeUnit.NANOSECONDS.toMillis(ahead.get());
+                return System.currentTimeMillis() + TimeUnit.NANOSECONDS.toMillis(clockOffsetNanos.get());
             }
 
             @Override
             public long nanoTime() {
-                return System.nanoTime() + ahead.get();
+                return System.nanoTime() + clockOffsetNanos.get();
             }
         });
         admin = Admin.create(broker.properties("client.id", "looks"));
@@ -75,7 +75,7 @@ class BrokerMonitoringTest {
     }
 
     @Test
-    void whatThereIsAndWhatComesIn() throws Exception {
+    void totalsRequestsAndTrafficAreReported() throws Exception {
         produce(100);
         Totals totals = monitoring().totals();
         assertThat(List.of(totals.topics(), totals.partitions(), totals.offlinePartitions(), totals.singleCopyTopics(), totals.brokers()))
@@ -86,7 +86,7 @@ class BrokerMonitoringTest {
             assertThat(disk.problem()).isNull();
         });
         assertThat(monitoring().requests()).extracting(RequestTimes::request).contains("Produce", "CreateTopics");
-        ahead.addAndGet(TimeUnit.SECONDS.toNanos(10));
+        clockOffsetNanos.addAndGet(TimeUnit.SECONDS.toNanos(10));
         Wait.until("a sample with the records", () ->
                 monitoring().traffic().samples().stream().anyMatch(sample -> sample.records() > 0 && sample.bytesIn() > 0));
     }
@@ -96,12 +96,12 @@ class BrokerMonitoringTest {
         assertThat(monitoring().totals().disks()).extracting(Disk::full).containsExactly(false);
         try (EmbeddedBroker other = EmbeddedBroker.start(dir.resolve("other"), new InMemoryMetadataStore(),
                 Map.of("milena.log.dir.min.free", "1000000000000000"))) {
-            Wait.until("a look at the disk", () -> other.broker().monitoring().totals().disks().get(0).full());
+            Wait.until("the disk is reported as full", () -> other.broker().monitoring().totals().disks().get(0).full());
         }
     }
 
     @Test
-    void aClientIsKnownByItsLibrary() {
+    void aClientIsIdentifiedByItsLibrary() {
         assertThat(monitoring().clients().clients()).singleElement().satisfies(client -> {
             assertThat(client.name()).isEqualTo("apache-kafka-java");
             assertThat(client.old()).isFalse();
@@ -111,7 +111,7 @@ class BrokerMonitoringTest {
     }
 
     @Test
-    void eachVisibleChangeIsToldAndNothingElse() throws Exception {
+    void onlyVisibleChangesAreReported() throws Exception {
         admin.close();
         Wait.until("the client is gone", () -> broker.broker().server().connectionCount() == 0);
         long before = monitoring().changes();
@@ -121,12 +121,12 @@ class BrokerMonitoringTest {
         admin = Admin.create(broker.properties());
         admin.describeCluster().nodes().get(30, TimeUnit.SECONDS);
         long connected = monitoring().changes();
-        assertThat(connected).as("a client came").isNotEqualTo(before);
+        assertThat(connected).as("a client connected").isNotEqualTo(before);
         admin.createTopics(List.of(new NewTopic("more", 1, (short) 1))).all().get(30, TimeUnit.SECONDS);
         long created = monitoring().changes();
-        assertThat(created).as("a topic was made").isNotEqualTo(connected);
+        assertThat(created).as("a topic was created").isNotEqualTo(connected);
         admin.alterConsumerGroupOffsets("group", Map.of(new TopicPartition("more", 0), new OffsetAndMetadata(0))).all().get(30, TimeUnit.SECONDS);
-        assertThat(monitoring().changes()).as("a group got offsets").isNotEqualTo(created);
+        assertThat(monitoring().changes()).as("a group committed offsets").isNotEqualTo(created);
     }
 
     @Test

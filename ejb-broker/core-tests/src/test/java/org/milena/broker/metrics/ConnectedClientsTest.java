@@ -19,14 +19,14 @@ class ConnectedClientsTest {
 
     private final List<ConnectedClient> connected = new ArrayList<>();
 
-    private void named(String clientId, int address, String software, String version) {
+    private void connectNamed(String clientId, int address, String software, String version) {
         connect(clientId, address, software, version, new byte[30]);
     }
 
-    /** @param used as in {@code "Produce 7, Fetch 4"} */
-    private void silent(String clientId, String used) {
+    /** Connects a client that reports no software name and has used the given API versions, such as {@code "Produce 7, Fetch 4"}. */
+    private void connectUnnamed(String clientId, String usedVersions) {
         byte[] versions = new byte[30];
-        for (String each : used.isEmpty() ? new String[0] : used.split(", ")) {
+        for (String each : usedVersions.isEmpty() ? new String[0] : usedVersions.split(", ")) {
             String[] parts = each.split(" ");
             for (ApiKeys key : ApiKeys.values()) {
                 if (key.name.equals(parts[0])) {
@@ -48,10 +48,10 @@ class ConnectedClientsTest {
 
     @Test
     void connectionsAreCountedByVersionAndOrigin() {
-        named("orders", 1, "apache-kafka-java", "4.3.1");
-        named("orders", 2, "apache-kafka-java", "4.3.1");
-        named("orders", 2, "apache-kafka-java", "4.3.1");
-        named("old", 3, "apache-kafka-java", "2.8.2");
+        connectNamed("orders", 1, "apache-kafka-java", "4.3.1");
+        connectNamed("orders", 2, "apache-kafka-java", "4.3.1");
+        connectNamed("orders", 2, "apache-kafka-java", "4.3.1");
+        connectNamed("old", 3, "apache-kafka-java", "2.8.2");
         Clients clients = ConnectedClients.of(connected);
         assertThat(clients.connections()).isEqualTo(4);
         assertThat(clients.clients()).extracting(Client::version).containsExactly("2.8.2", "4.3.1");
@@ -65,12 +65,12 @@ class ConnectedClientsTest {
     @CsvSource({"apache-kafka-java, 2.8.2, true", "apache-kafka-java, 3.0.0, false", "apache-kafka-java, unknown, false", "librdkafka, 1.9.2, true",
         "librdkafka, v2.0.2, false", "confluent-kafka-python, 2.0.2-librdkafka-1.9.0, true", "confluent-kafka-go, v1.3.0-librdkafka-v2.1.0, false",
         "sarama, 1.40.0, false", "milena-connector, 0.1.0, false"})
-    void whoIsNoLongerMaintainedIsOld(String name, String version, boolean old) {
-        named("c", 1, name, version);
+    void anUnmaintainedLibraryVersionIsMarkedOld(String name, String version, boolean old) {
+        connectNamed("c", 1, name, version);
         assertThat(ConnectedClients.of(connected).clients()).extracting(Client::old).containsExactly(old);
     }
 
-    /** The versions that real clients were seen to use. */
+    /** These API versions were observed from real clients. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             sarama            | 1.22    | Produce 3, Metadata 5, InitProducerId 0
@@ -79,8 +79,8 @@ class ConnectedClientsTest {
             apache-kafka-java | 2.0     | Produce 6, Metadata 6, ApiVersions 2, InitProducerId 1
             apache-kafka-java | 2.1–2.2 | Produce 7, Metadata 7, ApiVersions 2
             """)
-    void whoDoesNotSayIsNamedByItsRequests(String name, String version, String used) {
-        silent("c", used);
+    void anUnnamedLibraryIsGuessedFromItsApiVersions(String name, String version, String usedVersions) {
+        connectUnnamed("c", usedVersions);
         assertThat(ConnectedClients.of(connected).clients()).singleElement().satisfies(client -> {
             assertThat(client.name()).isEqualTo(name);
             assertThat(client.version()).isEqualTo(version);
@@ -91,18 +91,18 @@ class ConnectedClientsTest {
     }
 
     @Test
-    void itsConnectionsAreLookedAtTogether() {
-        silent("c", "ApiVersions 2, Metadata 6");
-        silent("c", "Fetch 11, ApiVersions 2");
-        silent("other", "ApiVersions 2, Metadata 6");
+    void theGuessCombinesAllConnectionsOfAClient() {
+        connectUnnamed("c", "ApiVersions 2, Metadata 6");
+        connectUnnamed("c", "Fetch 11, ApiVersions 2");
+        connectUnnamed("other", "ApiVersions 2, Metadata 6");
         assertThat(ConnectedClients.of(connected).clients())
                 .extracting(client -> client.name() + ":" + client.requests() + ":" + client.connections())
                 .containsExactly("kafkajs::2", ":Metadata 6, ApiVersions 2:1");
     }
 
     @Test
-    void whoHasSaidNothingYetIsNotOld() {
-        silent("", "");
+    void aClientWithoutRequestsIsNotMarkedOld() {
+        connectUnnamed("", "");
         assertThat(ConnectedClients.of(connected).clients()).singleElement().satisfies(client -> {
             assertThat(client.old()).isFalse();
             assertThat(client.name() + client.requests()).isEmpty();
@@ -112,8 +112,8 @@ class ConnectedClientsTest {
     @Test
     void theListIsBounded() {
         for (int i = 0; i < 300; i++) {
-            named("c", 1, "made-up-" + i, "1.0");
-            named("c" + i, 1, "popular", "1.0");
+            connectNamed("c", 1, "made-up-" + i, "1.0");
+            connectNamed("c" + i, 1, "popular", "1.0");
         }
         Clients clients = ConnectedClients.of(connected);
         assertThat(clients.connections()).isEqualTo(600);

@@ -30,17 +30,17 @@ import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.time.BrokerClock;
 import org.milena.testing.Wait;
 
-/** What a scrape says of consumer groups that have committed offsets, and perhaps nothing else. */
+/** Tests the group metrics of a scrape, using a consumer group that has committed offsets and no members. */
 class GroupSummariesTest {
 
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
-    private static final long AS_LONG_AS_IT_TAKES = 60_000;
+    private static final long LONG_TIMEOUT_MS = 60_000;
 
     @TempDir
     Path dir;
 
     private final AtomicLong nanos = new AtomicLong();
-    private volatile CountDownLatch coordinatorMayGoOn = new CountDownLatch(0);
+    private volatile CountDownLatch coordinatorGate = new CountDownLatch(0);
     private volatile boolean coordinatorHangs;
     private LeaderOffsets leaders = LeaderOffsets.STANDALONE;
     private EmbeddedBroker embedded;
@@ -57,9 +57,9 @@ class GroupSummariesTest {
 
             @Override
             public long nanoTime() {
-                if (Thread.currentThread().getName().startsWith("milena-coordinator") && coordinatorMayGoOn.getCount() > 0) {
+                if (Thread.currentThread().getName().startsWith("milena-coordinator") && coordinatorGate.getCount() > 0) {
                     coordinatorHangs = true;
-                    awaitUninterruptibly(coordinatorMayGoOn);
+                    awaitUninterruptibly(coordinatorGate);
                 }
                 return System.nanoTime();
             }
@@ -71,7 +71,7 @@ class GroupSummariesTest {
 
     @AfterEach
     void stop() {
-        coordinatorMayGoOn.countDown();
+        coordinatorGate.countDown();
         producer.close();
         admin.close();
         embedded.close();
@@ -96,7 +96,7 @@ class GroupSummariesTest {
         admin.alterConsumerGroupOffsets("billing", Map.of(ORDERS, new OffsetAndMetadata(offset, Optional.empty(), ""))).all().get();
     }
 
-    private GroupSummaries summaries(long patienceMs) {
+    private GroupSummaries summaries(long timeoutMs) {
         return new GroupSummaries(embedded.broker().groups(), embedded.broker().replicas(), leaders, new BrokerClock() {
             @Override
             public long millis() {
@@ -107,7 +107,7 @@ class GroupSummariesTest {
             public long nanoTime() {
                 return nanos.get();
             }
-        }, patienceMs);
+        }, timeoutMs);
     }
 
     private static GroupSnapshot billing(long committed, long lag) {
@@ -115,8 +115,8 @@ class GroupSummariesTest {
     }
 
     @Test
-    void whoKeepsUpHasNoLagHoweverSeldomSomebodyAsks() throws Exception {
-        GroupSummaries summaries = summaries(AS_LONG_AS_IT_TAKES);
+    void lagDoesNotDependOnTheScrapeInterval() throws Exception {
+        GroupSummaries summaries = summaries(LONG_TIMEOUT_MS);
         produce(10);
         commit(10);
         assertThat(summaries.groups()).as("the first scrape").containsExactly(billing(10, 0));
@@ -126,8 +126,8 @@ class GroupSummariesTest {
     }
 
     @Test
-    void recordsThatAreGoneAreNoLag() throws Exception {
-        GroupSummaries summaries = summaries(AS_LONG_AS_IT_TAKES);
+    void deletedRecordsDoNotCountAsLag() throws Exception {
+        GroupSummaries summaries = summaries(LONG_TIMEOUT_MS);
         produce(100);
         commit(10);
         admin.deleteRecords(Map.of(ORDERS, RecordsToDelete.beforeOffset(95))).all().get();
@@ -144,7 +144,7 @@ class GroupSummariesTest {
         await(summaries(50), billing(4, 6));
     }
 
-    /** Waited for each time, a thousand scrapes would take more than a minute. */
+    /** If every scrape waited for the coordinator, a thousand scrapes would take more than a minute. */
     @Test
     @Timeout(120)
     void aCoordinatorThatHangsIsWaitedForOnce() throws Exception {
@@ -152,18 +152,18 @@ class GroupSummariesTest {
         produce(10);
         commit(4);
         await(summaries, billing(4, 6));
-        coordinatorMayGoOn = new CountDownLatch(1);
+        coordinatorGate = new CountDownLatch(1);
         Wait.until("the coordinator hangs", () -> {
             summaries.groups();
             return coordinatorHangs;
         });
         produce(10);
         for (int i = 0; i < 1000; i++) {
-            assertThat(summaries.groups()).as("offset and end are still of one moment").containsExactly(billing(4, 6));
+            assertThat(summaries.groups()).as("offset and lag are from the same, last response").containsExactly(billing(4, 6));
         }
         nanos.addAndGet(TimeUnit.SECONDS.toNanos(61));
-        assertThat(summaries.groups()).as("nobody knows any more").isEmpty();
-        coordinatorMayGoOn.countDown();
+        assertThat(summaries.groups()).as("the last response has expired").isEmpty();
+        coordinatorGate.countDown();
         await(summaries, billing(4, 16));
     }
 

@@ -31,7 +31,7 @@ class LatestRequestsTest {
     }
 
     @Test
-    void theSlowestComeFirstAndThoseThatWaitForOthersLast() {
+    void theSlowestRequestsComeFirstAndWaitingRequestsLast() {
         for (int i = 1; i <= 1000; i++) {
             requests.served(ApiKeys.PRODUCE, i * MS / 10);
         }
@@ -49,7 +49,7 @@ class LatestRequestsTest {
     }
 
     @Test
-    void afterFiveMinutesARequestIsForgotten() {
+    void aRequestLeavesTheWindowAfterFiveMinutes() {
         requests.served(ApiKeys.PRODUCE, 800 * MS);
         for (int minute = 1; minute < LatestTimes.MINUTES; minute++) {
             requests.nextMinute();

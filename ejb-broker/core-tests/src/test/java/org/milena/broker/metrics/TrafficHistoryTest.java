@@ -38,7 +38,7 @@ class TrafficHistoryTest {
     }
 
     @Test
-    void aSampleSaysWhatWentThroughEachSecond() {
+    void aSampleReportsRatesPerSecond() {
         assertThat(history.traffic().samples()).isEmpty();
         assertThat(history.traffic().now().records()).isZero();
         run(10, 20);
@@ -63,12 +63,12 @@ class TrafficHistoryTest {
     }
 
     @Test
-    void changesAreToldUntilTheTrafficIsAtRest() {
+    void theTrafficHashChangesWithTrafficAndRevertsWhenIdle() {
         run(5, 0);
-        long atRest = history.changes();
+        long idleHash = history.changes();
         run(5, 3);
-        assertThat(history.changes()).isNotEqualTo(atRest);
+        assertThat(history.changes()).isNotEqualTo(idleHash);
         run(10, 0);
-        assertThat(history.changes()).isEqualTo(atRest);
+        assertThat(history.changes()).isEqualTo(idleHash);
     }
 }

@@ -42,8 +42,8 @@ import org.milena.testing.LongRun;
 import org.milena.testing.Wait;
 
 /**
- * What the segment cache saves each kind of reader, on a standalone broker. It prints the table in the performance reference; what it
- * asserts is who reads the disk. For a cold page cache the files are really evicted from it, and {@link SlowDisk} adds the waiting.
+ * Measures what the segment cache saves each kind of reader on a standalone broker. The test prints the table for the performance reference, and
+ * asserts only which readers read from the disk. For a cold page cache, the files are evicted from it and {@link SlowDisk} adds the disk latency.
  */
 @LongRun
 @EnabledOnOs(OS.LINUX)
@@ -54,9 +54,9 @@ class CacheSavingsTest {
     private static final String LIMIT = "milena.segment.cache.bytes";
     private static final String ALWAYS = "milena.segment.cache.always";
     private static final int RECORDS = 100_000;
-    private static final int LOOK_UPS = 1_000;
+    private static final int LOOKUPS = 1_000;
     private static final int PASSES = Integer.getInteger("passes", 1);
-    private static final long BEGIN_MS = System.currentTimeMillis();
+    private static final long FIRST_TIMESTAMP_MS = System.currentTimeMillis();
 
     private interface Reader {
         void read() throws Exception;
@@ -67,7 +67,7 @@ class CacheSavingsTest {
     private Path logs;
 
     @Test
-    void withTheCacheNoReaderOfTheHotEndWaitsForTheDisk(@TempDir Path dir) throws Exception {
+    void withTheCacheNoReaderOfTheLogTailWaitsForTheDisk(@TempDir Path dir) throws Exception {
         Map<String, String> config = Map.of("listeners", "PLAINTEXT://127.0.0.1:0,SSL://127.0.0.1:0", LIMIT, String.valueOf(256 << 20),
                 ALWAYS, "true",
                 "ssl.keystore.location", CertificateAuthority.writePemKeystore(TlsServer.BROKER, dir.resolve("broker.pem")).toString());
@@ -80,11 +80,11 @@ class CacheSavingsTest {
             Map<String, Reader> readers = new LinkedHashMap<>();
             readers.put("bean", this::readInTheVm);
             readers.put("console", this::readAsTheConsole);
-            readers.put("by time", this::lookUp);
+            readers.put("by time", this::lookUpByTimestamp);
             readers.put("socket", () -> readBySocket(broker.properties("bootstrap.servers", broker.bootstrap("PLAINTEXT"))));
             readers.put("TLS", () -> readBySocket(broker.properties("bootstrap.servers", broker.bootstrap("SSL"), "security.protocol", "SSL",
                     "ssl.truststore.type", "PEM", "ssl.truststore.location", trust)));
-            for (int round = 0; round < 2 * PASSES; round++) { // for the compiler
+            for (int round = 0; round < 2 * PASSES; round++) { // JIT warm-up
                 for (Reader reader : readers.values()) {
                     reader.read();
                 }
@@ -92,7 +92,7 @@ class CacheSavingsTest {
             measure("always, warm", readers, false);
             Wait.until("the broker notices a cold page cache", () -> {
                 makeCold(true);
-                readers.get("socket").read(); // the only reader that uses the files now
+                readers.get("socket").read(); // the only reader that bypasses the cache at this point
                 return leader().segmentCache().isPageCacheCold();
             });
             assertThat(measure("on, cold", readers, true)).allSatisfy((reader, blocks) -> assertThat(blocks).as(reader).isZero());
@@ -111,7 +111,7 @@ class CacheSavingsTest {
         try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(broker.properties("bootstrap.servers", broker.bootstrap("PLAINTEXT")),
                 new ByteArraySerializer(), new ByteArraySerializer())) {
             for (int i = 0; i < RECORDS; i++) {
-                producer.send(new ProducerRecord<>(PARTITION.topic(), PARTITION.partition(), BEGIN_MS + i, null, new byte[1_000]));
+                producer.send(new ProducerRecord<>(PARTITION.topic(), PARTITION.partition(), FIRST_TIMESTAMP_MS + i, null, new byte[1_000]));
             }
         }
     }
@@ -121,7 +121,7 @@ class CacheSavingsTest {
         leader().operations().brokers().alterSettings(BEAN, brokerId, Map.of(key, value)).toCompletableFuture().get();
     }
 
-    /** Prints medians, and returns by reader the blocks that it has waited for. */
+    /** Prints the medians for each reader, and returns the number of disk blocks that each reader waited for. */
     private Map<String, Long> measure(String state, Map<String, Reader> readers, boolean cold) throws Exception {
         OperatingSystemMXBean system = (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
         CacheCounters counters = leader().segmentCache().counters();
@@ -169,19 +169,19 @@ class CacheSavingsTest {
         }
     }
 
-    /** By frames without a socket, as the connector does. */
+    /** Fetches by passing request frames within the JVM, without a socket, as the connector does. */
     private void readInTheVm() throws Exception {
-        Node node = new OverTheWireTest.RemoteNode(leader().apis(), leader().inVmAccess().apply(1, () -> { }));
+        Node target = new OverTheWireTest.RemoteNode(leader().apis(), leader().inVmAccess().apply(1, () -> { }));
         for (long next = 0; next < RECORDS;) {
             FetchRequestData request = new FetchRequestData().setMaxBytes(1 << 20).setTopics(List.of(new FetchRequestData.FetchTopic()
                     .setTopic(PARTITION.topic()).setTopicId(leader().metadata().image().topic(PARTITION.topic()).id())
                     .setPartitions(List.of(new FetchRequestData.FetchPartition().setFetchOffset(next).setPartitionMaxBytes(1 << 20)))));
-            FetchResponseData answer = node.ask(BEAN, request, FetchResponseData.class).get();
-            next = ((MemoryRecords) answer.responses().get(0).partitions().get(0).records()).lastBatch().orElseThrow().nextOffset();
+            FetchResponseData response = target.ask(BEAN, request, FetchResponseData.class).get();
+            next = ((MemoryRecords) response.responses().get(0).partitions().get(0).records()).lastBatch().orElseThrow().nextOffset();
         }
     }
 
-    /** By the pages that a search goes through. */
+    /** Reads page by page, as a search in the console does. */
     private void readAsTheConsole() throws Exception {
         for (long next = 0; next < RECORDS;) {
             next = leader().operations().records().read(BEAN,
@@ -190,12 +190,12 @@ class CacheSavingsTest {
         }
     }
 
-    private void lookUp() throws Exception {
+    private void lookUpByTimestamp() throws Exception {
         Random random = new Random(1);
-        for (int i = 0; i < LOOK_UPS; i++) {
+        for (int i = 0; i < LOOKUPS; i++) {
             int offset = random.nextInt(RECORDS);
             assertThat(leader().operations().records().offsetAt(BEAN, PARTITION.topic(),
-                    PARTITION.partition(), Instant.ofEpochMilli(BEGIN_MS + offset)).toCompletableFuture().get()).isEqualTo(offset);
+                    PARTITION.partition(), Instant.ofEpochMilli(FIRST_TIMESTAMP_MS + offset)).toCompletableFuture().get()).isEqualTo(offset);
         }
     }
 

@@ -35,7 +35,7 @@ import org.milena.broker.api.operation.OffsetTarget;
 import org.milena.broker.api.operation.Page;
 import org.milena.testing.Wait;
 
-/** Groups of Kafka's consumers as the console sees and changes them. */
+/** Tests the consumer group operations of the console. */
 class GroupRequestsTest extends OperationsFixture {
 
     private static final TopicPartition FIRST = new TopicPartition("orders", 0);
@@ -62,7 +62,7 @@ class GroupRequestsTest extends OperationsFixture {
 
     @ParameterizedTest
     @ValueSource(strings = {"classic", "consumer"})
-    void aGroupIsDescribedAsToKafkasClients(String protocol) throws Exception {
+    void theGroupDescriptionMatchesTheAdminClient(String protocol) throws Exception {
         try (KafkaConsumer<String, String> consumer = consumer(protocol)) {
             consumer.subscribe(List.of("orders"));
             Wait.until("both partitions are assigned", () -> {
@@ -70,15 +70,15 @@ class GroupRequestsTest extends OperationsFixture {
                 return consumer.assignment().size() >= 2;
             });
             consumer.commitSync(Map.of(FIRST, new OffsetAndMetadata(3)));
-            ConsumerGroupDescription kafkas = admin.describeConsumerGroups(List.of("billing")).all().get(30, TimeUnit.SECONDS).get("billing");
-            GroupDescription ours = get(groups().describe(ANNA, "billing"));
-            assertThat(ours.type()).isEqualTo(protocol);
-            assertThat(ours.state()).isEqualTo(kafkas.groupState().toString());
-            assertThat(ours.assignor()).isEqualTo(kafkas.partitionAssignor());
-            assertThat(ours.members()).hasSize(1).first().satisfies(member -> {
-                assertThat(member.id()).isEqualTo(kafkas.members().iterator().next().consumerId());
-                assertThat(member.client()).isEqualTo(kafkas.members().iterator().next().clientId());
-                assertThat(member.host()).isEqualTo(kafkas.members().iterator().next().host());
+            ConsumerGroupDescription adminView = admin.describeConsumerGroups(List.of("billing")).all().get(30, TimeUnit.SECONDS).get("billing");
+            GroupDescription actual = get(groups().describe(ANNA, "billing"));
+            assertThat(actual.type()).isEqualTo(protocol);
+            assertThat(actual.state()).isEqualTo(adminView.groupState().toString());
+            assertThat(actual.assignor()).isEqualTo(adminView.partitionAssignor());
+            assertThat(actual.members()).hasSize(1).first().satisfies(member -> {
+                assertThat(member.id()).isEqualTo(adminView.members().iterator().next().consumerId());
+                assertThat(member.client()).isEqualTo(adminView.members().iterator().next().clientId());
+                assertThat(member.host()).isEqualTo(adminView.members().iterator().next().host());
                 assertThat(member.assigned()).containsExactly("orders-0", "orders-1");
             });
             assertThat(get(groups().list(ANNA, new ListQuery("bill", 0, 10))))
@@ -94,12 +94,12 @@ class GroupRequestsTest extends OperationsFixture {
             assertFails(groups().forgetOffsets(ANNA, "billing", "orders"), "GROUP_SUBSCRIBED_TO_TOPIC",
                     "The offsets of group billing in topic orders can't be deleted: " + Errors.GROUP_SUBSCRIBED_TO_TOPIC.message());
         }
-        assertThat(audit.messages()).extracting(line -> line.split(" ")[0]).as("what clients commit is no administration")
+        assertThat(audit.messages()).extracting(line -> line.split(" ")[0]).as("offset commits of consumers are not audited")
                 .containsExactly("CreateTopics", "DeleteGroups", "ResetGroupOffsets", "OffsetDelete");
     }
 
     @Test
-    void offsetsAreSetAndForgotten() throws Exception {
+    void offsetsAreSetAndDeleted() throws Exception {
         get(groups().setOffsets(ANNA, "billing", List.of(new NewOffset("orders", 0, 3), new NewOffset("orders", 1, 0)), Members.NEW_GROUP));
         get(groups().setOffsets(ANNA, "billing", List.of(new NewOffset("orders", 0, 4)), Members.NONE));
         assertThat(offsets()).isEqualTo(Map.of(FIRST, 4L, SECOND, 0L));
@@ -128,7 +128,7 @@ class GroupRequestsTest extends OperationsFixture {
     }
 
     @Test
-    void whatMakesNoSenseIsRefusedAsAWhole() throws Exception {
+    void anInvalidResetIsRefusedAsAWhole() throws Exception {
         NewOffset good = new NewOffset("orders", 0, 1);
         Map<String, NewOffset> bad = Map.of("INVALID_REQUEST: The offset must not be negative, but is -5 for partition orders-1",
                 new NewOffset("orders", 1, -5),
@@ -137,9 +137,9 @@ class GroupRequestsTest extends OperationsFixture {
                 "UNKNOWN_TOPIC_OR_PARTITION: There is no partition orders-2", new NewOffset("orders", 2, 0),
                 "UNKNOWN_TOPIC_OR_PARTITION: There is no partition others-0", new NewOffset("others", 0, 0));
         for (Map.Entry<String, NewOffset> each : bad.entrySet()) {
-            String[] told = each.getKey().split(": ", 2);
-            assertFails(groups().setOffsets(ANNA, "billing", List.of(good, each.getValue()), Members.NEW_GROUP), told[0],
-                    "The offsets of group billing can't be reset: " + told[1]);
+            String[] errorAndMessage = each.getKey().split(": ", 2);
+            assertFails(groups().setOffsets(ANNA, "billing", List.of(good, each.getValue()), Members.NEW_GROUP), errorAndMessage[0],
+                    "The offsets of group billing can't be reset: " + errorAndMessage[1]);
         }
         assertFails(groups().setOffsets(ANNA, "billing", List.of(), Members.NEW_GROUP), "INVALID_REQUEST",
                 "The offsets of group billing can't be reset: At least one partition is required");
@@ -158,9 +158,9 @@ class GroupRequestsTest extends OperationsFixture {
                 .map(each -> each.before() + " to " + each.after() + " " + each.remark()).toList();
     }
 
-    /** Partition 0 has offsets 2 to 5, the first ones being deleted; partition 1 is empty, and the group has none there. */
+    /** Partition 0 has log start offset 2 and log end offset 5. Partition 1 is empty, and the group has no committed offset for it. */
     @Test
-    void aPlanSaysWhatWouldBecomeOfEachPartition() throws Exception {
+    void aPlanPreviewsTheNewOffsetOfEachPartition() throws Exception {
         get(groups().setOffsets(ANNA, "billing", List.of(new NewOffset("orders", 0, 3)), Members.NEW_GROUP));
         get(groups().setOffsets(ANNA, "others", List.of(new NewOffset("orders", 0, 1), new NewOffset("orders", 1, 0)), Members.NEW_GROUP));
         get(operations().records().deleteBefore(ANNA, "orders", 0, 2));
@@ -193,7 +193,7 @@ class GroupRequestsTest extends OperationsFixture {
             });
             String removed = consumer.groupMetadata().memberId();
             get(groups().removeMember(ANNA, "billing", removed));
-            assertThat(get(groups().describe(ANNA, "billing")).members()).extracting(Member::id).as("if it is back already, then under another id")
+            assertThat(get(groups().describe(ANNA, "billing")).members()).extracting(Member::id).as("a member that has rejoined has a new id")
                     .doesNotContain(removed);
             assertThat(byAnna()).containsExactly("LeaveGroup" + BY_ANNA + "done \"member " + removed + " of group billing\"");
             assertFails(groups().removeMember(ANNA, "billing", removed), "UNKNOWN_MEMBER_ID",

@@ -26,7 +26,7 @@ import org.milena.broker.api.operation.NameLimits;
 import org.milena.broker.api.operation.TopicOperations.NewTopic;
 import org.milena.testing.Wait;
 
-/** Stalled groups, groups that a transaction holds back, and records that were deleted unread. */
+/** Tests the detection of stalled groups, groups that an open transaction blocks, and records that were deleted before they were read. */
 class GroupTroublesTest extends OperationsFixture {
 
     private static final long HOUR_MS = Duration.ofHours(1).toMillis();
@@ -40,7 +40,7 @@ class GroupTroublesTest extends OperationsFixture {
         }
     }
 
-    /** A member that has committed an offset, and stays in the group. */
+    /** Returns a consumer that has joined the group and committed {@code offset}. It remains a member until it is closed. */
     private KafkaConsumer<String, String> join(String group, String topic, long offset) {
         Properties properties = broker.properties();
         properties.putAll(Map.of("group.id", group, "enable.auto.commit", false, "auto.offset.reset", "earliest"));
@@ -53,11 +53,11 @@ class GroupTroublesTest extends OperationsFixture {
         return consumer;
     }
 
-    private void readTo(String group, String topic, long offset) {
+    private void commitAndLeave(String group, String topic, long offset) {
         join(group, topic, offset).close();
     }
 
-    /** The sampler counts samples, not time. */
+    /** Stall detection counts samples rather than elapsed time, so the test does not have to wait. */
     private void sampleFiveMinutes() throws Exception {
         for (int i = 0; i < PartitionWatch.STALL_SAMPLES + 2; i++) {
             get(operations().lagSampler().sample());
@@ -72,9 +72,9 @@ class GroupTroublesTest extends OperationsFixture {
     void onlyAnActiveGroupWhoseOffsetDoesNotAdvanceIsStuck() throws Exception {
         produce("orders", 20, HOUR_MS);
         get(operations().groups().setOffsets(ANNA, "never-joined", List.of(new NewOffset("orders", 0, 0)), Members.NEW_GROUP));
-        readTo("reader", "orders", 20);
+        commitAndLeave("reader", "orders", 20);
         try (KafkaConsumer<String, String> member = join("shop", "orders", 18)) {
-            assertThat(stuck(NameLimits.NONE)).as("old timestamps prove nothing").isEmpty();
+            assertThat(stuck(NameLimits.NONE)).as("old record timestamps do not indicate a stall").isEmpty();
             sampleFiveMinutes();
 
             assertThat(stuck(NameLimits.NONE)).extracting(StuckGroup::group).containsExactly("shop");
@@ -88,7 +88,7 @@ class GroupTroublesTest extends OperationsFixture {
     }
 
     @Test
-    void markersAndAbortedRecordsAreNoLagAndAnOpenTransactionBehindThemHoldsTheGroup() throws Exception {
+    void markersAndAbortedRecordsAreNotLagAndAnOpenTransactionBlocksTheGroup() throws Exception {
         produce("orders", 0, 0);
         try (KafkaProducer<String, String> producer =
                      new KafkaProducer<>(broker.properties("transactional.id", "open"), new StringSerializer(), new StringSerializer())) {
@@ -96,7 +96,7 @@ class GroupTroublesTest extends OperationsFixture {
             producer.beginTransaction();
             producer.send(new ProducerRecord<>("orders", "committed")).get();
             producer.commitTransaction();
-            awaitStableEnd(2);
+            awaitLastStableOffset(2);
             try (KafkaConsumer<String, String> member = join("shop", "orders", 1)) {
                 assertThat(progress()).isEqualTo(new Progress("orders", 0, 1, 0, 2, Duration.ZERO));
                 assertThat(progress().lag()).isZero();
@@ -108,7 +108,7 @@ class GroupTroublesTest extends OperationsFixture {
                 assertThat(stuck(NameLimits.NONE)).isEmpty();
 
                 producer.abortTransaction();
-                awaitStableEnd(4);
+                awaitLastStableOffset(4);
                 assertThat(progress()).isEqualTo(new Progress("orders", 0, 1, 0, 4, Duration.ZERO));
 
                 producer.beginTransaction();
@@ -125,17 +125,17 @@ class GroupTroublesTest extends OperationsFixture {
         return get(operations().groups().progress(ANNA, "shop")).get(0);
     }
 
-    /** A producer learns of the decision before the marker is in the partition. */
-    private void awaitStableEnd(long offset) throws Exception {
+    /** The EndTxn response reaches the producer before the marker is written to the partition. */
+    private void awaitLastStableOffset(long offset) throws Exception {
         Wait.forValue("the marker", () -> get(operations().records().offsets(ANNA, "orders", 0)), offsets -> offsets.stableEnd() == offset);
     }
 
     @Test
-    void recordsThatWereDeletedBeforeAGroupHadReadThemAreTold() throws Exception {
+    void recordsDeletedBeforeAGroupReadThemAreReported() throws Exception {
         produce("orders", 9, 0);
-        readTo("shop", "orders", 2);
-        readTo("fast", "orders", 7);
-        readTo("at-a-marker-perhaps", "orders", 6);
+        commitAndLeave("shop", "orders", 2);
+        commitAndLeave("fast", "orders", 7);
+        commitAndLeave("at-a-marker-perhaps", "orders", 6);
         get(operations().groups().setOffsets(ANNA, "notes", List.of(new NewOffset("orders", 0, 0)), Members.NEW_GROUP));
         get(operations().records().deleteBefore(ANNA, "orders", 0, 7));
 

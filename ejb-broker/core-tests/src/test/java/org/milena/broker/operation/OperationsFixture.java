@@ -18,7 +18,7 @@ import org.milena.broker.handler.audit.AuditLog;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.testing.Logged;
 
-/** A whole broker, asked from inside, and by Kafka's own client to compare. */
+/** Base class that starts a broker for each test. Tests call its operations in-process, and compare the results with Kafka's admin client. */
 abstract class OperationsFixture {
 
     static final Caller ANNA = new Caller("anna", Caller.Origin.CONSOLE, "192.0.2.7");
@@ -48,7 +48,7 @@ abstract class OperationsFixture {
         return broker.broker().operations();
     }
 
-    /** Lines of the audit log. */
+    /** Returns the audit log lines of the operations that {@link #ANNA} called. */
     List<String> byAnna() {
         return audit.messages().stream().filter(line -> line.contains(BY_ANNA)).toList();
     }
@@ -57,7 +57,7 @@ abstract class OperationsFixture {
         return stage.toCompletableFuture().get(30, TimeUnit.SECONDS);
     }
 
-    /** The operation fails with Kafka's error of this name, and says so in these words. */
+    /** Asserts that the operation fails with the given Kafka error name and message. */
     static OperationException assertFails(CompletionStage<?> stage, String error, String message) {
         ExecutionException thrown = catchThrowableOfType(ExecutionException.class, () -> get(stage));
         assertThat(thrown).as("a failure").isNotNull();

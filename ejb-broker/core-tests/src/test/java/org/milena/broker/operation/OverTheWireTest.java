@@ -36,15 +36,15 @@ import org.milena.broker.handler.ApiRegistry;
 import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.StructMessage;
 
-/** Another node could answer: every request of an operation can be written as bytes, and its response be read from some. */
+/** Tests that a remote broker could serve the operations: their requests and responses survive serialization. */
 class OverTheWireTest extends OperationsFixture {
 
-    /** Speaks to the broker as clients do. */
+    /** Sends serialized request frames to the broker, as a client does. */
     static final class RemoteNode implements Node {
 
         private final ApiRegistry apis;
         private final Function<ByteBuffer, CompletionStage<ByteBuffer>> connection;
-        private final AtomicInteger numbers = new AtomicInteger();
+        private final AtomicInteger correlationIds = new AtomicInteger();
 
         RemoteNode(ApiRegistry apis, Function<ByteBuffer, CompletionStage<ByteBuffer>> connection) {
             this.apis = apis;
@@ -53,15 +53,15 @@ class OverTheWireTest extends OperationsFixture {
 
         @Override
         public <R extends ApiMessage> CompletableFuture<R> ask(Caller caller, ApiMessage request, Class<R> response) {
-            if (request instanceof StructMessage ours) {
-                return askPrivately(ours).thenApply(response::cast).toCompletableFuture();
+            if (request instanceof StructMessage privateRequest) {
+                return sendPrivateRequest(privateRequest).thenApply(response::cast).toCompletableFuture();
             }
             ApiKeys key = ApiKeys.forId(request.apiKey());
             short version = apis.get(key).spec().versionOf(request);
             ByteBuffer frame = RequestUtils.serialize(new RequestHeaderData().setRequestApiKey(key.id).setRequestApiVersion(version)
-                    .setCorrelationId(numbers.incrementAndGet()).setClientId("node"), key.requestHeaderVersion(version), request, version);
-            return connection.apply(frame).thenApply(answer -> {
-                ByteBufferAccessor in = new ByteBufferAccessor(answer);
+                    .setCorrelationId(correlationIds.incrementAndGet()).setClientId("node"), key.requestHeaderVersion(version), request, version);
+            return connection.apply(frame).thenApply(responseFrame -> {
+                ByteBufferAccessor in = new ByteBufferAccessor(responseFrame);
                 new ResponseHeaderData(in, key.responseHeaderVersion(version));
                 ApiMessage body = key.messageType.newResponse();
                 body.read(in, version);
@@ -69,30 +69,31 @@ class OverTheWireTest extends OperationsFixture {
             }).toCompletableFuture();
         }
 
-        private CompletionStage<StructMessage> askPrivately(StructMessage request) {
+        private CompletionStage<StructMessage> sendPrivateRequest(StructMessage request) {
             short version = request.api().versionOf(request.struct());
             ByteBuffer frame = RequestUtils.serialize(new RequestHeaderData().setRequestApiKey(request.apiKey())
                     .setRequestApiVersion(version)
-                    .setCorrelationId(numbers.incrementAndGet()).setClientId("node"), PrivateApiKey.REQUEST_HEADER_VERSION, request, version);
-            return connection.apply(frame).thenApply(answer -> {
-                new ResponseHeaderData(new ByteBufferAccessor(answer), PrivateApiKey.RESPONSE_HEADER_VERSION);
-                return new StructMessage(request.api(), request.api().responseSchema(version).read(answer));
+                    .setCorrelationId(correlationIds.incrementAndGet()).setClientId("node"), PrivateApiKey.REQUEST_HEADER_VERSION, request, version);
+            return connection.apply(frame).thenApply(responseFrame -> {
+                new ResponseHeaderData(new ByteBufferAccessor(responseFrame), PrivateApiKey.RESPONSE_HEADER_VERSION);
+                return new StructMessage(request.api(), request.api().responseSchema(version).read(responseFrame));
             });
         }
     }
 
     @Test
-    void operationsNeedNoSharedMemory() throws Exception {
+    void operationsWorkOverSerializedRequests() throws Exception {
         int id = broker.broker().config().get().nodeId();
-        Addresses addresses = new Addresses(broker.broker().apis(), broker.broker().metadata()::image, caller -> NameLimits.NONE, id,
+        Addresses router = new Addresses(broker.broker().apis(), broker.broker().metadata()::image, caller -> NameLimits.NONE, id,
                 new RemoteNode(broker.broker().apis(), broker.broker().inVmAccess().apply(id, () -> { })), null, List::of);
-        Coordinators coordinators = new Coordinators(addresses,
-                pause -> CompletableFuture.runAsync(() -> { }, CompletableFuture.delayedExecutor(pause, java.util.concurrent.TimeUnit.MILLISECONDS)));
-        TopicOperations topics = new TopicRequests(addresses, null, null);
-        RecordOperations records = new RecordRequests(addresses, broker.broker().environment().clock());
-        GroupOperations groups = new GroupRequests(addresses, coordinators, null, null, null);
-        TransactionOperations transactions = new TransactionRequests(addresses, coordinators);
-        BrokerOperations brokers = new BrokerRequests(addresses, null, null);
+        Coordinators coordinators = new Coordinators(router,
+                delayMs -> CompletableFuture.runAsync(() -> { },
+                        CompletableFuture.delayedExecutor(delayMs, java.util.concurrent.TimeUnit.MILLISECONDS)));
+        TopicOperations topics = new TopicRequests(router, null, null);
+        RecordOperations records = new RecordRequests(router, broker.broker().environment().clock());
+        GroupOperations groups = new GroupRequests(router, coordinators, null, null, null);
+        TransactionOperations transactions = new TransactionRequests(router, coordinators);
+        BrokerOperations brokers = new BrokerRequests(router, null, null);
 
         get(topics.create(ANNA, new TopicOperations.NewTopic("orders", 1, -1, Map.of("retention.ms", "60000"))));
         get(topics.addPartitions(ANNA, "orders", 2));

@@ -25,7 +25,7 @@ import org.milena.broker.api.operation.TopicOperations.TopicOverview;
 import org.milena.broker.api.operation.TopicQuery;
 import org.milena.testing.Wait;
 
-/** The lists of topics and groups: sorted, searched and paged where the numbers are. */
+/** Tests the overviews of topics and groups, which the broker sorts, searches and pages. */
 class OverviewsTest extends OperationsFixture {
 
     private static final ListQuery ALL = new ListQuery("", 0, 100);
@@ -44,18 +44,18 @@ class OverviewsTest extends OperationsFixture {
                 producer.send(new ProducerRecord<>("bills", 0, "key", "v".repeat(1000)));
             }
         }
-        group("shop", new NewOffset("orders", 0, 3), new NewOffset("orders", 1, 1));
-        group("billing", new NewOffset("orders", 0, 0), new NewOffset("bills", 0, 3));
-        group("idle", new NewOffset("bills", 0, 4));
+        createGroup("shop", new NewOffset("orders", 0, 3), new NewOffset("orders", 1, 1));
+        createGroup("billing", new NewOffset("orders", 0, 0), new NewOffset("bills", 0, 3));
+        createGroup("idle", new NewOffset("bills", 0, 4));
     }
 
-    private void group(String name, NewOffset... offsets) throws Exception {
+    private void createGroup(String name, NewOffset... offsets) throws Exception {
         get(operations().groups().setOffsets(ANNA, name, List.of(offsets), Members.NEW_GROUP));
     }
 
-    private Page<TopicOverview> topics(ListQuery part, TopicQuery.Order order, boolean descending, boolean internal,
+    private Page<TopicOverview> topics(ListQuery query, TopicQuery.Order order, boolean descending, boolean internal,
             NameLimits limits) throws Exception {
-        return get(operations().topics().overview(ANNA, new TopicQuery(part, order, descending, internal), limits));
+        return get(operations().topics().overview(ANNA, new TopicQuery(query, order, descending, internal), limits));
     }
 
     private List<String> names(TopicQuery.Order order, boolean descending) throws Exception {
@@ -63,7 +63,7 @@ class OverviewsTest extends OperationsFixture {
     }
 
     @Test
-    void aTopicIsShownWithItsReadersAndWhatItHolds() throws Exception {
+    void aTopicOverviewHasItsGroupsSizeAndRetention() throws Exception {
         TopicOverview orders = topics(new ListQuery("ORD", 0, 10), TopicQuery.Order.NAME, false, false, NameLimits.NONE).entries().get(0);
         assertThat(orders.id()).isEqualTo(get(operations().topics().describe(ANNA, "orders")).id());
         assertThat(List.of(orders.partitions(), orders.withoutLeader(), orders.readerCount())).containsExactly(3, 0, 2);
@@ -79,14 +79,14 @@ class OverviewsTest extends OperationsFixture {
     }
 
     @Test
-    void topicsAreOrderedByWhatIsAskedFor() throws Exception {
+    void topicsAreSortedInTheRequestedOrder() throws Exception {
         assertThat(names(TopicQuery.Order.NAME, false)).containsExactly("Empty", "bills", "orders");
         assertThat(names(TopicQuery.Order.NAME, true)).containsExactly("orders", "bills", "Empty");
         assertThat(names(TopicQuery.Order.PARTITIONS, false)).containsExactly("bills", "Empty", "orders");
         assertThat(names(TopicQuery.Order.BYTES, true)).containsExactly("bills", "orders", "Empty");
         assertThat(names(TopicQuery.Order.RECORD_RATE, true)).containsExactly("orders", "bills", "Empty");
         assertThat(names(TopicQuery.Order.BYTE_RATE, true)).containsExactly("bills", "orders", "Empty");
-        assertThat(names(TopicQuery.Order.RETENTION, false)).as("a minute, a week, for ever").containsExactly("orders", "Empty", "bills");
+        assertThat(names(TopicQuery.Order.RETENTION, false)).as("a minute, a week, unlimited").containsExactly("orders", "Empty", "bills");
         assertThat(names(TopicQuery.Order.MESSAGES, true)).containsExactly("orders", "bills", "Empty");
         assertThat(names(TopicQuery.Order.LAG, true)).containsExactly("orders", "bills", "Empty");
         assertThat(names(TopicQuery.Order.LAG, false)).containsExactly("Empty", "bills", "orders");
@@ -95,7 +95,7 @@ class OverviewsTest extends OperationsFixture {
     @Test
     void theSummaryOfATopicHasAllItsGroupsAndOmitsDeletedRecords() throws Exception {
         for (int i = 0; i < TopicOverview.MAX_READERS; i++) {
-            group("extra-" + i, new NewOffset("orders", 2, 3));
+            createGroup("extra-" + i, new NewOffset("orders", 2, 3));
         }
         get(operations().records().deleteBefore(ANNA, "orders", 1, 2));
         TopicOverview orders = get(operations().topics().summary(ANNA, "orders"));
@@ -104,7 +104,7 @@ class OverviewsTest extends OperationsFixture {
     }
 
     @Test
-    void aPageIsAPartOfWhatWasFound() throws Exception {
+    void searchResultsArePaged() throws Exception {
         Page<TopicOverview> second = topics(new ListQuery("e", 1, 1), TopicQuery.Order.NAME, false, false, NameLimits.NONE);
         assertThat(second.entries()).extracting(TopicOverview::name).containsExactly("orders");
         assertThat(second.total()).isEqualTo(2);
@@ -113,13 +113,13 @@ class OverviewsTest extends OperationsFixture {
                 .contains("__consumer_offsets");
     }
 
-    /** Neither named nor counted, and not to be guessed from an order either. */
+    /** Hidden topics and groups are neither listed nor counted, and they do not affect the sort order. */
     @Test
-    void whatSomebodyMayNotSeeIsNotThere() throws Exception {
+    void unauthorizedTopicsAndGroupsAreHidden() throws Exception {
         Predicate<String> notBilling = name -> !name.equals("billing");
-        Page<TopicOverview> seen = topics(ALL, TopicQuery.Order.LAG, true, false, new NameLimits(name -> !name.equals("Empty"), notBilling));
-        assertThat(seen.total()).isEqualTo(2);
-        assertThat(seen.entries()).extracting(TopicOverview::name, TopicOverview::lag, TopicOverview::readerCount)
+        Page<TopicOverview> visible = topics(ALL, TopicQuery.Order.LAG, true, false, new NameLimits(name -> !name.equals("Empty"), notBilling));
+        assertThat(visible.total()).isEqualTo(2);
+        assertThat(visible.entries()).extracting(TopicOverview::name, TopicOverview::lag, TopicOverview::readerCount)
                 .containsExactly(org.assertj.core.groups.Tuple.tuple("orders", 2L, 1), org.assertj.core.groups.Tuple.tuple("bills", 0L, 1));
         assertThat(get(operations().groups()
                 .overview(ANNA, new GroupQuery(ALL, "", GroupQuery.Order.NAME, false), new NameLimits(name -> true, notBilling)))
@@ -130,10 +130,10 @@ class OverviewsTest extends OperationsFixture {
     }
 
     @Test
-    void groupsAreOrderedByWhatIsAskedFor() throws Exception {
+    void groupsAreSortedInTheRequestedOrder() throws Exception {
         Map<GroupQuery.Order, String> expected = Map.of(GroupQuery.Order.NAME, "shop idle billing", GroupQuery.Order.LAG, "billing shop idle",
-                GroupQuery.Order.TOPICS, "billing idle shop", GroupQuery.Order.STATE, "billing idle shop", GroupQuery.Order.MEMBERS,
-                        "billing idle shop");
+                GroupQuery.Order.TOPICS, "billing idle shop", GroupQuery.Order.STATE, "billing idle shop",
+                GroupQuery.Order.MEMBERS, "billing idle shop");
         for (GroupQuery.Order order : GroupQuery.Order.values()) {
             assertThat(get(operations().groups().overview(ANNA, new GroupQuery(ALL, "empty", order, true), NameLimits.NONE)).entries())
                     .as(order.name()).extracting(GroupOverview::name).containsExactlyElementsOf(Arrays.asList(expected.get(order).split(" ")));
@@ -145,9 +145,9 @@ class OverviewsTest extends OperationsFixture {
                 .isZero();
     }
 
-    /** Numbers stand for two seconds at most; a new topic is there at once. */
+    /** Lag is cached for at most two seconds, but a new topic appears immediately. */
     @Test
-    void theListFollowsWhatHappens() throws Exception {
+    void theListReflectsChanges() throws Exception {
         names(TopicQuery.Order.LAG, true);
         get(operations().topics().create(ANNA, new NewTopic("new", 1, 1, Map.of())));
         assertThat(names(TopicQuery.Order.LAG, true)).contains("new");

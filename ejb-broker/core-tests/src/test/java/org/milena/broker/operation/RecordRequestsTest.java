@@ -34,7 +34,7 @@ import org.milena.broker.api.operation.RecordOperations.SentRecord;
 import org.milena.broker.api.operation.RecordOperations.StoredRecord;
 import org.milena.testing.Wait;
 
-/** A look into partitions that Kafka's producers write to, and back. */
+/** Tests the console's operations that read, send and delete records, together with Kafka's producer. */
 class RecordRequestsTest extends OperationsFixture {
 
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
@@ -92,11 +92,11 @@ class RecordRequestsTest extends OperationsFixture {
         assertThat(values(read(page.next(), 100, false))).containsExactly("v7", "v8", "v9");
         assertThat(read(10, 100, false)).isEqualTo(new RecordPage(List.of(), 10, 10));
         assertThat(get(records().offsetAt(ANNA, "orders", 0, Instant.ofEpochMilli(1004)))).isEqualTo(4);
-        assertThat(get(records().offsetAt(ANNA, "orders", 0, Instant.ofEpochMilli(2000)))).as("the end").isEqualTo(10);
+        assertThat(get(records().offsetAt(ANNA, "orders", 0, Instant.ofEpochMilli(2000)))).as("the log end offset").isEqualTo(10);
     }
 
     @Test
-    void abortedRecordsAreLeftOutForReadersOfCommittedOnes() throws Exception {
+    void readCommittedSkipsAbortedRecords() throws Exception {
         try (KafkaProducer<String, String> producer = new KafkaProducer<>(broker.properties("transactional.id", "t"), new StringSerializer(),
                 new StringSerializer())) {
             producer.initTransactions();
@@ -120,9 +120,9 @@ class RecordRequestsTest extends OperationsFixture {
         }
     }
 
-    /** A megabyte on disk would be many on the heap. */
+    /** A compressed batch of a megabyte on disk could take many megabytes of heap. */
     @Test
-    void hugeValuesAreCut() throws Exception {
+    void hugeValuesAreTruncated() throws Exception {
         byte[] huge = new byte[20 << 20];
         Arrays.fill(huge, (byte) 'x');
         admin.createTopics(List.of(new NewTopic("bombs", 1, (short) 1).configs(Map.of("max.message.bytes", "1000000"))))
@@ -140,15 +140,16 @@ class RecordRequestsTest extends OperationsFixture {
     }
 
     @Test
-    void aRecordIsSentWhereKafkasProducerSendsIt() throws Exception {
+    void aKeyMapsToTheSamePartitionAsInKafkasProducer() throws Exception {
         admin.createTopics(List.of(new NewTopic("wide", 7, (short) 1))).all().get(30, TimeUnit.SECONDS);
         try (KafkaProducer<String, String> producer = new KafkaProducer<>(broker.properties(), new StringSerializer(), new StringSerializer())) {
             for (String key : List.of("a", "b", "c", "d")) {
-                RecordMetadata kafkas = producer.send(new ProducerRecord<>("wide", key, "kafka's")).get(30, TimeUnit.SECONDS);
-                SentRecord ours = get(records().send(ANNA, "wide", new NewRecord(-1, Instant.ofEpochMilli(5), bytes(key), bytes("ours"),
+                RecordMetadata byProducer = producer.send(new ProducerRecord<>("wide", key, "kafka's")).get(30, TimeUnit.SECONDS);
+                SentRecord byConsole = get(records().send(ANNA, "wide", new NewRecord(-1, Instant.ofEpochMilli(5), bytes(key), bytes("ours"),
                         List.of(new Header("h", null)))));
-                assertThat(ours).isEqualTo(new SentRecord(kafkas.partition(), kafkas.offset() + 1));
-                StoredRecord stored = get(records().read(ANNA, new RecordQuery("wide", ours.partition(), ours.offset(), 1, true))).records().get(0);
+                assertThat(byConsole).isEqualTo(new SentRecord(byProducer.partition(), byProducer.offset() + 1));
+                StoredRecord stored = get(records().read(ANNA,
+                        new RecordQuery("wide", byConsole.partition(), byConsole.offset(), 1, true))).records().get(0);
                 assertThat(stored.value()).isEqualTo(bytes("ours"));
                 assertThat(stored.timestamp()).isEqualTo(Instant.ofEpochMilli(5));
                 assertThat(stored.headers()).isEqualTo(List.of(new Header("h", null)));
@@ -159,7 +160,7 @@ class RecordRequestsTest extends OperationsFixture {
     }
 
     @Test
-    void whatStreamsDeletesAllDayIsNoAdministration() throws Exception {
+    void purgingARepartitionTopicIsNotAudited() throws Exception {
         admin.createTopics(List.of(new NewTopic("app-count-repartition", 1, (short) 1))).all().get(30, TimeUnit.SECONDS);
         admin.deleteRecords(Map.of(new TopicPartition("app-count-repartition", 0), RecordsToDelete.beforeOffset(0))).all().get(30, TimeUnit.SECONDS);
         assertThat(audit.messages()).noneMatch(line -> line.startsWith("DeleteRecords"));
@@ -180,7 +181,7 @@ class RecordRequestsTest extends OperationsFixture {
     }
 
     @Test
-    void whatIsNowhereIsRefused() {
+    void unknownPartitionsAndOversizedPagesAreRefused() {
         assertFails(records().offsets(ANNA, "bills", 0), "UNKNOWN_TOPIC_OR_PARTITION",
                 "The offsets of partition bills-0 can't be read: There is no topic bills");
         assertFails(records().offsets(ANNA, "orders", 1), "UNKNOWN_TOPIC_OR_PARTITION",
@@ -188,9 +189,9 @@ class RecordRequestsTest extends OperationsFixture {
         assertThatThrownBy(() -> new RecordQuery("orders", 0, 0, 1001, false)).hasMessage("The page size must be from 1 to 1000 records, not 1001");
     }
 
-    /** Copies of what was read are given back, be they taken or not: else all fetches would stand still in the end. */
+    /** Copied fetch data must be released whether or not the caller takes the result. Otherwise all fetches would eventually stall. */
     @Test
-    void nothingIsHeldAfterwards() throws Exception {
+    void cancelledReadsReleaseTheirBuffers() throws Exception {
         get(records().send(ANNA, "orders", new NewRecord(0, null, null, new byte[100_000], List.of())));
         IntStream.range(0, 50).forEach(i -> records().read(ANNA, new RecordQuery("orders", 0, 0, 1, false)).toCompletableFuture().cancel(false));
         read(0, 1, false);

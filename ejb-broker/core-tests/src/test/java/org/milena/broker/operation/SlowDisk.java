@@ -12,25 +12,25 @@ import java.util.concurrent.locks.LockSupport;
 import org.milena.broker.log.DelegatingDisk;
 import org.milena.broker.log.NioDisk;
 
-/** The real disk, as slow as a cloud's plain volume once it has been made cold: each block of a segment costs 2 ms when it is first read. */
+/** The real disk, with the latency of a basic cloud volume after it is made cold: the first read of each block of a segment takes 2 ms. */
 final class SlowDisk extends DelegatingDisk {
 
     private static final int BLOCK_BYTES = 128 << 10;
     private static final long BLOCK_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
     private final LongAdder blocks = new LongAdder();
-    /** Blocks that have been read since it was made cold; null while all is warm. */
-    private volatile Set<String> warm;
+    /** The blocks that have been read since the disk was made cold; null if the disk is not cold. */
+    private volatile Set<String> warmBlocks;
 
     SlowDisk() {
         super(new NioDisk());
     }
 
     void setCold(boolean cold) {
-        warm = cold ? ConcurrentHashMap.newKeySet() : null;
+        warmBlocks = cold ? ConcurrentHashMap.newKeySet() : null;
     }
 
-    /** That were waited for. */
+    /** Returns the number of block reads that were delayed. */
     long blocks() {
         return blocks.sum();
     }
@@ -41,20 +41,20 @@ final class SlowDisk extends DelegatingDisk {
         return !file.toString().endsWith(".log") ? handle : new DelegatingHandle(handle) {
             @Override
             public int read(ByteBuffer into, long position) throws IOException {
-                return (int) await(file, position, super.read(into, position));
+                return (int) delayColdBlocks(file, position, super.read(into, position));
             }
 
             @Override
             public long transferTo(long position, long length, WritableByteChannel target) throws IOException {
-                return await(file, position, super.transferTo(position, length, target));
+                return delayColdBlocks(file, position, super.transferTo(position, length, target));
             }
         };
     }
 
-    private long await(Path file, long position, long bytes) {
-        Set<String> known = warm;
-        for (long block = position / BLOCK_BYTES; known != null && block * BLOCK_BYTES < position + bytes; block++) {
-            if (known.add(file + "@" + block)) {
+    private long delayColdBlocks(Path file, long position, long bytes) {
+        Set<String> alreadyRead = warmBlocks;
+        for (long block = position / BLOCK_BYTES; alreadyRead != null && block * BLOCK_BYTES < position + bytes; block++) {
+            if (alreadyRead.add(file + "@" + block)) {
                 blocks.increment();
                 LockSupport.parkNanos(BLOCK_NANOS);
             }

@@ -24,7 +24,7 @@ import org.milena.broker.api.operation.TopicOperations;
 import org.milena.broker.api.operation.TopicOperations.NewTopic;
 import org.milena.broker.api.operation.TopicOperations.Topic;
 
-/** Topics as the console sees and changes them, beside what Kafka's admin client is told of the same broker. */
+/** Tests the topic operations of the console, and compares their results with those of Kafka's admin client on the same broker. */
 class TopicRequestsTest extends OperationsFixture {
 
     private TopicOperations topics() {
@@ -38,10 +38,10 @@ class TopicRequestsTest extends OperationsFixture {
     @Test
     void aTopicIsCreatedListedAndDeleted() throws Exception {
         get(topics().create(ANNA, new NewTopic("orders", 3, 1, Map.of("retention.ms", "60000"))));
-        TopicDescription seen = admin.describeTopics(List.of("orders")).allTopicNames().get().get("orders");
-        assertThat(seen.partitions()).hasSize(3);
+        TopicDescription adminView = admin.describeTopics(List.of("orders")).allTopicNames().get().get("orders");
+        assertThat(adminView.partitions()).hasSize(3);
         assertThat(get(topics().list(ANNA, new ListQuery("", 0, 10))))
-                .isEqualTo(new Page<>(List.of(new Topic("orders", seen.topicId().toString(), false, 3, 0)), 1));
+                .isEqualTo(new Page<>(List.of(new Topic("orders", adminView.topicId().toString(), false, 3, 0)), 1));
         get(topics().delete(ANNA, "orders"));
         assertThat(admin.listTopics().names().get()).isEmpty();
         assertThat(get(topics().list(ANNA, new ListQuery("", 0, 10)))).isEqualTo(new Page<>(List.of(), 0));
@@ -49,12 +49,12 @@ class TopicRequestsTest extends OperationsFixture {
     }
 
     @Test
-    void aTopicIsDescribedAsToKafkasClients() throws Exception {
+    void theTopicDescriptionMatchesTheAdminClient() throws Exception {
         create("orders", 2);
-        TopicDescription kafkas = admin.describeTopics(List.of("orders")).allTopicNames().get().get("orders");
-        TopicOperations.TopicDescription ours = get(topics().describe(ANNA, "orders"));
-        assertThat(ours.id()).isEqualTo(kafkas.topicId().toString());
-        assertThat(ours.partitions()).hasSize(2).zipSatisfy(kafkas.partitions(), (partition, info) -> {
+        TopicDescription adminView = admin.describeTopics(List.of("orders")).allTopicNames().get().get("orders");
+        TopicOperations.TopicDescription actual = get(topics().describe(ANNA, "orders"));
+        assertThat(actual.id()).isEqualTo(adminView.topicId().toString());
+        assertThat(actual.partitions()).hasSize(2).zipSatisfy(adminView.partitions(), (partition, info) -> {
             assertThat(partition.index()).isEqualTo(info.partition());
             assertThat(partition.leader()).isEqualTo(info.leader().id());
             assertThat(partition.replicas()).isEqualTo(info.replicas().stream().map(node -> node.id()).toList());
@@ -64,7 +64,7 @@ class TopicRequestsTest extends OperationsFixture {
     }
 
     @Test
-    void aListIsSearchedAndCut() throws Exception {
+    void aListIsSearchedAndPaged() throws Exception {
         for (int i = 0; i < 5; i++) {
             create("orders-" + i, 1);
         }
@@ -82,15 +82,15 @@ class TopicRequestsTest extends OperationsFixture {
     }
 
     @Test
-    void settingsAreThoseThatKafkasClientsSee() throws Exception {
+    void configsMatchTheAdminClient() throws Exception {
         create("orders", 1);
         get(topics().alterSettings(ANNA, "orders", Map.of("retention.ms", "60000", "cleanup.policy", "compact")));
         ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, "orders");
-        Config kafkas = admin.describeConfigs(Set.of(resource)).all().get().get(resource);
-        List<Setting> ours = get(topics().settings(ANNA, "orders"));
-        assertThat(ours.stream().collect(Collectors.toMap(Setting::name, Setting::value)))
-                .isEqualTo(kafkas.entries().stream().collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value)));
-        assertThat(ours).filteredOn(setting -> setting.source().equals("TOPIC_CONFIG")).extracting(Setting::name)
+        Config adminView = admin.describeConfigs(Set.of(resource)).all().get().get(resource);
+        List<Setting> actual = get(topics().settings(ANNA, "orders"));
+        assertThat(actual.stream().collect(Collectors.toMap(Setting::name, Setting::value)))
+                .isEqualTo(adminView.entries().stream().collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value)));
+        assertThat(actual).filteredOn(setting -> setting.source().equals("TOPIC_CONFIG")).extracting(Setting::name)
                 .containsExactly("cleanup.policy", "retention.ms");
         assertThat(audit.messages()).hasSize(2).last().asString()
                 .isEqualTo("IncrementalAlterConfigs" + BY_ANNA + "done \"topic orders: cleanup.policy, retention.ms\"");
@@ -102,26 +102,26 @@ class TopicRequestsTest extends OperationsFixture {
     }
 
     @Test
-    void aTopicGetsPartitions() throws Exception {
+    void partitionsAreAdded() throws Exception {
         create("orders", 1);
         get(topics().addPartitions(ANNA, "orders", 4));
         assertThat(admin.describeTopics(List.of("orders")).allTopicNames().get().get("orders").partitions()).hasSize(4);
         assertThat(audit.messages()).last().isEqualTo("CreatePartitions" + BY_ANNA + "done \"orders to 4\"");
     }
 
-    /** The words are those of the exceptions that Kafka's client throws. */
+    /** The reasons in the messages are those of the exceptions that Kafka's client throws. */
     @Test
-    void whatFailsSaysWhy() throws Exception {
+    void aFailureHasKafkasErrorAndMessage() throws Exception {
         create("orders", 2);
         OperationException exists = assertFails(topics().create(ANNA, new NewTopic("orders", 1, 1, Map.of())), "TOPIC_ALREADY_EXISTS",
                 "Topic orders can't be created: Topic 'orders' already exists.");
         assertThat(exists.code()).isEqualTo(Errors.TOPIC_ALREADY_EXISTS.code());
         assertThat(exists.retriable()).isFalse();
         assertThat(audit.messages()).last().isEqualTo("CreateTopics" + BY_ANNA + "TOPIC_ALREADY_EXISTS \"orders\"");
-        Throwable kafkas = catchThrowable(() ->
+        Throwable adminError = catchThrowable(() ->
                 admin.createPartitions(Map.of("orders", NewPartitions.increaseTo(1))).all().get());
         assertFails(topics().addPartitions(ANNA, "orders", 1), "INVALID_PARTITIONS",
-                "The partition count of topic orders can't be increased to 1: " + kafkas.getCause().getMessage());
+                "The partition count of topic orders can't be increased to 1: " + adminError.getCause().getMessage());
         assertFails(topics().create(ANNA, new NewTopic("bills", 1, 65_537, Map.of())), "INVALID_REPLICATION_FACTOR",
                 "Topic bills can't be created: The replication factor 65537 is out of range");
         assertFails(topics().electLeader(ANNA, "orders", 0, false), "ELECTION_NOT_NEEDED",
@@ -131,16 +131,16 @@ class TopicRequestsTest extends OperationsFixture {
     }
 
     @Test
-    void aNameWithLineBreaksStaysInItsLine() {
+    void lineBreaksInANameAreEscapedInTheAuditLog() {
         assertFails(topics().delete(ANNA, "a\nINFO CreateTopics by User:eve: done \"b\"\u2028"), "UNKNOWN_TOPIC_OR_PARTITION",
                 "Topic a\nINFO CreateTopics by User:eve: done \"b\"\u2028 can't be deleted: " + Errors.UNKNOWN_TOPIC_OR_PARTITION.message());
         assertThat(audit.messages()).containsExactly("DeleteTopics" + BY_ANNA
                 + "UNKNOWN_TOPIC_OR_PARTITION \"a\\nINFO CreateTopics by User:eve: done \\\"b\\\"\\u2028\"");
     }
 
-    /** One request, all names, no line without end. */
+    /** All topic names of one large request are logged, split across several lines so that the line length is bounded. */
     @Test
-    void clientsAreRecordedToo() throws Exception {
+    void changesByKafkaClientsAreAudited() throws Exception {
         admin.createTopics(IntStream.range(0, 101)
                 .mapToObj(i -> new org.apache.kafka.clients.admin.NewTopic("t" + i, 1, (short) 1)).toList()).all().get();
         assertThat(audit.messages()).hasSize(2).allMatch(line -> line.matches(
@@ -148,6 +148,6 @@ class TopicRequestsTest extends OperationsFixture {
         assertThat(String.join(", ", audit.messages()).split("\"t\\d+\"", -1)).hasSize(102);
         admin.describeTopics(List.of("t1")).allTopicNames().get();
         admin.listOffsets(Map.of(new TopicPartition("t1", 0), org.apache.kafka.clients.admin.OffsetSpec.latest())).all().get();
-        assertThat(audit.messages()).as("nothing was changed").hasSize(2);
+        assertThat(audit.messages()).as("read-only requests are not audited").hasSize(2);
     }
 }

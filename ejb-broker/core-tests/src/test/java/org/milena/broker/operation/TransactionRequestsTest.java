@@ -31,27 +31,27 @@ import org.milena.broker.transaction.BranchRequest;
 import org.milena.broker.transaction.XaAnswer;
 import org.milena.testing.Wait;
 
-/** Transactions, and what the console asks of branches in doubt, of a whole broker. */
+/** Tests the console's operations on transactions and in-doubt XA branches against a running broker. */
 class TransactionRequestsTest extends OperationsFixture {
 
     private TransactionOperations transactions() {
         return operations().transactions();
     }
 
-    private List<WaitingBranch> waiting() throws Exception {
+    private List<WaitingBranch> waitingBranches() throws Exception {
         return get(transactions().waitingBranches(ANNA));
     }
 
-    private BranchRequest prepared(String manager, int partitions) throws Exception {
+    private BranchRequest prepareBranch(String manager, int partitions) throws Exception {
         return PreparedBranches.prepare(broker, manager + "-topic", partitions, manager + "-1",
                 new BranchId(7, new byte[] {1}, manager.getBytes()), manager);
     }
 
-    /** While the markers are on their way. */
-    private static BranchAnswer settled(Callable<BranchAnswer> question) throws Exception {
+    /** Retries the operation while it fails with a retriable error, which it does until the transaction markers are written. */
+    private static BranchAnswer withRetries(Callable<BranchAnswer> operation) throws Exception {
         return Wait.forValue("the markers are written", () -> {
             try {
-                return question.call();
+                return operation.call();
             } catch (ExecutionException e) {
                 if (((OperationException) e.getCause()).retriable()) {
                     return null;
@@ -69,38 +69,38 @@ class TransactionRequestsTest extends OperationsFixture {
             producer.initTransactions();
             producer.beginTransaction();
             producer.send(new ProducerRecord<>("orders", "v")).get(30, TimeUnit.SECONDS);
-            TransactionDescription kafkas = admin.describeTransactions(List.of("shop")).description("shop").get(30, TimeUnit.SECONDS);
+            TransactionDescription adminView = admin.describeTransactions(List.of("shop")).description("shop").get(30, TimeUnit.SECONDS);
             assertThat(get(transactions().list(ANNA, new ListQuery("SHO", 0, 10))))
-                    .isEqualTo(new Page<>(List.of(new Transaction("shop", kafkas.producerId(), "Ongoing")), 1));
+                    .isEqualTo(new Page<>(List.of(new Transaction("shop", adminView.producerId(), "Ongoing")), 1));
             assertThat(get(transactions().describe(ANNA, "shop"))).isEqualTo(new TransactionOperations.TransactionDescription("shop",
-                    kafkas.producerId(), kafkas.producerEpoch(), "Ongoing", kafkas.transactionTimeoutMs(),
-                    Instant.ofEpochMilli(kafkas.transactionStartTimeMs().getAsLong()), List.of("orders-0")));
+                    adminView.producerId(), adminView.producerEpoch(), "Ongoing", adminView.transactionTimeoutMs(),
+                    Instant.ofEpochMilli(adminView.transactionStartTimeMs().getAsLong()), List.of("orders-0")));
             get(transactions().abort(ANNA, "shop"));
-            assertThatThrownBy(producer::commitTransaction).as("its producer is shut out").isInstanceOf(KafkaException.class);
+            assertThatThrownBy(producer::commitTransaction).as("the producer is fenced").isInstanceOf(KafkaException.class);
         }
         assertThat(PreparedBranches.committed(broker, "orders")).isEmpty();
         assertThat(audit.messages()).last().asString().startsWith("InitProducerId" + BY_ANNA).endsWith(" \"shop\"");
-        OperationException none = assertFails(transactions().describe(ANNA, "nobody's"), "TRANSACTIONAL_ID_NOT_FOUND",
+        OperationException notFound = assertFails(transactions().describe(ANNA, "nobody's"), "TRANSACTIONAL_ID_NOT_FOUND",
                 "Transactional id nobody's can't be described: " + Errors.TRANSACTIONAL_ID_NOT_FOUND.message());
-        assertThat(none.retriable()).isFalse();
+        assertThat(notFound.retriable()).isFalse();
     }
 
     @Test
-    void onlyWhatIsOpenIsAborted() throws Exception {
-        BranchRequest branch = prepared("crm", 1);
+    void aPreparedTransactionCannotBeAborted() throws Exception {
+        BranchRequest branch = prepareBranch("crm", 1);
         assertFails(transactions().abort(ANNA, branch.transactionalId()), "CONCURRENT_TRANSACTIONS",
                 "The transaction of crm-1 can't be aborted: It is prepared as an XA branch, or its state is changing");
-        assertThat(waiting()).hasSize(1);
+        assertThat(waitingBranches()).hasSize(1);
         assertThat(PreparedBranches.commit(broker, branch)).isEqualTo(XaAnswer.OK);
     }
 
     @Test
     void branchesOfAllResourceManagersAreListedTheOldestFirst() throws Exception {
-        assertThat(waiting()).isEmpty();
+        assertThat(waitingBranches()).isEmpty();
         Instant before = Instant.ofEpochMilli(System.currentTimeMillis());
-        BranchRequest crm = prepared("crm", 2);
-        prepared("erp", 1);
-        List<WaitingBranch> all = waiting();
+        BranchRequest crm = prepareBranch("crm", 2);
+        prepareBranch("erp", 1);
+        List<WaitingBranch> all = waitingBranches();
         assertThat(all).extracting(WaitingBranch::preparedAt).isSorted();
         WaitingBranch first = all.stream().filter(each -> each.resourceManager().equals("crm")).findAny().orElseThrow();
         assertThat(first.preparedAt()).isBetween(before, Instant.now());
@@ -112,34 +112,36 @@ class TransactionRequestsTest extends OperationsFixture {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aBranchIsCompletedAndForgotten(boolean commit) throws Exception {
-        BranchRequest name = prepared("crm", 1);
-        WaitingBranch branch = waiting().get(0);
+        BranchRequest request = prepareBranch("crm", 1);
+        WaitingBranch branch = waitingBranches().get(0);
         assertFails(transactions().forgetBranch(ANNA, branch), "COORDINATOR_NOT_AVAILABLE",
                 "XA branch 7:01:63726d can't be forgotten: The transaction coordinator is not available. Try again");
         assertThat(get(transactions().completeBranch(ANNA, branch, commit))).isEqualTo(BranchAnswer.DONE);
         assertThat(audit.messages()).last().isEqualTo("XA " + (commit ? "commit" : "rollback") + BY_ANNA + "done \"7:01:63726d of crm\"");
-        BranchAnswer before = commit ? BranchAnswer.COMMITTED_BEFORE : BranchAnswer.ROLLED_BACK_BEFORE;
-        assertThat(settled(() -> get(transactions().completeBranch(ANNA, branch, commit)))).as("again").isEqualTo(before);
-        assertThat(settled(() -> get(transactions().completeBranch(ANNA, branch, !commit)))).as("the opposite").isEqualTo(before);
-        assertThat(waiting()).extracting(WaitingBranch::state)
+        BranchAnswer earlierDecision = commit ? BranchAnswer.COMMITTED_BEFORE : BranchAnswer.ROLLED_BACK_BEFORE;
+        assertThat(withRetries(() -> get(transactions().completeBranch(ANNA, branch, commit)))).as("again").isEqualTo(earlierDecision);
+        assertThat(withRetries(() -> get(transactions().completeBranch(ANNA, branch, !commit)))).as("the opposite").isEqualTo(earlierDecision);
+        assertThat(waitingBranches()).extracting(WaitingBranch::state)
                 .containsExactly(commit ? WaitingBranch.State.COMMITTED : WaitingBranch.State.ROLLED_BACK);
-        assertThat(PreparedBranches.commit(broker, name)).isEqualTo(commit ? XaAnswer.HEURISTICALLY_COMMITTED : XaAnswer.HEURISTICALLY_ROLLED_BACK);
+        assertThat(PreparedBranches.commit(broker, request))
+                .isEqualTo(commit ? XaAnswer.HEURISTICALLY_COMMITTED : XaAnswer.HEURISTICALLY_ROLLED_BACK);
         assertThat(PreparedBranches.committed(broker, "crm-topic")).isEqualTo(commit ? List.of("v0") : List.of());
-        assertThat(settled(() -> get(transactions().forgetBranch(ANNA, branch)))).isEqualTo(BranchAnswer.DONE);
-        assertThat(settled(() -> get(transactions().forgetBranch(ANNA, branch)))).isEqualTo(BranchAnswer.NOT_WAITING);
-        assertThat(settled(() -> get(transactions().completeBranch(ANNA, branch, commit)))).isEqualTo(BranchAnswer.NOT_WAITING);
-        assertThat(waiting()).isEmpty();
+        assertThat(withRetries(() -> get(transactions().forgetBranch(ANNA, branch)))).isEqualTo(BranchAnswer.DONE);
+        assertThat(withRetries(() -> get(transactions().forgetBranch(ANNA, branch)))).isEqualTo(BranchAnswer.NOT_WAITING);
+        assertThat(withRetries(() -> get(transactions().completeBranch(ANNA, branch, commit)))).isEqualTo(BranchAnswer.NOT_WAITING);
+        assertThat(waitingBranches()).isEmpty();
     }
 
     @Test
-    void whatCanNotBeSaidIsNoList() throws Exception {
-        prepared("crm", 1);
-        WaitingBranch branch = waiting().get(0);
+    void branchOperationsFailIfTheCoordinatorIsUnavailable() throws Exception {
+        prepareBranch("crm", 1);
+        WaitingBranch branch = waitingBranches().get(0);
         broker.broker().transactions().shutdown();
         assertFails(transactions().waitingBranches(ANNA), "COORDINATOR_NOT_AVAILABLE",
                 "XA branches can't be listed: The transaction coordinator is not available. Try again");
         assertFails(transactions().completeBranch(ANNA, branch, true), "COORDINATOR_NOT_AVAILABLE",
                 "XA branch 7:01:63726d can't be committed: The transaction coordinator is not available. Try again");
-        assertThat(audit.messages()).last().as("it may have been taken").isEqualTo("XA commit" + BY_ANNA + "XAER_RMFAIL \"7:01:63726d of crm\"");
+        assertThat(audit.messages()).last().as("audited because the commit may have taken effect")
+                .isEqualTo("XA commit" + BY_ANNA + "XAER_RMFAIL \"7:01:63726d of crm\"");
     }
 }

@@ -20,7 +20,7 @@ import org.milena.broker.testing.PreparedBranches;
 import org.milena.broker.transaction.BranchId;
 import org.milena.testing.Wait;
 
-/** The list in which an operator finds whom readers wait for. */
+/** Tests the list in which an operator finds the transactions that block {@code read_committed} consumers. */
 class UnfinishedTransactionsTest extends OperationsFixture {
 
     private Page<UnfinishedTransaction> unfinished(String search, int from, int size) throws Exception {
@@ -31,7 +31,7 @@ class UnfinishedTransactionsTest extends OperationsFixture {
         return unfinished("", 0, 100).entries();
     }
 
-    private KafkaProducer<String, String> begun(String id) {
+    private KafkaProducer<String, String> beginTransaction(String id) {
         KafkaProducer<String, String> producer = new KafkaProducer<>(broker.properties("transactional.id", id), new StringSerializer(),
                 new StringSerializer());
         producer.initTransactions();
@@ -45,11 +45,11 @@ class UnfinishedTransactionsTest extends OperationsFixture {
     }
 
     @Test
-    void eachShowsHowManyRecordsReadersCanNotGet() throws Exception {
+    void eachTransactionShowsHowManyRecordsItBlocks() throws Exception {
         admin.createTopics(List.of(new NewTopic("orders", 2, (short) 1))).all().get(30, TimeUnit.SECONDS);
         assertThat(unfinished()).isEmpty();
         try (KafkaProducer<String, String> plain = new KafkaProducer<>(broker.properties(), new StringSerializer(), new StringSerializer());
-             KafkaProducer<String, String> first = begun("first"); KafkaProducer<String, String> second = begun("second")) {
+             KafkaProducer<String, String> first = beginTransaction("first"); KafkaProducer<String, String> second = beginTransaction("second")) {
             plain.send(new ProducerRecord<>("orders", 0, null, "read")).get(30, TimeUnit.SECONDS);
             first.send(new ProducerRecord<>("orders", 0, null, "a")).get(30, TimeUnit.SECONDS);
             second.send(new ProducerRecord<>("orders", 0, null, "b")).get(30, TimeUnit.SECONDS);
@@ -66,13 +66,13 @@ class UnfinishedTransactionsTest extends OperationsFixture {
             assertThat(open.get(0).held()).containsExactly(new HeldPartition("orders", 0, 3));
             assertThat(open.get(1).held()).containsExactly(new HeldPartition("orders", 0, 2), new HeldPartition("orders", 1, 1));
             first.commitTransaction();
-            awaitUnfinished("second"); // a commit is answered before its markers are written
+            awaitUnfinished("second"); // the commit returns before its markers are written
         }
-        awaitUnfinished(); // the producer was closed, which aborts
+        awaitUnfinished(); // closing the producer aborts its transaction
     }
 
     @Test
-    void aBranchIsThereOnceAndStaysUntilItsDecisionIsForgotten() throws Exception {
+    void aBranchIsListedOnceAndRemainsAfterAHeuristicDecision() throws Exception {
         PreparedBranches.prepare(broker, "crm-topic", 2, "crm-1", new BranchId(7, new byte[] {1}, "crm".getBytes()), "crm");
         WaitingBranch branch = get(operations().transactions().waitingBranches(ANNA)).get(0);
         UnfinishedTransaction inDoubt = unfinished().get(0);

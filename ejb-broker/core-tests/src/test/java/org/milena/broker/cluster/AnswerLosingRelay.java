@@ -13,61 +13,64 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 
-/** Stands before a broker's port on the loopback. Of a connection it loses all answers from the first request on that has a mark in it. */
+/**
+ * A loopback TCP proxy in front of a broker. Once a request contains the trigger text, the responses to it and to all later requests on the same
+ * connection are dropped.
+ */
 final class AnswerLosingRelay implements AutoCloseable {
 
-    private static final int REQUEST_ID_AT = 8;
-    private static final int ANSWER_ID_AT = 4;
+    private static final int REQUEST_ID_OFFSET = 8;
+    private static final int RESPONSE_ID_OFFSET = 4;
 
-    private final ServerSocket port = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+    private final ServerSocket serverSocket = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
-    /** Correlation ids. */
-    private final Map<Socket, Integer> firstLost = new ConcurrentHashMap<>();
+    /** The correlation id of the first response to drop, by client connection. */
+    private final Map<Socket, Integer> firstDropped = new ConcurrentHashMap<>();
     private final int brokerPort;
-    private final String mark;
+    private final String trigger;
     private volatile boolean hasHungUp;
 
-    private interface Work {
+    private interface IoTask {
         void run() throws IOException;
     }
 
-    AnswerLosingRelay(int brokerPort, String mark) throws IOException {
+    AnswerLosingRelay(int brokerPort, String trigger) throws IOException {
         this.brokerPort = brokerPort;
-        this.mark = mark;
+        this.trigger = trigger;
         start(() -> {
             while (true) {
-                Socket near = port.accept();
-                sockets.add(near);
-                start(() -> relay(near));
+                Socket client = serverSocket.accept();
+                sockets.add(client);
+                start(() -> relay(client));
             }
         });
     }
 
     int port() {
-        return port.getLocalPort();
+        return serverSocket.getLocalPort();
     }
 
-    /** Closes the connections that lose answers, by which their clients learn that none will come. Later ones lose nothing. */
+    /** Closes the connections whose responses are dropped, so that their clients stop waiting. No responses are dropped afterwards. */
     void hangUp() throws IOException {
         hasHungUp = true;
-        for (Socket socket : firstLost.keySet()) {
+        for (Socket socket : firstDropped.keySet()) {
             socket.close();
         }
     }
 
-    private void relay(Socket near) throws IOException {
-        try (near; Socket far = new Socket(InetAddress.getLoopbackAddress(), brokerPort)) {
-            start(() -> copy(far, near, answer -> answer.getInt(ANSWER_ID_AT) < firstLost.getOrDefault(near, Integer.MAX_VALUE)));
-            copy(near, far, request -> {
-                if (!hasHungUp && new String(request.array(), StandardCharsets.ISO_8859_1).contains(mark)) {
-                    firstLost.putIfAbsent(near, request.getInt(REQUEST_ID_AT));
+    private void relay(Socket client) throws IOException {
+        try (client; Socket broker = new Socket(InetAddress.getLoopbackAddress(), brokerPort)) {
+            start(() -> copy(broker, client, response -> response.getInt(RESPONSE_ID_OFFSET) < firstDropped.getOrDefault(client, Integer.MAX_VALUE)));
+            copy(client, broker, request -> {
+                if (!hasHungUp && new String(request.array(), StandardCharsets.ISO_8859_1).contains(trigger)) {
+                    firstDropped.putIfAbsent(client, request.getInt(REQUEST_ID_OFFSET));
                 }
                 return true;
             });
         }
     }
 
-    private static void copy(Socket from, Socket to, Predicate<ByteBuffer> passes) throws IOException {
+    private static void copy(Socket from, Socket to, Predicate<ByteBuffer> shouldForward) throws IOException {
         try (to) {
             to.setTcpNoDelay(true);
             DataInputStream in = new DataInputStream(from.getInputStream());
@@ -75,26 +78,26 @@ final class AnswerLosingRelay implements AutoCloseable {
                 int length = in.readInt();
                 ByteBuffer frame = ByteBuffer.allocate(Integer.BYTES + length).putInt(length);
                 in.readFully(frame.array(), Integer.BYTES, length);
-                if (passes.test(frame)) {
+                if (shouldForward.test(frame)) {
                     to.getOutputStream().write(frame.array());
                 }
             }
         }
     }
 
-    private static void start(Work work) {
+    private static void start(IoTask task) {
         new Thread(() -> {
             try {
-                work.run();
+                task.run();
             } catch (IOException closed) {
-                // by either side, or by the test's end
+                // One side has closed the connection, or the test has closed the proxy.
             }
         }, "relay").start();
     }
 
     @Override
     public void close() throws IOException {
-        port.close();
+        serverSocket.close();
         for (Socket socket : sockets) {
             socket.close();
         }

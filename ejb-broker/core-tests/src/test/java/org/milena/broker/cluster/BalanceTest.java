@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
 import org.junit.jupiter.api.Test;
 
-/** Where a running cluster puts new topics. */
+/** Tests how a running cluster places the replicas of new topics. */
 class BalanceTest {
 
     private final SimCluster cluster = new SimCluster(new Random(1), 5);
@@ -20,7 +20,7 @@ class BalanceTest {
     }
 
     @Test
-    void theTopicsOfOneRequestAreSpreadOverAsManyGroupsAsThereAreBrokers() {
+    void theTopicsOfOneRequestAreSpreadEvenlyOverOneReplicaListPerBroker() {
         List<String> names = IntStream.range(0, 20).mapToObj(number -> "t" + number).toList();
         topics.create(names.stream().map(BalanceTest::topic).toList());
         assertThat(names.stream().collect(Collectors.groupingBy(name -> topics.state(name).replicas(), Collectors.counting())).values())
@@ -28,7 +28,7 @@ class BalanceTest {
     }
 
     @Test
-    void whereAllLeadAsManyTheBrokersWithTheFewestBytesComeFirst() {
+    void brokersWithTheFewestBytesArePreferredWhenLeaderCountsAreEqual() {
         cluster.nodes.forEach(node -> topics.create("on" + node.id, node.id));
         topics.write("on1", "x".repeat(10_000));
         topics.write("on2", "x".repeat(10_000));

@@ -10,7 +10,7 @@ import org.milena.broker.log.PartitionLog;
 import org.milena.broker.replication.Partition;
 import org.milena.broker.replication.ReadableReplica;
 
-/** Looks into all replicas of a simulated cluster, and tells the history of each partition what it finds. */
+/** Inspects all replicas of a simulated cluster and passes their state to each {@link PartitionHistory}, which checks the invariants. */
 final class ClusterHistory {
 
     final TransactionHistory transactions = new TransactionHistory();
@@ -18,36 +18,39 @@ final class ClusterHistory {
 
     private final SimCluster cluster;
     private final Map<TopicPartition, PartitionHistory> partitions = new LinkedHashMap<>();
-    /** How far each log has been compared. A broker that starts again has new ones, which are read from their beginning. */
+    /** The offset up to which each log has been compared. A restarted broker has new log objects, which are read from the beginning. */
     private final Map<PartitionLog, Long> compared = new IdentityHashMap<>();
-    private final List<Runnable> told = new ArrayList<>();
+    private final List<Runnable> deferredChecks = new ArrayList<>();
 
-    ClusterHistory(SimCluster cluster, List<TopicPartition> all) {
+    ClusterHistory(SimCluster cluster, List<TopicPartition> topicPartitions) {
         this.cluster = cluster;
-        all.forEach(partition -> partitions.put(partition, new PartitionHistory(partition, transactions)));
+        topicPartitions.forEach(partition -> partitions.put(partition, new PartitionHistory(partition, transactions)));
     }
 
     PartitionHistory of(TopicPartition partition) {
         return partitions.get(partition);
     }
 
-    /** Whether the replica's partition keeps all its records, so that its history is followed here. */
+    /** Whether this history tracks the replica's partition. Only partitions that keep all their records are tracked. */
     boolean covers(ReadableReplica replica) {
         return partitions.containsKey(replica.topicPartition());
     }
 
-    /** Keeps the check of what a client was told until the replicas have been looked into. It must not fail inside a broker's callback. */
+    /** Defers the check of a client's response until the replicas have been inspected. A check must not throw inside a broker's callback. */
     void checkLater(Runnable check) {
-        told.add(check);
+        deferredChecks.add(check);
     }
 
-    /** Notes what a broker has committed at the moment of an answer: by the end of the step it may have lost its leadership, and nobody knows. */
+    /**
+     * Records what a broker has committed at the moment when it responds. By the end of the step it may have lost its leadership, and no replica
+     * would show that high watermark any more.
+     */
     void answers(SimNode node) {
         try {
             node.replicas.partitions().stream().filter(this::covers).forEach(this::compare);
-        } catch (AssertionError broken) {
+        } catch (AssertionError violation) {
             checkLater(() -> {
-                throw broken;
+                throw violation;
             });
         }
     }
@@ -61,8 +64,8 @@ final class ClusterHistory {
                 node.replicas.partitions().stream().filter(this::covers).forEach(leader -> check(node, leader));
             }
         }
-        told.forEach(Runnable::run);
-        told.clear();
+        deferredChecks.forEach(Runnable::run);
+        deferredChecks.clear();
     }
 
     private void check(SimNode node, Partition leader) {
@@ -89,7 +92,7 @@ final class ClusterHistory {
         }
     }
 
-    /** Reads all replicas again from their beginning. */
+    /** Checks all invariants, and reads every replica again from its beginning. */
     void checkAll() {
         compared.clear();
         check();

@@ -38,7 +38,7 @@ import org.milena.broker.operation.Operations;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.testing.Logged;
 
-/** Whichever of three brokers an operator's console belongs to, it shows and changes the whole cluster. */
+/** Tests that the console of any of three brokers shows and changes the whole cluster. */
 class ConsoleOfClusterTest {
 
     private static final Caller ANNA = new Caller("anna", Caller.Origin.CONSOLE, "192.0.2.7");
@@ -70,7 +70,7 @@ class ConsoleOfClusterTest {
     }
 
     @Test
-    void listsShowWhatIsAtOtherBrokers() throws Exception {
+    void overviewsIncludeTheTopicsAndGroupsOfOtherBrokers() throws Exception {
         get(operations(1).topics().create(ANNA, new NewTopic("orders", 3, 1, Map.of("retention.ms", "60000"))));
         Wait.until("all partitions are open", () -> brokers.stream().mapToInt(broker -> broker.broker().replicas().partitions().size()).sum() == 3);
         for (int partition = 0; partition < 3; partition++) {
@@ -98,9 +98,9 @@ class ConsoleOfClusterTest {
         }
     }
 
-    /** Each of these brokers has a user store of its own, so the others never learn of the user. */
+    /** Each of these brokers has its own user store, so only the broker that receives the operations knows the user. */
     @Test
-    void requestsAreForwardedForAUserWhomOnlyTheFirstBrokerKnowsAndAreAuditedOnce() throws Exception {
+    void requestsOfALocalUserAreForwardedAndAuditedOnce() throws Exception {
         int first = brokers.get(0).broker().metadata().image().controllerId() % 3 + 1;
         Caller bob = new Caller("bob", Caller.Origin.REST, "192.0.2.8");
         brokers.get(first - 1).broker().access().users().save(ANNA, new User("bob", Role.OPERATOR, List.of("orders"), List.of(), false));
@@ -124,19 +124,19 @@ class ConsoleOfClusterTest {
     }
 
     @Test
-    void eachConsoleTellsHowFarAFollowerIsBehind() throws Exception {
+    void everyBrokerReportsTheLagOfAFollower() throws Exception {
         get(operations(1).topics().create(ANNA, new NewTopic("orders", 1, 3, Map.of())));
         Wait.until("all replicas are in the ISR",
                 () -> brokers.stream().allMatch(broker -> broker.broker().metadata().image().topic("orders") != null)
                         && partition().isr().size() == 3);
-        send(1); // is acknowledged by all
-        awaitBehind(List.of());
+        send(1); // Returns once all replicas have the record.
+        awaitLaggingFollowers(List.of());
         assertThat(unhealthyTopics()).isEmpty();
-        int away = partition().leader() == 3 ? 2 : 3;
-        brokers.remove(away - 1).close();
+        int stopped = partition().leader() == 3 ? 2 : 3;
+        brokers.remove(stopped - 1).close();
         Wait.until("the ISR shrinks", () -> partition().isr().size() == 2);
         send(4);
-        awaitBehind(List.of(new Follower(0, away, 4)));
+        awaitLaggingFollowers(List.of(new Follower(0, stopped, 4)));
         assertThat(unhealthyTopics()).singleElement().extracting(TopicOverview::replicationFactor, TopicOverview::underReplicated)
                 .containsExactly(3, 1);
     }
@@ -152,8 +152,8 @@ class ConsoleOfClusterTest {
         }
     }
 
-    /** At each broker; numbers are kept for two seconds. */
-    private void awaitBehind(List<Follower> followers) {
+    /** Waits until every broker reports these followers. Brokers cache their statistics for two seconds. */
+    private void awaitLaggingFollowers(List<Follower> followers) {
         brokers.forEach(broker -> Wait.forValue("the lagging followers are " + followers,
                 () -> get(broker.broker().operations().topics().followersBehind(ANNA, "orders")), followers::equals));
     }

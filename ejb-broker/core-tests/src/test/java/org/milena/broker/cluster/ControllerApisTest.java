@@ -14,38 +14,38 @@ import org.milena.broker.controller.channel.ControllerMessages;
 import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.schema.ControllerSchemas;
 
-/** The requests by which brokers and their controller speak; that they do their work shows in {@link ReplicationTest}. */
+/** Tests who may send and who serves the requests from brokers to the controller. {@link ReplicationTest} covers their effects. */
 class ControllerApisTest {
 
     private final SimCluster cluster = new SimCluster(new Random(1), 3);
 
-    private SimNode node(boolean controls) {
+    private SimNode node(boolean isController) {
         cluster.world.advance(2_000);
-        return cluster.nodes.stream().filter(node -> controls == (node.image().controllerId() == node.id)).findAny().orElseThrow();
+        return cluster.nodes.stream().filter(node -> isController == (node.image().controllerId() == node.id)).findAny().orElseThrow();
     }
 
-    private Struct noChanges() {
+    private Struct emptyAlterIsr() {
         Struct request = new Struct(ControllerSchemas.ISR_REQUEST);
         return request.set("broker", 7).set("incarnation", 1L).set("controller_epoch", cluster.store.view().controllerEpoch()).set("number", 1L)
                 .set("changes", new Object[0]);
     }
 
-    private CompletableFuture<Struct> ask(SimNode node, int member) {
-        CompletableFuture<Struct> answer = node.serve(member, PrivateApiKey.ALTER_ISR, noChanges());
+    private CompletableFuture<Struct> sendAlterIsr(SimNode node, int sender) {
+        CompletableFuture<Struct> response = node.serve(sender, PrivateApiKey.ALTER_ISR, emptyAlterIsr());
         cluster.world.run();
-        return answer;
+        return response;
     }
 
     @Test
-    void whoIsNotTheControllerSaysSo() {
-        assertThat(ask(node(false), 7).join()).isEqualTo(ControllerMessages.answer(List.of(Errors.NOT_CONTROLLER)));
-        assertThat(ask(node(true), 7).join()).isEqualTo(ControllerMessages.answer(List.of()));
+    void otherBrokersReturnNotController() {
+        assertThat(sendAlterIsr(node(false), 7).join()).isEqualTo(ControllerMessages.answer(List.of(Errors.NOT_CONTROLLER)));
+        assertThat(sendAlterIsr(node(true), 7).join()).isEqualTo(ControllerMessages.answer(List.of()));
     }
 
     @Test
-    void nobodyElseMayAsk() {
-        CompletableFuture<Struct> answer = ask(node(true), -1);
-        assertThatThrownBy(answer::join).hasRootCauseInstanceOf(ClusterAuthorizationException.class)
+    void aClientMayNotSendControllerRequests() {
+        CompletableFuture<Struct> response = sendAlterIsr(node(true), -1);
+        assertThatThrownBy(response::join).hasRootCauseInstanceOf(ClusterAuthorizationException.class)
                 .hasRootCauseMessage("Only a broker of this cluster may send this request");
     }
 }

@@ -14,24 +14,24 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 
-/** The network between the brokers splits, and all still reach the metadata store. Broker 1 is the controller. */
+/** Tests network partitions between brokers that can all still reach the metadata store. Broker 1 is the controller. */
 class CutOffBrokerTest {
 
-    private static final long NOTICED_MS = Reachability.SILENCE_MS + 3_000;
+    private static final long DETECTION_MS = Reachability.SILENCE_MS + 3_000;
 
     private final SimCluster cluster = new SimCluster(new Random(1), 3, Map.of("min.insync.replicas", "2", "replica.lag.time.max.ms", "30000"));
     private final SimTopics topics = new SimTopics(cluster);
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
-    void theMajorityGoesOnWithoutALeaderThatIsAlone(int alone) {
-        topics.create("orders", alone, 3 - alone, 3);
-        cluster.isolate(alone);
-        cluster.world.advance(NOTICED_MS);
+    void theMajorityReplacesAnIsolatedLeader(int isolated) {
+        topics.create("orders", isolated, 3 - isolated, 3);
+        cluster.isolate(isolated);
+        cluster.world.advance(DETECTION_MS);
         topics.write("orders", "meanwhile");
         PartitionImage state = topics.state("orders");
-        assertThat(state.isr()).containsExactly(3 - alone, 3);
-        assertThat(topics.controller().id).isNotEqualTo(alone);
+        assertThat(state.isr()).containsExactly(3 - isolated, 3);
+        assertThat(topics.controller().id).isNotEqualTo(isolated);
 
         cluster.world.advance(120_000);
         assertThat(topics.state("orders")).as("leadership does not flip").isEqualTo(state);
@@ -41,39 +41,39 @@ class CutOffBrokerTest {
         assertThat(cluster.isInSync()).isTrue();
     }
 
-    /** KIP-1242. */
+    /** Being isolated is no reason to return REBOOTSTRAP_REQUIRED (KIP-1242). */
     @Test
-    void itSendsAwayOnlyClientsThatMeantAnotherBroker() {
+    void onlyClientsThatExpectAnotherBrokerMustRebootstrap() {
         topics.create("orders", 1, 2, 3);
-        assertThat(greet(1, 1)).isEqualTo(Errors.NONE);
-        assertThat(greet(1, 2)).isEqualTo(Errors.REBOOTSTRAP_REQUIRED);
+        assertThat(apiVersions(1, 1)).isEqualTo(Errors.NONE);
+        assertThat(apiVersions(1, 2)).isEqualTo(Errors.REBOOTSTRAP_REQUIRED);
         cluster.isolate(1);
-        cluster.world.advance(NOTICED_MS);
+        cluster.world.advance(DETECTION_MS);
         assertThat(cluster.node(1).image().brokers()).noneMatch(broker -> broker.id() == 1);
-        assertThat(greet(1, 1)).isEqualTo(Errors.NONE);
+        assertThat(apiVersions(1, 1)).isEqualTo(Errors.NONE);
     }
 
-    private Errors greet(int reached, int meant) {
-        CompletableFuture<ApiMessage> answer = cluster.node(reached).ask(new ApiVersionsRequestData().setClientSoftwareName("test")
-                .setClientSoftwareVersion("1").setClusterId(cluster.node(reached).image().clusterId()).setNodeId(meant));
+    private Errors apiVersions(int broker, int expectedBroker) {
+        CompletableFuture<ApiMessage> response = cluster.node(broker).ask(new ApiVersionsRequestData().setClientSoftwareName("test")
+                .setClientSoftwareVersion("1").setClusterId(cluster.node(broker).image().clusterId()).setNodeId(expectedBroker));
         cluster.world.advance(100);
-        return Errors.forCode(((ApiVersionsResponseData) answer.getNow(null)).errorCode());
+        return Errors.forCode(((ApiVersionsResponseData) response.getNow(null)).errorCode());
     }
 
     @Test
-    void aBrokerThatReachesOneOtherStays() {
+    void aLeaderThatStillReachesOneOtherBrokerKeepsItsLeadership() {
         topics.create("orders", 2, 3);
         cluster.cut(2, 1);
-        cluster.world.advance(2 * NOTICED_MS);
+        cluster.world.advance(2 * DETECTION_MS);
         assertThat(topics.state("orders").leaderEpoch()).isZero();
     }
 
     @Test
-    void allComeBackAfterEachWasAlone() {
+    void theClusterRecoversAfterEveryBrokerWasIsolated() {
         topics.create("orders", 1, 2, 3);
         topics.write("orders", "kept");
         cluster.nodes.forEach(node -> cluster.isolate(node.id));
-        cluster.world.advance(3 * NOTICED_MS);
+        cluster.world.advance(3 * DETECTION_MS);
         cluster.heal();
         cluster.world.advance(5_000);
         assertThat(cluster.isInSync()).isTrue();

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.log.AppendOrigin;
 
-/** DeleteRecords where there are followers: who has the answer knows that the records are gone everywhere. */
+/** Tests DeleteRecords on a replicated partition: a successful response means that all in-sync replicas have deleted the records. */
 class DeletedRecordsTest {
 
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
@@ -51,34 +51,34 @@ class DeletedRecordsTest {
                 .setPartitions(List.of(new DeleteRecordsPartition().setPartitionIndex(0).setOffset(offset))))));
     }
 
-    private static DeleteRecordsPartitionResult result(CompletableFuture<ApiMessage> answer) {
-        assertThat(answer).isDone();
-        return ((DeleteRecordsResponseData) answer.join()).topics().find("orders").partitions().find(0);
+    private static DeleteRecordsPartitionResult result(CompletableFuture<ApiMessage> response) {
+        assertThat(response).isDone();
+        return ((DeleteRecordsResponseData) response.join()).topics().find("orders").partitions().find(0);
     }
 
     @Test
-    void theAnswerComesWhenAllInSyncReplicasHaveDeleted() {
-        CompletableFuture<ApiMessage> answer = delete(7, 30_000);
-        answer.thenRun(() -> cluster.nodes.forEach(node -> assertThat(node.log(ORDERS).logStartOffset()).as("node " + node.id).isEqualTo(7)));
+    void theResponseWaitsUntilAllInSyncReplicasHaveDeleted() {
+        CompletableFuture<ApiMessage> response = delete(7, 30_000);
+        response.thenRun(() -> cluster.nodes.forEach(node -> assertThat(node.log(ORDERS).logStartOffset()).as("node " + node.id).isEqualTo(7)));
         cluster.world.advance(1);
-        assertThat(answer).as("the followers don't know yet").isNotDone();
+        assertThat(response).as("the followers don't know yet").isNotDone();
         cluster.world.advance(1_000);
-        assertThat(result(answer).lowWatermark()).isEqualTo(7);
-        assertThat(answer.thenRun(() -> { })).isCompleted();
+        assertThat(result(response).lowWatermark()).isEqualTo(7);
+        assertThat(response.thenRun(() -> { })).isCompleted();
         CompletableFuture<ApiMessage> again = delete(3, 30_000);
         cluster.world.advance(10);
-        assertThat(result(again).lowWatermark()).as("less than is gone").isEqualTo(7);
+        assertThat(result(again).lowWatermark()).as("the offset is below the log start offset").isEqualTo(7);
     }
 
     @Test
-    void aFollowerThatCannotBeReachedIsWaitedForNoLongerThanWanted() {
-        int silent = leader.id % 3 + 1;
-        cluster.cut(silent, leader.id);
-        CompletableFuture<ApiMessage> answer = delete(-1, 1_000);
+    void anUnreachableFollowerMakesTheRequestTimeOut() {
+        int unreachable = leader.id % 3 + 1;
+        cluster.cut(unreachable, leader.id);
+        CompletableFuture<ApiMessage> response = delete(-1, 1_000);
         cluster.world.advance(900);
-        assertThat(answer).isNotDone();
+        assertThat(response).isNotDone();
         cluster.world.advance(1_200);
-        assertThat(Errors.forCode(result(answer).errorCode())).isEqualTo(Errors.REQUEST_TIMED_OUT);
+        assertThat(Errors.forCode(result(response).errorCode())).isEqualTo(Errors.REQUEST_TIMED_OUT);
         cluster.heal();
         CompletableFuture<ApiMessage> again = delete(-1, 30_000);
         cluster.world.advance(3_000);

@@ -18,7 +18,10 @@ import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.replication.Partition;
 import org.milena.testing.Seeds;
 
-/** What a vote or decision rests on is on the disks of all replicas that can be elected: it survives when the power fails everywhere at once. */
+/**
+ * Tests that a flush reaches the disks of all electable replicas, so that the records behind an XA vote or a transaction's decision survive a power
+ * failure of all brokers.
+ */
 class DurableReplicasTest {
 
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
@@ -31,9 +34,9 @@ class DurableReplicasTest {
         CreateTopicsRequestData request = new CreateTopicsRequestData().setTimeoutMs(10_000);
         request.topics().add(new CreatableTopic().setName("orders").setNumPartitions(1).setReplicationFactor((short) 3));
         SimNode controller = cluster.nodes.stream().filter(node -> node.image().controllerId() == node.id).findAny().orElseThrow();
-        CompletableFuture<CreateTopicsResponseData> answer = controller.topics.createTopics(request);
+        CompletableFuture<CreateTopicsResponseData> response = controller.topics.createTopics(request);
         cluster.world.advance(1_000);
-        assertThat(answer.join().topics().find("orders").errorCode()).isZero();
+        assertThat(response.join().topics().find("orders").errorCode()).isZero();
     }
 
     private PartitionImage state() {
@@ -66,7 +69,7 @@ class DurableReplicasTest {
     }
 
     @Test
-    void whatIsFlushedSurvivesAPowerCutEverywhere() throws Exception {
+    void flushedRecordsSurviveAPowerCutOfAllBrokers() throws Exception {
         Seeds.forEach(10, 100, random -> {
             create(random);
             send("a");
@@ -77,33 +80,33 @@ class DurableReplicasTest {
     }
 
     @Test
-    void aReplicaThatComesBackHasItOnDiskBeforeItCanBeElected() {
+    void aRestartedReplicaFlushesBeforeItRejoinsTheIsr() {
         create(new Random(1));
-        int away = state().leader() % 3 + 1;
-        cluster.node(away).kill();
+        int restarted = state().leader() % 3 + 1;
+        cluster.node(restarted).kill();
         cluster.world.advance(5_000);
         send("a");
         assertThat(flush()).isCompleted();
-        cluster.node(away).start();
+        cluster.node(restarted).start();
         cluster.world.advance(5_000);
-        assertThat(state().isr()).contains(away);
-        assertThat(cluster.node(away).log(ORDERS).recoveryPoint()).isEqualTo(1);
+        assertThat(state().isr()).contains(restarted);
+        assertThat(cluster.node(restarted).log(ORDERS).recoveryPoint()).isEqualTo(1);
     }
 
     @Test
-    void nothingCountsAsFlushedWhereAnotherLeadsByNow() {
+    void aFlushFailsOnALeaderThatWasReplaced() {
         create(new Random(1));
-        SimNode former = cluster.node(state().leader());
+        SimNode oldLeader = cluster.node(state().leader());
         Partition stale = leader();
-        cluster.nodes.stream().filter(node -> node != former).forEach(node -> {
-            cluster.cut(former.id, node.id);
-            cluster.cut(node.id, former.id);
+        cluster.nodes.stream().filter(node -> node != oldLeader).forEach(node -> {
+            cluster.cut(oldLeader.id, node.id);
+            cluster.cut(node.id, oldLeader.id);
         });
-        former.cutFromStore(true);
+        oldLeader.cutFromStore(true);
         cluster.world.advance(10_000);
-        assertThat(stale.online()).as("it does not know").isTrue();
+        assertThat(stale.online()).as("the old leader does not know that it was replaced").isTrue();
         CompletableFuture<Void> flushed = stale.flush();
-        former.serveFlushes();
+        oldLeader.serveFlushes();
         cluster.world.advance(10_000);
         assertThat(flushed).isCompletedExceptionally();
     }

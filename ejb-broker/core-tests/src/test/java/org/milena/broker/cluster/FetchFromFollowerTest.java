@@ -19,59 +19,59 @@ import org.milena.broker.config.Proves;
 import org.milena.broker.replication.TopicCounters;
 import org.milena.testing.Wait;
 
-/** Kafka's consumer reads from the replica in its own rack (KIP-392). */
+/** Tests that Kafka's consumer reads from the replica in its own rack (KIP-392). */
 class FetchFromFollowerTest {
 
-    private static final TopicPartition LED_BY_ONE = new TopicPartition("orders", 0);
+    private static final TopicPartition LED_BY_BROKER_1 = new TopicPartition("orders", 0);
 
     private Brokers brokers;
 
     @Test
     @Proves("replica.selector.class")
-    void aConsumerReadsWhatIsCommittedInItsRackAndAtTheLeaderWhenThatReplicaIsGone(@TempDir Path dir) throws Exception {
-        try (Brokers three = new Brokers(dir, id -> Map.of("broker.rack", "rack-" + id,
+    void aConsumerReadsCommittedRecordsInItsRackAndFallsBackToTheLeader(@TempDir Path dir) throws Exception {
+        try (Brokers cluster = new Brokers(dir, id -> Map.of("broker.rack", "rack-" + id,
                 "replica.selector.class", "org.apache.kafka.common.replica.RackAwareReplicaSelector"));
-                KafkaProducer<String, String> producer = new KafkaProducer<>(three.properties("transactional.id", "shop"), new StringSerializer(),
+                KafkaProducer<String, String> producer = new KafkaProducer<>(cluster.properties("transactional.id", "shop"), new StringSerializer(),
                         new StringSerializer())) {
-            brokers = three;
+            brokers = cluster;
             brokers.create("orders");
             brokers.awaitInSync();
             producer.initTransactions();
             write(producer, "aborted").abortTransaction();
             write(producer, "first").commitTransaction();
-            try (KafkaConsumer<String, String> near = consumer("rack-2"); KafkaConsumer<String, String> far = consumer("nowhere")) {
-                assertThat(next(near)).containsExactly("first");
+            try (KafkaConsumer<String, String> inRack = consumer("rack-2"); KafkaConsumer<String, String> noRack = consumer("nowhere")) {
+                assertThat(poll(inRack)).containsExactly("first");
                 write(producer, "second").commitTransaction();
-                assertThat(next(near)).containsExactly("second");
+                assertThat(poll(inRack)).containsExactly("second");
                 assertThat(bytesOut(2)).isPositive();
                 assertThat(bytesOut(3)).isZero();
 
                 long sent = bytesOut(2);
-                assertThat(next(far)).startsWith("first");
+                assertThat(poll(noRack)).startsWith("first");
                 assertThat(bytesOut(2)).as("no replica is in that rack").isEqualTo(sent);
 
                 brokers.stop(2);
                 write(producer, "third").commitTransaction();
-                assertThat(next(near)).containsExactly("third");
+                assertThat(poll(inRack)).containsExactly("third");
             }
         }
     }
 
     private static KafkaProducer<String, String> write(KafkaProducer<String, String> producer, String value) throws Exception {
         producer.beginTransaction();
-        producer.send(new ProducerRecord<>(LED_BY_ONE.topic(), LED_BY_ONE.partition(), null, value)).get();
+        producer.send(new ProducerRecord<>(LED_BY_BROKER_1.topic(), LED_BY_BROKER_1.partition(), null, value)).get();
         return producer;
     }
 
     private KafkaConsumer<String, String> consumer(String rack) {
         KafkaConsumer<String, String> consumer = new KafkaConsumer<>(brokers.properties("client.rack", rack, "isolation.level", "read_committed",
                 "auto.offset.reset", "none"), new StringDeserializer(), new StringDeserializer());
-        consumer.assign(List.of(LED_BY_ONE));
-        consumer.seek(LED_BY_ONE, 0);
+        consumer.assign(List.of(LED_BY_BROKER_1));
+        consumer.seek(LED_BY_BROKER_1, 0);
         return consumer;
     }
 
-    private static List<String> next(KafkaConsumer<String, String> consumer) throws InterruptedException {
+    private static List<String> poll(KafkaConsumer<String, String> consumer) throws InterruptedException {
         List<String> values = new ArrayList<>();
         Wait.until("a record comes", () -> {
             consumer.poll(Duration.ofMillis(100)).forEach(record -> values.add(record.value()));

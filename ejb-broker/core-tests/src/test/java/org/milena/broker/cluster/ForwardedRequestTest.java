@@ -22,7 +22,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Any broker takes requests that only the controller can carry out. */
+/** Tests that any broker accepts requests that only the controller can execute, and forwards them. */
 class ForwardedRequestTest {
 
     private final SimCluster cluster = new SimCluster(new Random(1), 3);
@@ -36,92 +36,93 @@ class ForwardedRequestTest {
         return cluster.nodes.stream().filter(node -> node.answers() && node.image().controllerId() == node.id).findAny().orElseThrow();
     }
 
-    private SimNode other() {
+    private SimNode nonController() {
         return cluster.nodes.stream().filter(node -> node.answers() && node.image().controllerId() != node.id).findAny().orElseThrow();
     }
 
-    private static CreateTopicsRequestData creation(String name, int timeoutMs) {
+    private static CreateTopicsRequestData createRequest(String name, int timeoutMs) {
         CreateTopicsRequestData request = new CreateTopicsRequestData().setTimeoutMs(timeoutMs);
         request.topics().add(new CreatableTopic().setName(name).setNumPartitions(1).setReplicationFactor((short) 1));
         return request;
     }
 
-    private static Errors created(CompletableFuture<ApiMessage> answer, String name) {
-        assertThat(answer).as("the answer on %s", name).isDone(); // nothing would complete it while this thread waits
-        return Errors.forCode(((CreateTopicsResponseData) answer.join()).topics().find(name).errorCode());
+    private static Errors errorOf(CompletableFuture<ApiMessage> response, String name) {
+        assertThat(response).as("the response for %s", name).isDone(); // Otherwise join() would block forever.
+        return Errors.forCode(((CreateTopicsResponseData) response.join()).topics().find(name).errorCode());
     }
 
     @Test
-    void whoAsksAnyBrokerFindsTheNewTopicThere() {
-        for (int i = 0; i < 30; i++) { // messages of the simulation overtake each other
+    void aNewTopicIsInTheMetadataOfTheBrokerThatResponds() {
+        for (int i = 0; i < 30; i++) { // Repeated because the simulation reorders messages at random.
             SimNode node = cluster.nodes.get(i % 3);
             String name = "topic-" + i;
-            CompletableFuture<Boolean> isSeen = new CompletableFuture<>();
-            CompletableFuture<ApiMessage> answer = node.ask(creation(name, 10_000));
-            answer.thenRun(() -> isSeen.complete(node.image().topic(name) != null));
+            CompletableFuture<Boolean> isVisible = new CompletableFuture<>();
+            CompletableFuture<ApiMessage> response = node.ask(createRequest(name, 10_000));
+            response.thenRun(() -> isVisible.complete(node.image().topic(name) != null));
             cluster.world.advance(100);
-            assertThat(created(answer, name)).isEqualTo(Errors.NONE);
-            assertThat(isSeen).as("broker %d knows %s with its answer", node.id, name).isCompletedWithValue(true);
+            assertThat(errorOf(response, name)).isEqualTo(Errors.NONE);
+            assertThat(isVisible).as("broker %d knows %s when it responds", node.id, name).isCompletedWithValue(true);
         }
     }
 
     @Test
-    void settingsOfTopicsGroupsAndBrokersAreAltered() {
-        CompletableFuture<ApiMessage> topic = other().ask(creation("orders", 10_000));
+    void topicGroupAndBrokerConfigsAreAltered() {
+        CompletableFuture<ApiMessage> topic = nonController().ask(createRequest("orders", 10_000));
         cluster.world.advance(1_000);
-        assertThat(created(topic, "orders")).isEqualTo(Errors.NONE);
+        assertThat(errorOf(topic, "orders")).isEqualTo(Errors.NONE);
         IncrementalAlterConfigsRequestData request = new IncrementalAlterConfigsRequestData();
-        add(request, ConfigResource.Type.TOPIC, "orders", "retention.ms", "1000");
-        add(request, ConfigResource.Type.GROUP, "readers", "consumer.session.timeout.ms", "50000");
-        add(request, ConfigResource.Type.BROKER, String.valueOf(other().id), "log.retention.ms", "2000");
-        add(request, ConfigResource.Type.BROKER, "7", "log.retention.ms", "2000");
-        SimNode asked = other();
-        CompletableFuture<ApiMessage> answer = asked.ask(request);
+        addConfig(request, ConfigResource.Type.TOPIC, "orders", "retention.ms", "1000");
+        addConfig(request, ConfigResource.Type.GROUP, "readers", "consumer.session.timeout.ms", "50000");
+        addConfig(request, ConfigResource.Type.BROKER, String.valueOf(nonController().id), "log.retention.ms", "2000");
+        addConfig(request, ConfigResource.Type.BROKER, "7", "log.retention.ms", "2000");
+        SimNode broker = nonController();
+        CompletableFuture<ApiMessage> response = broker.ask(request);
         cluster.world.advance(100);
-        assertThat(((IncrementalAlterConfigsResponseData) answer.join()).responses()).extracting(each -> Errors.forCode(each.errorCode()))
+        assertThat(((IncrementalAlterConfigsResponseData) response.join()).responses()).extracting(each -> Errors.forCode(each.errorCode()))
                 .containsExactly(Errors.NONE, Errors.NONE, Errors.NONE, Errors.INVALID_REQUEST);
-        assertThat(asked.image().topic("orders").configs()).isEqualTo(Map.of("retention.ms", "1000"));
-        assertThat(asked.image().groupConfigs()).containsKey("readers");
-        assertThat(asked.image().brokerConfigs()).containsOnlyKeys(String.valueOf(asked.id));
+        assertThat(broker.image().topic("orders").configs()).isEqualTo(Map.of("retention.ms", "1000"));
+        assertThat(broker.image().groupConfigs()).containsKey("readers");
+        assertThat(broker.image().brokerConfigs()).containsOnlyKeys(String.valueOf(broker.id));
     }
 
-    private static void add(IncrementalAlterConfigsRequestData request, ConfigResource.Type type, String name, String key, String value) {
+    private static void addConfig(IncrementalAlterConfigsRequestData request, ConfigResource.Type type, String name, String key, String value) {
         AlterConfigsResource resource = new AlterConfigsResource().setResourceType(type.id()).setResourceName(name);
         resource.configs().add(new AlterableConfig().setName(key).setValue(value));
         request.resources().add(resource);
     }
 
     @Test
-    void aTopicThatMetadataIsAskedForIsMadeByTheController() {
-        SimNode asked = other();
+    void autoTopicCreationIsForwardedToTheController() {
+        SimNode broker = nonController();
         MetadataRequestData request = new MetadataRequestData().setTopics(List.of(new MetadataRequestTopic().setName("wanted")))
                 .setAllowAutoTopicCreation(true);
-        asked.ask(request);
+        broker.ask(request);
         cluster.world.advance(1_000);
-        assertThat(asked.image().topic("wanted")).isNotNull();
+        assertThat(broker.image().topic("wanted")).isNotNull();
     }
 
-    /** The broker that is asked can't see who the next one is until the database is back. */
+    /** The forwarding broker cannot learn of the new controller until it reaches the database again. */
     @Test
-    void theNextControllerIsWaitedFor() {
-        SimNode asked = other();
-        asked.cutFromStore(true);
+    void aForwardedRequestWaitsForTheNextControllerUntilItsTimeout() {
+        SimNode broker = nonController();
+        broker.cutFromStore(true);
         controller().kill();
-        CompletableFuture<ApiMessage> soon = asked.ask(creation("soon", 300));
-        CompletableFuture<ApiMessage> late = asked.ask(creation("late", 10_000));
+        CompletableFuture<ApiMessage> shortTimeout = broker.ask(createRequest("soon", 300));
+        CompletableFuture<ApiMessage> longTimeout = broker.ask(createRequest("late", 10_000));
         cluster.world.advance(400);
-        assertThat(created(soon, "soon")).as("clients try again").isEqualTo(Errors.NOT_CONTROLLER);
-        assertThat(late).isNotDone();
-        asked.cutFromStore(false);
+        assertThat(errorOf(shortTimeout, "soon")).as("a retriable error").isEqualTo(Errors.NOT_CONTROLLER);
+        assertThat(longTimeout).isNotDone();
+        broker.cutFromStore(false);
         cluster.world.advance(9_000);
-        assertThat(created(late, "late")).isEqualTo(Errors.NONE);
-        assertThat(asked.image().topic("late")).isNotNull();
+        assertThat(errorOf(longTimeout, "late")).isEqualTo(Errors.NONE);
+        assertThat(broker.image().topic("late")).isNotNull();
     }
 
     @Test
-    void whatABrokerHasSentOnIsNotSentOnAgain() {
-        CompletableFuture<ApiMessage> answer = other().serve(controller().id, ApiKeys.CREATE_TOPICS, (short) 7, creation("astray", 10_000));
+    void aForwardedRequestIsNotForwardedAgain() {
+        CompletableFuture<ApiMessage> response = nonController().serve(controller().id, ApiKeys.CREATE_TOPICS, (short) 7,
+                createRequest("astray", 10_000));
         cluster.world.advance(100);
-        assertThat(created(answer, "astray")).isEqualTo(Errors.NOT_CONTROLLER);
+        assertThat(errorOf(response, "astray")).isEqualTo(Errors.NOT_CONTROLLER);
     }
 }

@@ -33,18 +33,21 @@ import org.milena.broker.metadata.UnderusedBrokers;
 import org.milena.broker.replication.Partition;
 import org.milena.testing.SecondTier;
 
-/** Two brokers join three, and get their share of the partitions by one operation; another operation empties a broker. */
+/** Tests the balance operation: it gives two new brokers their share of the partitions of three others, and it can drain a broker. */
 @SecondTier
 class GrowingClusterTest {
 
     private static final Caller ANNA = new Caller("anna", Caller.Origin.CONSOLE, "192.0.2.7");
     private static final int PARTITIONS = 10;
 
-    /** A fetch brings one of a partition's two batches. A new follower's first is not throttled, as it does not know yet that it is behind. */
+    /**
+     * Each fetch returns one of a partition's two batches. A new follower's first fetch is not throttled, because the follower does not know yet that
+     * it is behind.
+     */
     private final SimCluster cluster = new SimCluster(new Random(1), 5, Map.of("replica.fetch.max.bytes", "1"));
     private BrokerOperations brokers;
-    /** Of each partition. */
-    private long bytes;
+    /** The log size, which is the same for all partitions. */
+    private long partitionBytes;
 
     @BeforeEach
     void grow() {
@@ -56,7 +59,7 @@ class GrowingClusterTest {
             IntStream.range(0, PARTITIONS).forEach(index -> leader(index).append(MemoryRecords.withRecords(Compression.NONE,
                     new SimpleRecord(Utils.utf8(kind + index))).buffer(), AppendOrigin.CLIENT, -1, error -> { }));
         }
-        bytes = leader(0).log().size();
+        partitionBytes = leader(0).log().size();
         cluster.node(4).start();
         cluster.node(5).start();
         cluster.world.advance(40_000);
@@ -76,7 +79,7 @@ class GrowingClusterTest {
         return cluster.node(partitions().get(index).leader()).replicas.partition("orders", index);
     }
 
-    private void assertAllIsThereAndLedByThePreferred() {
+    private void assertBalanceCompletes() {
         cluster.world.advance(40_000);
         assertThat(get(brokers.moves(ANNA))).isEmpty();
         assertThat(partitions()).allSatisfy(each -> {
@@ -88,71 +91,71 @@ class GrowingClusterTest {
     }
 
     @Test
-    void whatIsSuggestedIsWhatHappens() {
+    void balancingExecutesThePreviewedPlan() {
         assertThat(UnderusedBrokers.in(cluster.node(1).image())).containsExactly(4, 5);
         BalancePlan plan = get(brokers.planBalance(ANNA, Set.of()));
         assertThat(plan.brokers()).extracting(each -> each.before().replicas()).containsExactly(10, 10, 10, 0, 0);
-        assertThat(plan.brokers()).extracting(BrokerLoad::after).containsOnly(new Load(2, 6, 6 * bytes));
-        assertThat(plan.bytes()).isEqualTo(12 * bytes);
-        assertThat(get(brokers.moves(ANNA))).as("nothing has begun").isEmpty();
+        assertThat(plan.brokers()).extracting(BrokerLoad::after).containsOnly(new Load(2, 6, 6 * partitionBytes));
+        assertThat(plan.bytes()).isEqualTo(12 * partitionBytes);
+        assertThat(get(brokers.moves(ANNA))).as("a preview starts no reassignment").isEmpty();
 
         assertThat(get(brokers.balance(ANNA, Set.of()))).isEqualTo(plan);
-        assertAllIsThereAndLedByThePreferred();
+        assertBalanceCompletes();
         assertThat(plan.moves()).allSatisfy(move -> assertThat(partitions().get(move.partition()).replicas()).isEqualTo(move.to()));
         assertThat(cluster.nodes).allSatisfy(node -> assertThat(node.replicas.held()).hasSize(6));
         assertThat(get(brokers.planBalance(ANNA, Set.of())).moves()).isEmpty();
         assertThat(UnderusedBrokers.in(cluster.node(1).image())).isEmpty();
     }
 
-    private void letBrokerFiveCopy(int bytesPerSecond) {
+    private void throttleBrokerFive(int bytesPerSecond) {
         get(brokers.alterSettings(ANNA, 5, Map.of("follower.replication.throttled.rate", String.valueOf(bytesPerSecond))));
         get(cluster.node(1).operations().topics().alterSettings(ANNA, "orders", Map.of("follower.replication.throttled.replicas", "*")));
     }
 
     @Test
-    void leadersFollowAlsoWhenCopyingTakesLong() {
-        letBrokerFiveCopy(0);
+    void preferredLeadersAreElectedAfterASlowReassignment() {
+        throttleBrokerFive(0);
         get(brokers.balance(ANNA, Set.of()));
         cluster.world.advance(100_000);
         assertThat(get(brokers.moves(ANNA))).isNotEmpty();
-        letBrokerFiveCopy(1_000_000);
-        assertAllIsThereAndLedByThePreferred();
+        throttleBrokerFive(1_000_000);
+        assertBalanceCompletes();
     }
 
     @Test
-    void movesShowHowFarTheyAreAndCanBeGivenUp() {
-        letBrokerFiveCopy(0);
+    void reassignmentsReportTheirProgressAndCanBeCancelled() {
+        throttleBrokerFive(0);
         List<List<Integer>> before = partitions().stream().map(PartitionImage::replicas).toList();
         get(brokers.balance(ANNA, Set.of()));
 
-        List<Move> waiting = get(brokers.moves(ANNA));
-        assertThat(waiting).hasSize(6).allSatisfy(move -> {
+        List<Move> ongoing = get(brokers.moves(ANNA));
+        assertThat(ongoing).hasSize(6).allSatisfy(move -> {
             assertThat(move.to()).contains(5);
-            assertThat(move.bytes() - move.copiedBytes()).as("broker 4 has all, broker 5 half").isEqualTo(bytes / 2);
+            assertThat(move.bytes() - move.copiedBytes()).as("broker 4 has caught up, broker 5 has half").isEqualTo(partitionBytes / 2);
         });
-        assertThat(get(brokers.planBalance(ANNA, Set.of())).moves()).as("they count as done").isEmpty();
-        assertThat(get(brokers.cancelMoves(ANNA))).isEqualTo(waiting);
-        assertAllIsThereAndLedByThePreferred();
-        assertThat(waiting).allSatisfy(move -> assertThat(partitions().get(move.partition()).replicas())
+        assertThat(get(brokers.planBalance(ANNA, Set.of())).moves()).as("ongoing reassignments count as completed").isEmpty();
+        assertThat(get(brokers.cancelMoves(ANNA))).isEqualTo(ongoing);
+        assertBalanceCompletes();
+        assertThat(ongoing).allSatisfy(move -> assertThat(partitions().get(move.partition()).replicas())
                 .containsExactlyInAnyOrderElementsOf(before.get(move.partition())));
         assertThat(cluster.node(5).replicas.held()).isEmpty();
     }
 
     @Test
     @Proves("milena.move.bytes.per.second")
-    void oneSettingLimitsAllMovesAndNoOtherReplica() {
+    void oneConfigThrottlesAllReassignmentsButNoOtherReplicas() {
         get(brokers.alterSettings(ANNA, null, Map.of("milena.move.bytes.per.second", "10")));
         get(brokers.balance(ANNA, Set.of()));
         cluster.world.advance(10_000);
         assertThat(get(brokers.moves(ANNA))).isNotEmpty();
         assertThat(partitions()).allSatisfy(each -> assertThat(each.isr()).hasSizeGreaterThanOrEqualTo(3));
         cluster.world.advance(120_000);
-        assertAllIsThereAndLedByThePreferred();
+        assertBalanceCompletes();
     }
 
-    /** Time is the simulation's. */
+    /** The produce latency is measured in simulated time. */
     @Test
-    void producersDoNotWaitForThrottledMoves() {
+    void producersDoNotWaitForThrottledReassignments() {
         get(brokers.alterSettings(ANNA, null, Map.of("milena.move.bytes.per.second", "8000")));
         long[] longestMs = new long[1];
         for (int step = 0; step < 600; step++) {
@@ -161,10 +164,10 @@ class GrowingClusterTest {
             }
             for (PartitionImage partition : partitions()) {
                 Partition led = cluster.node(partition.leader()).replicas.led("orders", partition.index());
-                long sinceNanos = cluster.world.nanoTime();
+                long startNanos = cluster.world.nanoTime();
                 if (led != null) {
                     led.append(MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(new byte[1])).buffer(), AppendOrigin.CLIENT, -1,
-                            error -> longestMs[0] = Math.max(longestMs[0], (cluster.world.nanoTime() - sinceNanos) / 1_000_000));
+                            error -> longestMs[0] = Math.max(longestMs[0], (cluster.world.nanoTime() - startNanos) / 1_000_000));
                 }
             }
             cluster.world.advance(100);
@@ -174,7 +177,7 @@ class GrowingClusterTest {
     }
 
     @Test
-    void aBrokerIsRemovedOnceItIsEmptyAndGone() {
+    void aBrokerCanBeUnregisteredOnceItIsStoppedAndHasNoReplicas() {
         assertThatThrownBy(() -> get(brokers.unregister(ANNA, 2)))
                 .hasRootCauseMessage("Broker 2 can't be removed: Broker 2 is running. Reassign its replicas to other brokers, then stop it");
         cluster.node(2).kill();
@@ -183,13 +186,13 @@ class GrowingClusterTest {
         assertThatThrownBy(() -> get(brokers.unregister(ANNA, 2))).rootCause().hasMessageContaining("Broker 2 still has replicas");
 
         get(brokers.balance(ANNA, Set.of(2)));
-        assertAllIsThereAndLedByThePreferred();
+        assertBalanceCompletes();
         get(brokers.unregister(ANNA, 2));
         assertThat(get(brokers.members(ANNA))).extracting(BrokerOperations.Member::id).containsExactly(1, 3, 4, 5);
         assertThatThrownBy(() -> get(brokers.unregister(ANNA, 2))).rootCause().hasMessageContaining("Broker ID 2 is not currently registered");
         get(cluster.node(1).operations().topics().delete(ANNA, "orders"));
         cluster.world.advance(5_000);
-        assertThat(cluster.node(1).deleted()).as("nobody waits for it to delete its logs").isEmpty();
+        assertThat(cluster.node(1).deleted()).as("the deletion does not wait for the unregistered broker").isEmpty();
 
         cluster.node(2).start();
         cluster.world.advance(5_000);
@@ -197,27 +200,27 @@ class GrowingClusterTest {
     }
 
     @Test
-    void aBrokerIsEmptiedWhileItRuns() {
+    void aRunningBrokerCanBeDrained() {
         get(brokers.balance(ANNA, Set.of(2)));
-        assertAllIsThereAndLedByThePreferred();
+        assertBalanceCompletes();
         assertThat(cluster.node(2).replicas.held()).isEmpty();
     }
 
     @Test
-    void oneThatIsGoneForGoodIsReplacedByTheOthers() {
+    void theReplicasOfADeadBrokerCanBeReassignedToTheOthers() {
         cluster.node(2).kill();
         cluster.world.advance(10_000);
         assertThatThrownBy(() -> get(brokers.balance(ANNA, Set.of())))
                 .hasRootCauseMessage("Partitions can't be reassigned: Broker 2 has replicas but is offline. Start it, or reassign its replicas to "
                         + "other brokers");
         get(brokers.balance(ANNA, Set.of(2)));
-        assertAllIsThereAndLedByThePreferred();
+        assertBalanceCompletes();
         assertThat(partitions()).noneMatch(each -> each.replicas().contains(2));
     }
 
-    /** Nothing is copied for that, so nothing but the change itself can tell the controller. */
+    /** No replica is added, so only the reassignment itself can trigger the controller's election of the preferred leaders. */
     @Test
-    void leadersFollowAnotherOrderOfTheSameReplicas() {
+    void preferredLeadersAreElectedAfterReplicasAreOnlyReordered() {
         cluster.node(4).kill();
         cluster.node(5).kill();
         cluster.world.advance(5_000);
@@ -227,11 +230,11 @@ class GrowingClusterTest {
         cluster.world.advance(40_000);
         brokers = cluster.node(1).operations().brokers();
         assertThat(get(brokers.balance(ANNA, Set.of())).moves()).hasSize(6).allMatch(move -> move.bytes() == 0);
-        assertAllIsThereAndLedByThePreferred();
+        assertBalanceCompletes();
     }
 
     @Test
-    void aMistypedBrokerIsRefused() {
+    void drainingAnUnknownBrokerIsRejected() {
         assertThatThrownBy(() -> get(brokers.balance(ANNA, Set.of(9))))
                 .hasRootCauseMessage("Partitions can't be reassigned: Broker 9 is not online and has no replicas; the cluster has [1, 2, 3, 4, 5]");
     }

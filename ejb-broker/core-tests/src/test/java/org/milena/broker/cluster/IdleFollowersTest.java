@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.milena.broker.log.AppendOrigin;
 import org.milena.broker.replication.Partition;
 
-/** Followers of partitions to which nobody writes ask rarely, and no other partition waits for their requests. */
+/** Tests that followers of idle partitions send few fetch requests, and that these long polls delay no other partition. */
 class IdleFollowersTest {
 
     private final SimCluster cluster = new SimCluster(new Random(1), 3, Map.of("replica.lag.time.max.ms", "2000"));
@@ -36,24 +36,24 @@ class IdleFollowersTest {
     }
 
     @Test
-    void twoRequestsInASecondAreEnough() {
+    void anIdleFollowerFetchesAtMostTwicePerSecondFromEachLeader() {
         cluster.world.advance(2_000);
         create("a", 1, 2, 3);
         create("b", 2, 3, 1);
         create("c", 3, 1, 2);
         cluster.world.advance(5_000);
-        List<FetchRequestData> asked = new ArrayList<>();
+        List<FetchRequestData> fetches = new ArrayList<>();
         cluster.observer = request -> {
             if (request instanceof FetchRequestData fetch) {
-                asked.add(fetch);
+                fetches.add(fetch);
             }
         };
         cluster.world.advance(10_000);
-        assertThat(asked).as("of two followers of each of three leaders in ten seconds").hasSizeBetween(60, 120);
+        assertThat(fetches).as("fetches of two followers from each of three leaders in ten seconds").hasSizeBetween(60, 120);
     }
 
     @Test
-    void theFirstRecordOfANewPartitionDoesNotWaitForThem() {
+    void theFirstRecordOfANewPartitionDoesNotWaitForAnIdleFetch() {
         cluster.world.advance(2_000);
         create("idle", 1, 2, 3);
         for (int i = 0; i < 20; i++) {
@@ -68,7 +68,7 @@ class IdleFollowersTest {
             CompletableFuture<Void> sent = new CompletableFuture<>();
             led.append(MemoryRecords.withRecords(Compression.NONE, new SimpleRecord("a".getBytes(StandardCharsets.UTF_8))).buffer(),
                     AppendOrigin.CLIENT, -1, error -> sent.complete(null));
-            cluster.world.advance(100); // An idle request waits for 500.
+            cluster.world.advance(100); // An idle fetch waits for 500 ms.
             assertThat(sent).as("the record in " + topic).isCompleted();
         }
     }
@@ -119,7 +119,7 @@ class IdleFollowersTest {
     }
 
     @Test
-    void followersOfIdlePartitionsLearnOfRetention() {
+    void followersOfIdlePartitionsAdvanceTheirLogStartOffset() {
         createIdlePartitions();
         append("idle-3");
         cluster.world.advance(3_000);

@@ -2,7 +2,7 @@ package org.milena.broker.cluster;
 
 import java.util.function.Supplier;
 
-/** What the simulation holds a cluster to, with the numbers of "What must hold" in {@code docs/internals/protocol-rules.md}. */
+/** The invariants that the simulation checks, numbered as under "What must hold" in {@code docs/internals/protocol-rules.md}. */
 enum Invariant {
     DURABILITY(1), MONOTONIC_OFFSETS(2), ISOLATION(3), IDEMPOTENCE(4), ATOMICITY(5), ONE_LEADER(6), ONE_OWNER(7), PROGRESS(12), QUEUE(14), XA(15);
 
@@ -12,9 +12,9 @@ enum Invariant {
         this.number = number;
     }
 
-    void check(boolean holds, Supplier<String> otherwise) {
+    void check(boolean holds, Supplier<String> violation) {
         if (!holds) {
-            throw new AssertionError("Invariant " + number + " is broken: " + otherwise.get());
+            throw new AssertionError("Invariant " + number + " is broken: " + violation.get());
         }
     }
 }

@@ -9,7 +9,9 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.cluster.LogEntry.Kind;
 
-/** Each check of the simulation fires: by more faults than a cluster promises to survive, or by what a wrong broker would show. */
+/**
+ * Tests that each check of the simulation can fail: by injecting more faults than a cluster tolerates, or by reporting the state of a faulty broker.
+ */
 class InvariantTest {
 
     private static final long PRODUCER = 7;
@@ -26,7 +28,7 @@ class InvariantTest {
         return new LogEntry(offset, 0, 0, kind, PRODUCER, epoch, sequence, "");
     }
 
-    private static void breaks(int invariant, String message, ThrowingCallable observation) {
+    private static void assertViolates(int invariant, String message, ThrowingCallable observation) {
         assertThatThrownBy(observation).hasMessageStartingWith("Invariant " + invariant + " is broken").hasMessageContaining(message);
     }
 
@@ -37,83 +39,83 @@ class InvariantTest {
     }
 
     @Test
-    void powerCutsEverywhereLoseRecords() {
+    void detectsRecordsLostByAPowerCutOfAllBrokers() {
         ReplicationSimulation simulation = withoutFaults();
         simulation.cluster.nodes.forEach(node -> node.powerCut(simulation.cluster.random));
         simulation.faults.mendAll();
-        breaks(1, "", simulation::finish);
+        assertViolates(1, "", simulation::finish);
     }
 
     @Test
-    void aClusterThatStaysDownMakesNoProgress() {
+    void detectsAClusterThatMakesNoProgress() {
         ReplicationSimulation simulation = withoutFaults();
         simulation.cluster.nodes.forEach(SimNode::hang);
-        breaks(12, "waited in vain", simulation::finish);
+        assertViolates(12, "waited in vain", simulation::finish);
     }
 
     @Test
-    void aRecordChangesOrIsMissingOrIsAcknowledgedTooEarly() {
+    void detectsChangedMissingOrPrematurelyAcknowledgedRecords() {
         left.committed(plain(0, "a"));
-        breaks(1, "and now has", () -> left.committed(plain(0, "b")));
-        breaks(1, "0 of 1 committed records", () -> left.leads(1, 0, 0));
-        breaks(1, "was acknowledged", () -> left.acknowledged(1, "b"));
+        assertViolates(1, "and now has", () -> left.committed(plain(0, "b")));
+        assertViolates(1, "0 of 1 committed records", () -> left.leads(1, 0, 0));
+        assertViolates(1, "was acknowledged", () -> left.acknowledged(1, "b"));
     }
 
     @Test
-    void offsetsLeapOrGoBack() {
-        breaks(2, "gap", () -> left.committed(plain(1, "a")));
+    void detectsOffsetGapsAndDecreasingOffsets() {
+        assertViolates(2, "gap", () -> left.committed(plain(1, "a")));
         left.tells(0, 5, 3);
-        breaks(2, "goes back", () -> left.tells(1, 4, 3));
-        breaks(2, "goes back", () -> left.tells(1, 5, 2));
+        assertViolates(2, "goes back", () -> left.tells(1, 4, 3));
+        assertViolates(2, "goes back", () -> left.tells(1, 5, 2));
     }
 
     @Test
-    void aConsumerSeesWhatIsUncommittedOpenOrAborted() {
+    void detectsReadsOfUncommittedOpenOrAbortedRecords() {
         LogEntry record = produced(0, Kind.TRANSACTIONAL, 0, 0);
-        breaks(3, "not committed", () -> left.fetched(record));
+        assertViolates(3, "not committed", () -> left.fetched(record));
         left.committed(record);
-        breaks(3, "shows", () -> transactions.fetched(record, false));
+        assertViolates(3, "shows", () -> transactions.fetched(record, false));
         left.committed(produced(1, Kind.ABORT, 1, -1));
-        breaks(3, "shows", () -> transactions.fetched(record, false));
+        assertViolates(3, "shows", () -> transactions.fetched(record, false));
     }
 
     @Test
-    void aBatchIsDoubledOrOutOfOrder() {
+    void detectsDuplicateOrOutOfOrderBatches() {
         left.committed(produced(0, Kind.PLAIN, 0, 0));
-        breaks(4, "after", () -> left.committed(produced(1, Kind.PLAIN, 0, 0)));
-        breaks(4, "after", () -> right.committed(produced(0, Kind.PLAIN, 0, 1)));
+        assertViolates(4, "after", () -> left.committed(produced(1, Kind.PLAIN, 0, 0)));
+        assertViolates(4, "after", () -> right.committed(produced(0, Kind.PLAIN, 0, 1)));
     }
 
     @Test
-    void aTransactionIsTornOrGetsALateRecord() {
+    void detectsPartialCommitsAndRecordsAfterTheMarker() {
         List.of(left, right).forEach(partition -> partition.committed(produced(0, Kind.TRANSACTIONAL, 0, 0)));
         transactions.asksToCommit(PRODUCER, 0, 42);
         left.committed(produced(1, Kind.COMMIT, 1, -1));
-        breaks(5, "committed and aborted", () -> right.committed(produced(1, Kind.ABORT, 1, -1)));
-        breaks(5, "group's offset", () -> transactions.groupOffset(41));
-        breaks(5, "late", () -> left.committed(produced(2, Kind.TRANSACTIONAL, 0, 1)));
+        assertViolates(5, "committed and aborted", () -> right.committed(produced(1, Kind.ABORT, 1, -1)));
+        assertViolates(5, "group's offset", () -> transactions.groupOffset(41));
+        assertViolates(5, "late", () -> left.committed(produced(2, Kind.TRANSACTIONAL, 0, 1)));
     }
 
     @Test
-    void aTransactionIsCommittedUnaskedOrRunsIntoTheNext() {
+    void detectsUnrequestedCommitsAndOverlappingTransactions() {
         left.committed(produced(0, Kind.TRANSACTIONAL, 0, 0));
-        breaks(5, "begins within", () -> left.committed(produced(1, Kind.TRANSACTIONAL, 1, 0)));
-        breaks(5, "nobody asked", () -> left.committed(produced(2, Kind.COMMIT, 2, -1)));
+        assertViolates(5, "begins within", () -> left.committed(produced(1, Kind.TRANSACTIONAL, 1, 0)));
+        assertViolates(5, "nobody asked", () -> left.committed(produced(2, Kind.COMMIT, 2, -1)));
     }
 
     @Test
-    void twoLeadInOneEpochOrCommittedRecordsAreTruncated() {
+    void detectsTwoLeadersInOneEpochAndTruncationOfCommittedRecords() {
         left.leads(1, 3, 0);
-        breaks(6, "in epoch 3", () -> left.leads(2, 3, 0));
-        breaks(6, "truncated", () -> left.ends(5, 4));
+        assertViolates(6, "in epoch 3", () -> left.leads(2, 3, 0));
+        assertViolates(6, "truncated", () -> left.ends(5, 4));
     }
 
     @Test
-    void aPartitionHasTwoOwnersOrAZombieCommits() {
+    void detectsTwoOwnersOfAPartitionAndZombieCommits() {
         OwnershipHistory owners = new OwnershipHistory();
         owners.assigned(0, 1, "a");
-        breaks(7, "own partition 0", () -> owners.assigned(0, 1, "b"));
+        assertViolates(7, "own partition 0", () -> owners.assigned(0, 1, "b"));
         owners.assigned(0, 2, "b");
-        breaks(7, "zombie", owners.commits(0, 1, "a")::run);
+        assertViolates(7, "zombie", owners.commits(0, 1, "a")::run);
     }
 }

@@ -15,7 +15,7 @@ import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.schema.ControllerSchemas;
 
-/** A request that a broker has given up on may still reach the controller, after later ones. Broker 1 is the controller. */
+/** Tests requests that reach the controller after their sender has timed out and sent newer ones. Broker 1 is the controller. */
 class LateRequestsTest {
 
     private final SimCluster cluster = new SimCluster(new Random(1), 3);
@@ -32,7 +32,7 @@ class LateRequestsTest {
     }
 
     @Test
-    void aReportThatIsOlderThanAPartitionDoesNotTakeItsLeader() {
+    void aReplicaReportFromBeforeAPartitionsCreationDoesNotRemoveItsLeader() {
         cluster.world.advance(2_000);
         withhold(2, PrivateApiKey.REPORT_REPLICAS);
         cluster.node(2).topics.spaceChanged();
@@ -42,7 +42,7 @@ class LateRequestsTest {
     }
 
     @Test
-    void anOvertakenReportOfAFullDiskMovesNoLeader() {
+    void aStaleReportOfLowDiskSpaceDoesNotChangeTheLeader() {
         topics.create("orders", 2, 3);
         withhold(2, PrivateApiKey.REPORT_REPLICAS);
         cluster.node(2).space(SimNode.Space.LOW);
@@ -72,7 +72,7 @@ class LateRequestsTest {
 
     /** A restored broker changes its partitions in the metadata store, and a leader may read that before the controller does. */
     @Test
-    void anIsrChangeThatIsAheadOfTheControllersMetadataIsToBeRetried() {
+    void anIsrChangeAheadOfTheControllersMetadataGetsARetriableError() {
         topics.create("orders", 2, 3);
         withhold(2, PrivateApiKey.ALTER_ISR);
         cluster.node(3).cutFromStore(true);
@@ -85,9 +85,9 @@ class LateRequestsTest {
         assertThat(ControllerMessages.errors(response.getNow(null))).containsExactly(Errors.NOT_CONTROLLER);
     }
 
-    /** After the refusal the leader commits without the follower, which must not be elected then. */
+    /** After the rejection the leader commits records without the follower, so the follower must not become electable. */
     @Test
-    void aReplicaThatWasRefusedIsNotLetInByAnEarlierAttempt() {
+    void aDelayedIsrExpansionIsIgnoredAfterItsRetryWasRejected() {
         topics.create("orders", 2, 3);
         withhold(2, PrivateApiKey.ALTER_ISR);
         cluster.node(3).cutFromStore(true);

@@ -24,18 +24,18 @@ import org.junit.jupiter.api.io.TempDir;
 import org.milena.testing.Ports;
 import org.milena.testing.Wait;
 
-/** Kafka's producer writes on to a new leader while the old one still owes it five answers. */
+/** Tests Kafka's producer when it writes to a new leader while five of its requests to the old leader are still in flight. */
 class LateRetriesTest {
 
     private static final TopicPartition PARTITION = new TopicPartition("orders", 0);
     private static final String UNANSWERED = "an order that is not answered";
 
     @Test
-    void whatItSendsAgainAfterLaterBatchesIsAcknowledgedWithItsOffsets(@TempDir Path dir) throws Exception {
+    void batchesRetriedAfterLaterBatchesAreAcknowledgedWithTheirOriginalOffsets(@TempDir Path dir) throws Exception {
         int port = Ports.reserve();
-        try (AnswerLosingRelay relay = new AnswerLosingRelay(port, UNANSWERED);
+        try (AnswerLosingRelay proxy = new AnswerLosingRelay(port, UNANSWERED);
                 Brokers brokers = new Brokers(dir, id -> id != 1 ? Map.of()
-                        : Map.of("listeners", "PLAINTEXT://127.0.0.1:" + port, "advertised.listeners", "PLAINTEXT://127.0.0.1:" + relay.port()));
+                        : Map.of("listeners", "PLAINTEXT://127.0.0.1:" + port, "advertised.listeners", "PLAINTEXT://127.0.0.1:" + proxy.port()));
                 KafkaProducer<String, String> producer = new KafkaProducer<>(brokers.properties("batch.size", "1", "metadata.max.age.ms", "100",
                         "enable.metrics.push", "false", "request.timeout.ms", "100000"), new StringSerializer(), new StringSerializer())) {
             brokers.create(PARTITION.topic());
@@ -43,30 +43,31 @@ class LateRetriesTest {
             assertThat(offsets(send(producer, 1, "first"))).containsExactly(0L);
             producer.send(new ProducerRecord<>(PARTITION.topic(), 1, null, "opens another connection to ask for metadata")).get();
 
-            List<Future<RecordMetadata>> unanswered = send(producer, 5, UNANSWERED);
-            Wait.until("the next leader has all five", () -> end(brokers) == 6);
-            electTheSecond(brokers);
+            List<Future<RecordMetadata>> inFlight = send(producer, 5, UNANSWERED);
+            Wait.until("the next leader has all five", () -> endOffsetOnBrokerTwo(brokers) == 6);
+            electBrokerTwo(brokers);
             assertThat(offsets(send(producer, 10, "later"))).endsWith(15L);
-            assertThat(unanswered.get(0)).isNotDone();
+            assertThat(inFlight.get(0)).isNotDone();
 
-            relay.hangUp();
-            assertThat(offsets(unanswered)).containsExactly(1L, 2L, 3L, 4L, 5L);
-            assertThat(end(brokers)).isEqualTo(16);
+            proxy.hangUp();
+            assertThat(offsets(inFlight)).containsExactly(1L, 2L, 3L, 4L, 5L);
+            assertThat(endOffsetOnBrokerTwo(brokers)).isEqualTo(16);
         }
     }
 
-    private static void electTheSecond(Brokers brokers) throws Exception {
+    private static void electBrokerTwo(Brokers brokers) throws Exception {
         try (Admin admin = Admin.create(brokers.properties())) {
             admin.alterPartitionReassignments(Map.of(PARTITION, Optional.of(new NewPartitionReassignment(List.of(2, 1, 3))))).all().get();
             admin.electLeaders(ElectionType.PREFERRED, Set.of(PARTITION)).partitions().get();
             assertThat(brokers.leader(PARTITION.topic(), PARTITION.partition())).isEqualTo(2);
         }
-        try (Admin admin = Admin.create(brokers.properties())) { // a producer that is refused once waits for its earlier batches
+        // Waits until the new leader serves requests: after an error, the producer would hold back new batches until the earlier ones complete.
+        try (Admin admin = Admin.create(brokers.properties())) {
             admin.listOffsets(Map.of(PARTITION, OffsetSpec.latest())).all().get();
         }
     }
 
-    private static long end(Brokers brokers) {
+    private static long endOffsetOnBrokerTwo(Brokers brokers) {
         return brokers.broker(2).broker().logs().log(PARTITION).orElseThrow().logEndOffset();
     }
 

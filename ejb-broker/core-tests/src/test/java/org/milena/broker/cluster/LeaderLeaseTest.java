@@ -29,13 +29,13 @@ import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.replication.CoordinatorPartitions;
 import org.milena.broker.replication.Partition;
 
-/** What a leader does that can't reach the metadata database: whether it goes on depends on whether others may have replaced it. */
+/** Tests a leader that cannot reach the metadata database: it keeps leading only while it can rule out that it has been replaced. */
 class LeaderLeaseTest {
 
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
 
     private final SimCluster cluster = new SimCluster(new Random(1), 3);
-    private SimNode first;
+    private SimNode initialLeader;
 
     @BeforeEach
     void create() {
@@ -44,23 +44,23 @@ class LeaderLeaseTest {
         request.topics().add(new CreatableTopic().setName("orders").setNumPartitions(1).setReplicationFactor((short) 3));
         cluster.nodes.stream().filter(node -> node.image().controllerId() == node.id).findAny().orElseThrow().topics.createTopics(request);
         cluster.world.advance(1_000);
-        first = cluster.node(state(cluster.nodes.get(0)).leader());
-        assertThat(append(first, -1)).isCompleted();
+        initialLeader = cluster.node(state(cluster.nodes.get(0)).leader());
+        assertThat(append(initialLeader, -1)).isCompleted();
     }
 
     private static PartitionImage state(SimNode seenBy) {
         return seenBy.image().topic("orders").partitions().get(0);
     }
 
-    private SimNode other() {
-        return cluster.node(first.id % 3 + 1);
+    private SimNode follower() {
+        return cluster.node(initialLeader.id % 3 + 1);
     }
 
     private static ByteBuffer record() {
         return MemoryRecords.withRecords(Compression.NONE, new SimpleRecord("a".getBytes(StandardCharsets.UTF_8))).buffer();
     }
 
-    /** With what has become of it a little later. */
+    /** Appends a record and advances the clock by 200 ms. The future shows the outcome at that time. */
     private CompletableFuture<Void> append(SimNode leader, int acks) {
         CompletableFuture<Void> appended = new CompletableFuture<>();
         leader.replicas.partition("orders", 0).append(record(), AppendOrigin.CLIENT, acks, error -> {
@@ -74,57 +74,59 @@ class LeaderLeaseTest {
         return appended;
     }
 
-    /** As a consumer. */
+    /** Fetches from the initial leader as a consumer. */
     private Errors fetch(long offset) {
         FetchRequestData request = new FetchRequestData().setMaxBytes(1000).setSessionEpoch(-1);
-        request.topics().add(new FetchTopic().setTopicId(first.image().topic("orders").id())
+        request.topics().add(new FetchTopic().setTopicId(initialLeader.image().topic("orders").id())
                 .setPartitions(List.of(new FetchPartition().setFetchOffset(offset).setPartitionMaxBytes(1000))));
-        CompletableFuture<ApiMessage> answer = first.ask(request);
+        CompletableFuture<ApiMessage> response = initialLeader.ask(request);
         cluster.world.advance(10);
-        return Errors.forCode(((FetchResponseData) answer.join()).responses().get(0).partitions().get(0).errorCode());
+        return Errors.forCode(((FetchResponseData) response.join()).responses().get(0).partitions().get(0).errorCode());
     }
 
     @Test
-    void oneThatWasReplacedSendsItsClientsAway() {
-        first.cutFromStore(true);
+    void aReplacedLeaderRejectsClientsWithNotLeader() {
+        initialLeader.cutFromStore(true);
         cluster.world.advance(Membership.SESSION_MS + 1_000);
-        CompletableFuture<Void> waiting = append(first, -1);
+        CompletableFuture<Void> waiting = append(initialLeader, -1);
         cluster.world.advance(Membership.SESSION_MS);
-        assertThat(state(other()).leader()).as("others have elected another").isNotEqualTo(first.id);
-        assertThat(state(first).leader()).as("and it does not know").isEqualTo(first.id);
-        assertThatThrownBy(() -> append(first, 1)).isInstanceOf(NotLeaderOrFollowerException.class).hasMessage("This broker may no longer be the "
-                + "leader of orders-0 (epoch " + state(first).leaderEpoch() + "): it reaches neither its followers nor the metadata database");
-        assertThat(waiting).as("nobody waits there for longer").isCompletedExceptionally();
-        assertThat(fetch(0)).as("what was committed can be read").isEqualTo(Errors.NONE);
+        assertThat(state(follower()).leader()).as("a new leader was elected").isNotEqualTo(initialLeader.id);
+        assertThat(state(initialLeader).leader()).as("the old leader's metadata is stale").isEqualTo(initialLeader.id);
+        assertThatThrownBy(() -> append(initialLeader, 1)).isInstanceOf(NotLeaderOrFollowerException.class)
+                .hasMessage("This broker may no longer be the leader of orders-0 (epoch " + state(initialLeader).leaderEpoch()
+                + "): it reaches neither its followers nor the metadata database");
+        assertThat(waiting).as("a pending append fails too").isCompletedExceptionally();
+        assertThat(fetch(0)).as("committed records can be read").isEqualTo(Errors.NONE);
         assertThat(fetch(1)).as("a consumer that waits for more").isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
         assertThat(fetch(1_000)).as("a consumer whose group has read further at the new leader").isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
-        int epoch = state(first).leaderEpoch();
-        CoordinatorPartitions coordinated = new CoordinatorPartitions(first.replicas, "orders");
+        int epoch = state(initialLeader).leaderEpoch();
+        CoordinatorPartitions coordinated = new CoordinatorPartitions(initialLeader.replicas, "orders");
         assertThat(coordinated.confirms(0, epoch)).isFalse();
-        CompletableFuture<Throwable> refused = new CompletableFuture<>();
-        coordinated.append(0, epoch, record(), (offset, error) -> refused.complete(error));
+        CompletableFuture<Throwable> appendError = new CompletableFuture<>();
+        coordinated.append(0, epoch, record(), (offset, error) -> appendError.complete(error));
         cluster.world.advance(10);
-        assertThat(refused).as("the coordinator keeps what it has, and waits")
+        assertThat(appendError).as("a retriable error, so the coordinator keeps its state")
                 .isCompletedWithValueMatching(NotEnoughReplicasException.class::isInstance);
-        first.cutFromStore(false);
+        initialLeader.cutFromStore(false);
         cluster.world.advance(2_000);
-        assertThat(first.replicas.led("orders", 0)).isNull();
-        assertThat(append(cluster.node(state(first).leader()), -1)).isCompleted();
-        assertThat(first.log(ORDERS).logEndOffset()).as("it follows").isEqualTo(other().log(ORDERS).logEndOffset());
+        assertThat(initialLeader.replicas.led("orders", 0)).isNull();
+        assertThat(append(cluster.node(state(initialLeader).leader()), -1)).isCompleted();
+        assertThat(initialLeader.log(ORDERS).logEndOffset()).as("the old leader has become a follower")
+                .isEqualTo(follower().log(ORDERS).logEndOffset());
     }
 
     @Test
-    void allGoOnWhileNobodyReachesTheDatabase() {
+    void theLeaderKeepsLeadingWhileNoBrokerReachesTheDatabase() {
         cluster.nodes.forEach(node -> node.cutFromStore(true));
         for (int minute = 0; minute < 5; minute++) {
             cluster.world.advance(60_000);
-            assertThat(append(first, 1)).isCompleted();
-            assertThat(append(first, -1)).isCompleted();
-            assertThat(new CoordinatorPartitions(first.replicas, "orders").confirms(0, state(first).leaderEpoch())).isTrue();
+            assertThat(append(initialLeader, 1)).isCompleted();
+            assertThat(append(initialLeader, -1)).isCompleted();
+            assertThat(new CoordinatorPartitions(initialLeader.replicas, "orders").confirms(0, state(initialLeader).leaderEpoch())).isTrue();
         }
-        other().kill();
+        follower().kill();
         cluster.world.advance(60_000);
-        assertThat(append(first, 1)).as("the third still follows").isCompleted();
+        assertThat(append(initialLeader, 1)).as("the remaining follower renews the lease").isCompleted();
     }
 
     @Test
@@ -140,26 +142,26 @@ class LeaderLeaseTest {
     }
 
     @Test
-    void oneThatNobodyFollowsGoesOnWhenAFollowerIsHeardOfAgain() {
+    void anExpiredLeaseIsRenewedWhenAFollowerFetchesAgain() {
         cluster.nodes.forEach(node -> node.cutFromStore(true));
-        cluster.nodes.stream().filter(node -> node != first).forEach(node -> cluster.cut(node.id, first.id));
+        cluster.nodes.stream().filter(node -> node != initialLeader).forEach(node -> cluster.cut(node.id, initialLeader.id));
         cluster.world.advance(2 * Membership.SESSION_MS);
-        Partition leader = first.replicas.partition("orders", 0);
+        Partition leader = initialLeader.replicas.partition("orders", 0);
         assertThat(leader.isLeading()).isFalse();
         cluster.heal();
         cluster.world.advance(3_000);
-        assertThat(append(first, -1)).isCompleted();
-        assertThat(state(first).leader()).isEqualTo(first.id);
+        assertThat(append(initialLeader, -1)).isCompleted();
+        assertThat(state(initialLeader).leader()).isEqualTo(initialLeader.id);
     }
 
     @Test
-    void oneThatHungForLongTakesNothingBeforeItKnowsWhoLeads() {
-        first.hang();
+    void theLeaseOfAPausedLeaderExpires() {
+        initialLeader.hang();
         cluster.world.advance(3 * Membership.SESSION_MS);
-        assertThat(state(other()).leader()).isNotEqualTo(first.id);
-        assertThat(first.replicas.partition("orders", 0).isLeading()).as("it has not looked yet").isFalse();
-        first.goOn();
+        assertThat(state(follower()).leader()).isNotEqualTo(initialLeader.id);
+        assertThat(initialLeader.replicas.partition("orders", 0).isLeading()).as("even before it has read the new metadata").isFalse();
+        initialLeader.goOn();
         cluster.world.advance(2_000);
-        assertThat(first.replicas.led("orders", 0)).isNull();
+        assertThat(initialLeader.replicas.led("orders", 0)).isNull();
     }
 }

@@ -12,9 +12,9 @@ import org.apache.kafka.common.utils.Utils;
 import org.milena.broker.log.PartitionLog;
 
 /**
- * One record of a simulated log, with what its batch says about it.
+ * One record of a simulated log, together with the fields of its batch header.
  *
- * @param checksum of the batch: with offset and leader epoch, which lie outside it, it stands for all the bytes
+ * @param checksum the CRC of the batch; together with the offset and the leader epoch, which the CRC does not cover, it identifies the batch's bytes
  */
 record LogEntry(long offset, int leaderEpoch, long checksum, Kind kind, long producerId, int producerEpoch, int sequence, String value) {
 

@@ -6,14 +6,14 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** A broker comes back with fewer records than the metadata says it has. */
+/** Tests brokers that restart with fewer records than their ISR membership implies. */
 class LostRecordsTest {
 
     private final SimCluster cluster = new SimCluster(new Random(1), 3, Map.of("min.insync.replicas", "2"));
     private final SimTopics topics = new SimTopics(cluster);
 
     @Test
-    void oneThatHasCaughtUpAfterAPowerCutIsTrustedByTheNextController() {
+    void aReplicaThatCaughtUpAfterAPowerCutCanBeElectedByTheNextController() {
         topics.create("orders", 1, 2);
         cluster.node(2).powerCut(cluster.random);
         cluster.node(2).start();
@@ -29,7 +29,7 @@ class LostRecordsTest {
     }
 
     @Test
-    void oneWithAnEmptyDiskIsNotElectedThoughItIsTheFirstToStart() {
+    void aReplicaWithAnEmptyDiskIsNotElectedEvenIfItStartsFirst() {
         topics.create("orders", 1, 2, 3);
         topics.write("orders", "kept");
         cluster.node(1).kill();

@@ -14,7 +14,7 @@ import org.milena.broker.group.SimWorld;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.metadata.MetadataImage.Address;
 
-/** Two brokers that beat in one store. */
+/** Tests {@link Membership} with two brokers that send heartbeats to the same store. */
 class MembershipTest {
 
     private final SimWorld world = new SimWorld();
@@ -22,13 +22,13 @@ class MembershipTest {
     private final Broker first = new Broker(1);
     private final Broker second = new Broker(2);
 
-    /** One start, and what it has seen last. */
+    /** One incarnation of a broker, with the results of its last heartbeat. */
     private final class Broker implements Membership.Part {
-        private final InMemoryMetadataStore own = store.forAnother();
+        private final InMemoryMetadataStore ownStore = store.forAnother();
         private final Membership membership;
-        private Map<Integer, Member> living = Map.of();
-        private long decidesAs;
-        private long ended;
+        private Map<Integer, Member> liveBrokers = Map.of();
+        private long controllerEpoch;
+        private long resignedEpoch;
 
         private int level;
 
@@ -37,25 +37,26 @@ class MembershipTest {
         }
 
         private Broker(int id, long incarnation, int level) {
-            own.register(new Member(id, incarnation, 0, Member.State.ACTIVE, List.of(new Address("PLAINTEXT", "node-" + id, 9092)), null, level));
-            membership = new Membership(own, id, incarnation, world, this);
+            ownStore.register(new Member(id, incarnation, 0, Member.State.ACTIVE, List.of(new Address("PLAINTEXT", "node-" + id, 9092)),
+                    null, level));
+            membership = new Membership(ownStore, id, incarnation, world, this);
         }
 
         @Override
-        public void play(ClusterView view, Map<Integer, Member> seen, long decideAs) {
-            living = seen;
-            decidesAs = decideAs;
+        public void play(ClusterView view, Map<Integer, Member> live, long ownControllerEpoch) {
+            liveBrokers = live;
+            controllerEpoch = ownControllerEpoch;
             level = view.level();
         }
 
         @Override
         public long endedEpoch() {
-            return ended;
+            return resignedEpoch;
         }
     }
 
-    private void beat(long ms, Broker... brokers) {
-        for (long passed = 0; passed < ms; passed += Membership.INTERVAL_MS) {
+    private void heartbeatFor(long ms, Broker... brokers) {
+        for (long elapsed = 0; elapsed < ms; elapsed += Membership.INTERVAL_MS) {
             world.advance(Membership.INTERVAL_MS);
             for (Broker broker : brokers) {
                 broker.membership.beat();
@@ -64,100 +65,100 @@ class MembershipTest {
     }
 
     @Test
-    void oneOfThemDecides() {
-        beat(2_000, first, second);
-        assertThat(first.decidesAs).isPositive();
-        assertThat(second.decidesAs).isZero();
-        assertThat(second.living).containsOnlyKeys(1, 2);
+    void exactlyOneBrokerBecomesTheController() {
+        heartbeatFor(2_000, first, second);
+        assertThat(first.controllerEpoch).isPositive();
+        assertThat(second.controllerEpoch).isZero();
+        assertThat(second.liveBrokers).containsOnlyKeys(1, 2);
     }
 
     @Test
-    void whoseBeatsStandStillIsMissedAndReplaced() {
-        beat(2_000, first, second);
-        long before = first.decidesAs;
-        beat(Membership.SESSION_MS, second);
-        assertThat(second.living).as("it may only be slow").containsKey(1);
-        beat(1_000, second);
-        assertThat(second.living).containsOnlyKeys(2);
-        assertThat(second.decidesAs).isGreaterThan(before);
+    void aControllerWithoutHeartbeatsIsConsideredDeadAndReplaced() {
+        heartbeatFor(2_000, first, second);
+        long oldEpoch = first.controllerEpoch;
+        heartbeatFor(Membership.SESSION_MS, second);
+        assertThat(second.liveBrokers).as("the session has not expired yet").containsKey(1);
+        heartbeatFor(1_000, second);
+        assertThat(second.liveBrokers).containsOnlyKeys(2);
+        assertThat(second.controllerEpoch).isGreaterThan(oldEpoch);
         first.membership.beat();
-        assertThat(first.decidesAs).as("it sees that it was replaced").isZero();
+        assertThat(first.controllerEpoch).as("the old controller sees that it was replaced").isZero();
     }
 
     @Test
-    void aRemovedBrokerIsNotListedUntilItRegistersAgain() {
-        beat(2_000, first, second);
+    void anUnregisteredBrokerIsNotListedUntilItRegistersAgain() {
+        heartbeatFor(2_000, first, second);
         assertThat(store.unregister(2, 2)).isTrue();
         first.membership.removed(2);
         assertThat(listed(first.membership)).containsExactly(1);
-        beat(1_000, first);
+        heartbeatFor(1_000, first);
         assertThat(listed(first.membership)).containsExactly(1);
-        beat(1_000, new Broker(2, 3, 1), first);
+        heartbeatFor(1_000, new Broker(2, 3, 1), first);
         assertThat(listed(first.membership)).containsExactly(1, 2);
     }
 
     @Test
-    void aBeatThatIsUnderWayDoesNotListARemovedBrokerAgain() {
-        AtomicReference<Membership> remover = new AtomicReference<>();
-        MemberStore overtaken = (MemberStore) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {MemberStore.class},
+    void aConcurrentHeartbeatDoesNotListAnUnregisteredBrokerAgain() {
+        AtomicReference<Membership> membership = new AtomicReference<>();
+        MemberStore racingStore = (MemberStore) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {MemberStore.class},
                 (proxy, method, arguments) -> {
-                    Object answer = method.invoke(first.own, arguments);
+                    Object result = method.invoke(first.ownStore, arguments);
                     if (method.getName().equals("beat")) {
                         assertThat(store.unregister(2, 2)).isTrue();
-                        remover.get().removed(2);
+                        membership.get().removed(2);
                     }
-                    return answer;
+                    return result;
                 });
-        remover.set(new Membership(overtaken, 1, 1, world, first));
-        remover.get().beat();
-        assertThat(listed(remover.get())).containsExactly(1);
+        membership.set(new Membership(racingStore, 1, 1, world, first));
+        membership.get().beat();
+        assertThat(listed(membership.get())).containsExactly(1);
     }
 
     private static List<Integer> listed(Membership membership) {
-        return membership.members().stream().map(seen -> seen.member().id()).toList();
+        return membership.members().stream().map(status -> status.member().id()).toList();
     }
 
     @Test
-    void aControllerThatGivesUpItsEpochBeginsAnother() {
-        beat(2_000, first, second);
-        long before = first.decidesAs;
-        first.ended = before;
-        beat(1_000, first, second);
-        assertThat(first.decidesAs).isEqualTo(before + 1);
-        assertThat(second.decidesAs).isZero();
+    void aControllerThatResignsItsEpochStartsTheNextOne() {
+        heartbeatFor(2_000, first, second);
+        long oldEpoch = first.controllerEpoch;
+        first.resignedEpoch = oldEpoch;
+        heartbeatFor(1_000, first, second);
+        assertThat(first.controllerEpoch).isEqualTo(oldEpoch + 1);
+        assertThat(second.controllerEpoch).isZero();
     }
 
     @Test
-    void nobodyIsMissedForTimeInWhichNobodyCouldBeat() {
-        beat(2_000, first, second);
-        long before = first.decidesAs;
-        world.advance(600_000); // the database is away
+    void noSessionExpiresDuringADatabaseOutage() {
+        heartbeatFor(2_000, first, second);
+        long oldEpoch = first.controllerEpoch;
+        world.advance(600_000); // No broker can send heartbeats while the database is down.
         second.membership.beat();
-        assertThat(second.living).containsOnlyKeys(1, 2);
+        assertThat(second.liveBrokers).containsOnlyKeys(1, 2);
         first.membership.beat();
-        assertThat(first.decidesAs).isEqualTo(before);
+        assertThat(first.controllerEpoch).isEqualTo(oldEpoch);
     }
 
     @Test
-    void aRefusedConnectionIsAsGoodAsManyMissingBeats() {
-        beat(2_000, first, second);
+    void aBrokerThatRefusesAConnectionIsConsideredDeadAtOnce() {
+        heartbeatFor(2_000, first, second);
         second.membership.refused(1);
         second.membership.beat();
-        assertThat(second.living).containsOnlyKeys(2);
-        assertThat(second.decidesAs).isPositive();
-        beat(1_000, first, second);
-        assertThat(second.living).as("it lives all the same").containsOnlyKeys(1, 2);
+        assertThat(second.liveBrokers).containsOnlyKeys(2);
+        assertThat(second.controllerEpoch).isPositive();
+        heartbeatFor(1_000, first, second);
+        assertThat(second.liveBrokers).as("its heartbeat has advanced again").containsOnlyKeys(1, 2);
     }
 
     @Test
-    void whatIsNewBeginsWhenAllHaveItAndThenNobodyOlderJoins() {
+    void theFeatureLevelRisesOnceAllBrokersSupportItAndOlderBrokersAreThenRejected() {
         Broker upgraded = new Broker(2, 12, 2);
-        beat(2 * Membership.SETTLED_MS, first, upgraded);
-        assertThat(upgraded.level).as("beside an older one").isEqualTo(1);
+        heartbeatFor(2 * Membership.SETTLED_MS, first, upgraded);
+        assertThat(upgraded.level).as("an older broker is still running").isEqualTo(1);
         Broker last = new Broker(1, 13, 2);
-        beat(Membership.SETTLED_MS - 1_000, upgraded, last);
-        assertThat(last.level).as("somebody has just come").isEqualTo(1);
-        beat(2_000, upgraded, last);
+        heartbeatFor(Membership.SETTLED_MS - 1_000, upgraded, last);
+        assertThat(last.level).as("a broker has only just joined").isEqualTo(1);
+        heartbeatFor(2_000, upgraded, last);
         assertThat(last.level).isEqualTo(2);
         assertThat(upgraded.level).isEqualTo(2);
         assertThatThrownBy(() -> new Broker(3)).isInstanceOf(UnsupportedVersionException.class).hasMessage("This release is too old to join the "
@@ -165,17 +166,17 @@ class MembershipTest {
     }
 
     @Test
-    void anOlderOneThatIsGoneDoesNotHoldTheOthersUpAndStaysAway() {
+    void aDeadOlderBrokerDoesNotBlockTheFeatureLevelAndIsFencedOnReturn() {
         Broker upgraded = new Broker(2, 12, 2);
-        beat(2_000, first, upgraded);
-        beat(Membership.SESSION_MS + Membership.SETTLED_MS + 2_000, upgraded);
+        heartbeatFor(2_000, first, upgraded);
+        heartbeatFor(Membership.SESSION_MS + Membership.SETTLED_MS + 2_000, upgraded);
         assertThat(upgraded.level).isEqualTo(2);
-        assertThatThrownBy(first.membership::beat).as("it only hung").isInstanceOf(StaleBrokerEpochException.class);
+        assertThatThrownBy(first.membership::beat).as("the older broker was only paused").isInstanceOf(StaleBrokerEpochException.class);
     }
 
     @Test
-    void aLaterStartEndsTheOneBefore() {
-        beat(1_000, first);
+    void aNewIncarnationFencesThePreviousOne() {
+        heartbeatFor(1_000, first);
         store.register(new Member(1, 9, 0, Member.State.STARTING, List.of(), null, 1));
         assertThatThrownBy(first.membership::beat).isInstanceOf(StaleBrokerEpochException.class);
     }

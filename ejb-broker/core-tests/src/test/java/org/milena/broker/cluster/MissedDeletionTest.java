@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.milena.broker.log.AppendOrigin;
 import org.milena.broker.replication.HeldReplica;
 
-/** A topic is deleted while one of the brokers that have it is away. */
+/** Tests the deletion of a topic while one of its replicas is offline. */
 class MissedDeletionTest {
 
     private final SimCluster cluster = new SimCluster(new Random(1), 3);
@@ -33,33 +33,33 @@ class MissedDeletionTest {
         return cluster.nodes.stream().filter(node -> node.answers() && node.image().controllerId() == node.id).findAny().orElseThrow();
     }
 
-    /** One that is not the controller, so that others decide at once. */
-    private SimNode other() {
+    /** A broker that is not the controller, so that killing it causes no controller failover. */
+    private SimNode nonController() {
         return cluster.node(controller().id % 3 + 1);
     }
 
     @SuppressWarnings("unchecked")
-    private <T extends ApiMessage> T ask(ApiMessage request) {
-        CompletableFuture<ApiMessage> answer = controller().ask(request);
+    private <T extends ApiMessage> T sendToController(ApiMessage request) {
+        CompletableFuture<ApiMessage> response = controller().ask(request);
         cluster.world.advance(1_000);
-        return (T) answer.join();
+        return (T) response.join();
     }
 
     private Uuid create(int replicas) {
         CreateTopicsRequestData request = new CreateTopicsRequestData().setTimeoutMs(10_000);
         request.topics().add(new CreatableTopic().setName("orders").setNumPartitions(1).setReplicationFactor((short) replicas));
-        CreateTopicsResponseData answer = ask(request);
-        assertThat(answer.topics().iterator().next().errorCode()).isZero();
-        return answer.topics().iterator().next().topicId();
+        CreateTopicsResponseData response = sendToController(request);
+        assertThat(response.topics().iterator().next().errorCode()).isZero();
+        return response.topics().iterator().next().topicId();
     }
 
     private void delete() {
-        DeleteTopicsResponseData answer = ask(new DeleteTopicsRequestData().setTimeoutMs(10_000)
+        DeleteTopicsResponseData response = sendToController(new DeleteTopicsRequestData().setTimeoutMs(10_000)
                 .setTopics(List.of(new DeleteTopicState().setName("orders"))));
-        assertThat(answer.responses().iterator().next().errorCode()).isZero();
+        assertThat(response.responses().iterator().next().errorCode()).isZero();
     }
 
-    private void send(int records) {
+    private void produce(int records) {
         for (int i = 0; i < records; i++) {
             cluster.node(controller().image().topic("orders").partitions().get(0).leader()).replicas.partition("orders", 0).append(
                     MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(new byte[1])).buffer(), AppendOrigin.CLIENT, -1, error -> { });
@@ -68,49 +68,49 @@ class MissedDeletionTest {
     }
 
     @Test
-    void itsLogGoesWhenThatBrokerIsBack() {
+    void theLogIsDeletedWhenTheBrokerRestarts() {
         cluster.world.advance(2_000);
         Uuid id = create(3);
-        send(3);
-        SimNode away = other();
-        away.kill();
+        produce(3);
+        SimNode offline = nonController();
+        offline.kill();
         cluster.world.advance(5_000);
         delete();
         cluster.world.advance(5_000);
-        assertThat(controller().deleted()).as("remembered for the broker that is away").containsExactly(id);
-        SimNode first = controller();
-        first.kill(); // the next controller has not seen who had removed it
+        assertThat(controller().deleted()).as("the deletion is remembered for the offline broker").containsExactly(id);
+        SimNode oldController = controller();
+        oldController.kill(); // The next controller does not know which brokers have deleted their logs.
         cluster.world.advance(5_000);
-        first.start();
+        oldController.start();
         cluster.world.advance(5_000);
         assertThat(controller().deleted()).containsExactly(id);
-        away.start();
-        assertThat(away.replicas.held()).isEmpty();
+        offline.start();
+        assertThat(offline.replicas.held()).isEmpty();
         cluster.world.advance(5_000);
-        assertThat(controller().deleted()).as("now nobody has any of it").isEmpty();
+        assertThat(controller().deleted()).as("all replicas are deleted").isEmpty();
     }
 
     @Test
-    void theNextTopicOfItsNameIsWholeThere() {
+    void aRecreatedTopicDoesNotInheritTheOldLog() {
         cluster.world.advance(2_000);
         create(3);
-        send(5);
-        SimNode away = other();
-        away.kill();
+        produce(5);
+        SimNode offline = nonController();
+        offline.kill();
         cluster.world.advance(5_000);
         delete();
-        Uuid next = create(2);
-        send(2);
-        away.start();
+        Uuid newId = create(2);
+        produce(2);
+        offline.start();
         cluster.world.advance(5_000);
-        assertThat(away.replicas.held()).isEmpty();
-        AlterPartitionReassignmentsRequestData everywhere = new AlterPartitionReassignmentsRequestData().setTimeoutMs(10_000);
-        everywhere.topics().add(new ReassignableTopic().setName("orders").setPartitions(List.of(new ReassignablePartition().setReplicas(
+        assertThat(offline.replicas.held()).isEmpty();
+        AlterPartitionReassignmentsRequestData reassignment = new AlterPartitionReassignmentsRequestData().setTimeoutMs(10_000);
+        reassignment.topics().add(new ReassignableTopic().setName("orders").setPartitions(List.of(new ReassignablePartition().setReplicas(
                 List.of(1, 2, 3)))));
-        ask(everywhere);
+        sendToController(reassignment);
         cluster.world.advance(5_000);
-        assertThat(away.replicas.held()).extracting(HeldReplica::topicId).containsExactly(next);
-        assertThat(away.log(new TopicPartition("orders", 0)).logEndOffset()).isEqualTo(2);
+        assertThat(offline.replicas.held()).extracting(HeldReplica::topicId).containsExactly(newId);
+        assertThat(offline.log(new TopicPartition("orders", 0)).logEndOffset()).isEqualTo(2);
         assertThat(controller().image().topic("orders").partitions().get(0).isr()).hasSize(3);
     }
 }

@@ -27,7 +27,7 @@ import org.milena.broker.operation.BrokerReport;
 import org.milena.broker.testing.Logged;
 import org.milena.broker.time.BrokerClock;
 
-/** Topics that were made while there was one broker get copies on the others, by one operation. */
+/** Tests the operation that raises the replication factor of topics, such as those created while the cluster had one broker. */
 class MoreReplicasTest {
 
     private static final Caller ANNA = new Caller("anna", Caller.Origin.CONSOLE, "192.0.2.7");
@@ -44,7 +44,7 @@ class MoreReplicasTest {
         return cluster.node(1).image().topic(topic).partitions();
     }
 
-    /** @return the size of its log */
+    /** Appends a record to the partition and returns the size of its log. */
     private long fill(String topic, int index) {
         SimNode leader = cluster.node(partitions(topic).get(index).leader());
         leader.replicas.partition(topic, index).append(MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(new byte[100 * (index + 1)]))
@@ -53,7 +53,7 @@ class MoreReplicasTest {
     }
 
     @Test
-    void theyGetWhatNewTopicsGet() {
+    void topicsAreRaisedToTheDefaultReplicationFactor() {
         cluster.world.advance(2_000);
         topics = cluster.node(1).operations().topics();
         get(topics.create(ANNA, new NewTopic("bills", 2, 1, Map.of())));
@@ -68,7 +68,7 @@ class MoreReplicasTest {
         assertThat(plan).isEqualTo(new ReplicaPlan(3, List.of(new GrowingTopic("bills", 2, 2 * bills), new GrowingTopic("orders", 3, 2 * orders),
                 new GrowingTopic("pairs", 1, pairs))));
         assertThat(List.of(plan.partitions(), plan.bytes())).isEqualTo(List.of(6, 2 * bills + 2 * orders + pairs));
-        assertThat(partitions("orders")).as("nothing has begun").allSatisfy(each -> assertThat(each.replicas()).hasSize(1));
+        assertThat(partitions("orders")).as("a preview adds no replicas").allSatisfy(each -> assertThat(each.replicas()).hasSize(1));
 
         assertThat(get(topics.addReplicas(ANNA, List.of("bills")))).isEqualTo(new ReplicaPlan(3, List.of(new GrowingTopic("bills", 2, 2 * bills))));
         assertThat(get(topics.addReplicas(ANNA, List.of())).topics()).extracting(GrowingTopic::name).containsExactly("orders", "pairs");
@@ -83,7 +83,7 @@ class MoreReplicasTest {
     }
 
     @Test
-    void logAndReadinessNameTopicsWithOneCopy() {
+    void theLogAndTheReadinessCheckNameTopicsWithOneReplica() {
         BrokerStatus status = new BrokerStatus();
         try (Logged log = new Logged("org.milena.broker.controller.role.Upkeep")) {
             cluster.world.advance(2_000);
@@ -109,7 +109,7 @@ class MoreReplicasTest {
     }
 
     @Test
-    void ofManyTopicsOnlySomeAreNamed() {
+    void aLongListOfTopicsIsTruncated() {
         assertThat(SingleCopies.named(List.of("a", "b"))).isEqualTo("a, b");
         assertThat(SingleCopies.named(IntStream.range(0, 50).mapToObj(String::valueOf).toList())).startsWith("0, 1, ").endsWith(", 19 and 30 more");
     }

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 
-/** Clients that come to the wrong broker are told in the same answer where to go, and need not ask for metadata (KIP-951). */
+/** Tests that a NOT_LEADER_OR_FOLLOWER response names the current leader, so that clients need no Metadata request (KIP-951). */
 class NewLeadersTest {
 
     private final SimCluster cluster = new SimCluster(new Random(1), 3);
@@ -57,8 +57,8 @@ class NewLeadersTest {
         return cluster.node(broker).ask(request);
     }
 
-    private static void assertTold(CompletableFuture<ApiMessage> answer, int leader, int epoch) {
-        ProduceResponseData response = (ProduceResponseData) answer.getNow(null);
+    private static void assertNamesLeader(CompletableFuture<ApiMessage> future, int leader, int epoch) {
+        ProduceResponseData response = (ProduceResponseData) future.getNow(null);
         PartitionProduceResponse partition = response.responses().iterator().next().partitionResponses().get(0);
         assertThat(partition.errorCode()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER.code());
         assertThat(partition.currentLeader().leaderId()).isEqualTo(leader);
@@ -68,36 +68,36 @@ class NewLeadersTest {
     }
 
     @Test
-    void aProducerThatAsksAFollowerIsToldTheLeader() {
-        CompletableFuture<ApiMessage> answer = produce(2);
+    void aProduceResponseOfAFollowerNamesTheLeader() {
+        CompletableFuture<ApiMessage> future = produce(2);
         cluster.world.advance(100);
-        assertTold(answer, 1, partition(1).leaderEpoch());
+        assertNamesLeader(future, 1, partition(1).leaderEpoch());
     }
 
-    /** The answer leaves while the broker is still taking in that another one leads. */
+    /** The response is sent while the broker is still applying the leader change. */
     @Test
-    void aProducerThatWaitsWhenTheLeaderStopsIsToldTheNewOne() {
+    void aPendingProduceResponseNamesTheNewLeaderWhenTheLeaderShutsDown() {
         cluster.cut(1, 2);
         cluster.cut(1, 3);
         cluster.cut(2, 1);
         cluster.cut(3, 1);
-        CompletableFuture<ApiMessage> answer = produce(1);
+        CompletableFuture<ApiMessage> future = produce(1);
         cluster.world.advance(100);
-        assertThat(answer).isNotDone();
+        assertThat(future).isNotDone();
         cluster.node(1).leave();
         cluster.world.advance(1_500);
         assertThat(partition(2).leader()).isEqualTo(2);
-        assertTold(answer, 2, partition(2).leaderEpoch());
+        assertNamesLeader(future, 2, partition(2).leaderEpoch());
     }
 
     @Test
-    void aConsumerThatAsksAFollowerIsToldTheLeader() {
+    void aFetchResponseOfAFollowerNamesTheLeader() {
         FetchRequestData request = new FetchRequestData().setMaxBytes(1_000).setMinBytes(1).setSessionEpoch(-1);
         request.topics().add(new FetchTopic().setTopicId(cluster.node(2).image().topic("orders").id())
                 .setPartitions(List.of(new FetchPartition().setPartition(0).setPartitionMaxBytes(1_000))));
-        CompletableFuture<ApiMessage> answer = cluster.node(2).ask(request);
+        CompletableFuture<ApiMessage> future = cluster.node(2).ask(request);
         cluster.world.advance(100);
-        FetchResponseData response = (FetchResponseData) answer.getNow(null);
+        FetchResponseData response = (FetchResponseData) future.getNow(null);
         FetchResponseData.PartitionData partition = response.responses().get(0).partitions().get(0);
         assertThat(partition.errorCode()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER.code());
         assertThat(partition.currentLeader().leaderId()).isEqualTo(1);

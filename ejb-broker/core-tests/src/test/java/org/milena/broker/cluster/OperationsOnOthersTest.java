@@ -21,7 +21,7 @@ import org.milena.broker.api.operation.TopicOperations.NewTopic;
 import org.milena.broker.log.AppendOrigin;
 import org.milena.broker.operation.Operations;
 
-/** The console and the REST interface of one broker show and change what is at others. */
+/** Tests that the operations behind one broker's console and REST API read and change the state of other brokers. */
 class OperationsOnOthersTest {
 
     private static final Caller ANNA = new Caller("anna", Caller.Origin.CONSOLE, "192.0.2.7");
@@ -41,7 +41,7 @@ class OperationsOnOthersTest {
     }
 
     @Test
-    void recordsAreReadWhereTheyAre() {
+    void recordsAreReadAndDeletedOnTheirLeader() {
         get(operations.topics().create(ANNA, new NewTopic("orders", 3, 1, Map.of())));
         for (int index = 0; index < 3; index++) {
             SimNode leader = cluster.node(cluster.node(1).image().topic("orders").partitions().get(index).leader());
@@ -56,7 +56,7 @@ class OperationsOnOthersTest {
     }
 
     @Test
-    void eachBrokerHasItsSettingsAndDirectories() {
+    void theConfigsOfEveryBrokerCanBeAlteredAndDescribed() {
         for (int broker : List.of(1, 2, 3)) {
             get(operations.brokers().alterSettings(ANNA, broker, Map.of("log.retention.ms", String.valueOf(1000 + broker))));
             assertThat(get(operations.brokers().settings(ANNA, broker))).anyMatch(setting ->

@@ -7,24 +7,24 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** Who in a group was given which partition, by generation or member epoch. */
+/** Records which group member was assigned each partition, by generation or member epoch, and checks that a partition has one owner at a time. */
 final class OwnershipHistory {
 
     private final Map<Integer, NavigableMap<Integer, String>> owners = new HashMap<>();
 
     private NavigableMap<Integer, String> owners(int partition) {
-        return owners.computeIfAbsent(partition, first -> new TreeMap<>());
+        return owners.computeIfAbsent(partition, key -> new TreeMap<>());
     }
 
     void assigned(int partition, int generation, String member) {
-        String owner = owners(partition).computeIfAbsent(generation, first -> member);
+        String owner = owners(partition).computeIfAbsent(generation, key -> member);
         ONE_OWNER.check(owner.equals(member), () -> owner + " and " + member + " own partition " + partition + " in generation " + generation);
     }
 
     /**
-     * A member sends a commit now.
+     * Must be called when a member sends an offset commit.
      *
-     * @return to be run when the commit is acknowledged; fails if another member had the partition before it was sent
+     * @return a check to run when the commit is acknowledged; it fails if the partition had been reassigned to another member before the commit
      */
     Runnable commits(int partition, int generation, String member) {
         boolean isOwner = owners(partition).tailMap(generation, false).values().stream().allMatch(member::equals);

@@ -13,7 +13,10 @@ import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.internals.Topic;
 
-/** All that has ever been committed in one partition. Each method is told what a replica or a client has seen, and fails if that contradicts it. */
+/**
+ * All records that have ever been committed in one partition. The simulation reports what replicas and clients observe, and each report fails with an
+ * {@code AssertionError} if it contradicts the history.
+ */
 final class PartitionHistory {
 
     private final TopicPartition partition;
@@ -34,7 +37,7 @@ final class PartitionHistory {
         return committed;
     }
 
-    /** A replica has this entry below its high watermark. */
+    /** Reports that a replica has this entry below its high watermark. */
     void committed(LogEntry entry) {
         if (entry.offset() < committed.size()) {
             LogEntry known = committed.get((int) entry.offset());
@@ -55,20 +58,25 @@ final class PartitionHistory {
         return leaderByEpoch.size();
     }
 
-    /** A replica leads or follows in this epoch. */
+    /** Reports that a replica is a leader or follower in this leader epoch. */
     void reached(int epoch) {
         latestEpoch = Math.max(latestEpoch, epoch);
     }
 
-    /** A start of a broker leads in this epoch. One that was replaced, and does not know it yet, may lack what others have committed since. */
-    void leads(long incarnation, int epoch, long logEnd) {
-        long first = leaderByEpoch.computeIfAbsent(epoch, known -> incarnation);
-        ONE_LEADER.check(first == incarnation, () -> "starts " + first + " and " + incarnation + " lead " + partition + " in epoch " + epoch);
-        DURABILITY.check(epoch < latestEpoch || logEnd >= committed.size(),
-                () -> "the leader of " + partition + " in epoch " + epoch + " has " + logEnd + " of " + committed.size() + " committed records");
+    /**
+     * Reports that a broker incarnation is the leader in this epoch. A leader that does not know yet that it was replaced may lack records that were
+     * committed since.
+     */
+    void leads(long incarnation, int epoch, long logEndOffset) {
+        long firstLeader = leaderByEpoch.computeIfAbsent(epoch, key -> incarnation);
+        ONE_LEADER.check(firstLeader == incarnation,
+                () -> "incarnations " + firstLeader + " and " + incarnation + " lead " + partition + " in epoch " + epoch);
+        DURABILITY.check(epoch < latestEpoch || logEndOffset >= committed.size(),
+                () -> "the leader of " + partition + " in epoch " + epoch + " has " + logEndOffset
+                        + " of " + committed.size() + " committed records");
     }
 
-    /** A leader would tell clients these offsets. They don't listen to one whose epoch is older than they know (KIP-320). */
+    /** Reports the offsets that a leader would return to clients. A stale leader epoch is ignored, as clients ignore it (KIP-320). */
     void tells(int epoch, long newHighWatermark, long newLastStableOffset) {
         if (epoch >= latestEpoch) {
             MONOTONIC_OFFSETS.check(newHighWatermark >= highWatermark && newLastStableOffset >= lastStableOffset, () -> partition + " goes back from "
@@ -78,18 +86,19 @@ final class PartitionHistory {
         }
     }
 
-    /** A replica that has known so many records as committed, and has not been started again, now ends here. */
-    void ends(long formerHighWatermark, long logEnd) {
-        ONE_LEADER.check(logEnd >= formerHighWatermark, () -> partition + " was truncated to " + logEnd + ", below " + formerHighWatermark);
+    /** Reports the log end offset of a replica that has had the given high watermark since its last restart. */
+    void ends(long earlierHighWatermark, long logEndOffset) {
+        ONE_LEADER.check(logEndOffset >= earlierHighWatermark,
+                () -> partition + " was truncated to " + logEndOffset + ", below " + earlierHighWatermark);
     }
 
-    /** A producer with acks=all was told this offset. */
+    /** Reports that a producer with acks=all received this offset for the value. */
     void acknowledged(long offset, String value) {
         DURABILITY.check(offset < committed.size() && value.equals(committed.get((int) offset).value()),
                 () -> value + " was acknowledged at " + offset + " of " + partition + ", and is not committed there");
     }
 
-    /** A consumer was sent this entry. */
+    /** Reports that a consumer received this entry. */
     void fetched(LogEntry entry) {
         ISOLATION.check(entry.offset() < committed.size() && entry.equals(committed.get((int) entry.offset())),
                 () -> "a consumer got " + entry + " of " + partition + ", which is not committed");

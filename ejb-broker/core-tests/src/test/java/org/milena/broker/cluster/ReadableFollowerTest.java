@@ -17,7 +17,7 @@ import org.milena.broker.log.AppendOrigin;
 import org.milena.broker.replication.FollowedPartition;
 import org.milena.broker.replication.Partition;
 
-/** When a follower serves consumers (KIP-392), and when it sends them back to the leader. */
+/** Tests when a follower serves consumers (KIP-392), and when it redirects them to the leader. */
 class ReadableFollowerTest {
 
     private final SimCluster cluster = new SimCluster(new Random(1), 3);
@@ -47,7 +47,7 @@ class ReadableFollowerTest {
     }
 
     @Test
-    void aWaitingConsumerHearsOfACommitAtOnceAndNotBefore() {
+    void aWaitingConsumerIsWokenExactlyWhenTheHighWatermarkAdvances() {
         AtomicInteger woken = new AtomicInteger();
         readable(1).addWaiter(woken::incrementAndGet);
         cluster.node(other).threads().hang();
@@ -64,7 +64,7 @@ class ReadableFollowerTest {
     }
 
     @Test
-    void whetherAnOffsetIsOutOfRangeOnlyTheLeaderSays() {
+    void aFollowerLeavesOffsetsBeyondItsLogToTheLeader() {
         assertThat(readable(0)).isNotNull();
         assertThat(readable(2)).isNull();
         assertThat(leader.followersAt(1)).containsExactlyInAnyOrder(follower, other);
@@ -72,7 +72,7 @@ class ReadableFollowerTest {
     }
 
     @Test
-    void oneThatIsCutOffKeepsNoConsumerWaiting() {
+    void anIsolatedFollowerStopsServingConsumers() {
         cluster.isolate(follower);
         append();
         cluster.world.advance(11_000);

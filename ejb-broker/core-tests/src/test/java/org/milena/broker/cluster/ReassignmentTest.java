@@ -32,7 +32,7 @@ import org.milena.broker.log.AppendOrigin;
 import org.milena.broker.log.PartitionLog;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 
-/** Partitions move between the brokers of a cluster, by Kafka's own requests. */
+/** Tests partition reassignment through Kafka's AlterPartitionReassignments and ListPartitionReassignments requests. */
 class ReassignmentTest {
 
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
@@ -47,20 +47,20 @@ class ReassignmentTest {
         return controller().image().topic("orders").partitions().get(0);
     }
 
-    private void create(int minInSync, Integer... replicas) {
+    private void create(int minIsr, Integer... replicas) {
         cluster.world.advance(2_000);
         CreatableTopic topic = new CreatableTopic().setName("orders").setNumPartitions(-1).setReplicationFactor((short) -1);
         topic.assignments().add(new CreateTopicsRequestData.CreatableReplicaAssignment().setPartitionIndex(0).setBrokerIds(List.of(replicas)));
-        topic.configs().add(new CreatableTopicConfig().setName("min.insync.replicas").setValue(String.valueOf(minInSync)));
+        topic.configs().add(new CreatableTopicConfig().setName("min.insync.replicas").setValue(String.valueOf(minIsr)));
         CreateTopicsRequestData request = new CreateTopicsRequestData().setTimeoutMs(10_000);
         request.topics().add(topic);
-        CompletableFuture<CreateTopicsResponseData> answer = controller().topics.createTopics(request);
+        CompletableFuture<CreateTopicsResponseData> response = controller().topics.createTopics(request);
         cluster.world.advance(1_000);
-        assertThat(answer.join().topics().find("orders").errorCode()).isZero();
+        assertThat(response.join().topics().find("orders").errorCode()).isZero();
         assertThat(partition().isr()).containsExactlyInAnyOrder(replicas);
     }
 
-    /** Acknowledged by all in-sync replicas. */
+    /** Appends each value and asserts that all in-sync replicas acknowledge it. */
     private void send(String... values) {
         for (String value : values) {
             CompletableFuture<Void> sent = new CompletableFuture<>();
@@ -82,22 +82,22 @@ class ReassignmentTest {
         return LogEntry.values(log, log.logEndOffset());
     }
 
-    private List<Integer> holders() {
+    private List<Integer> brokersWithLog() {
         return cluster.nodes.stream().filter(node -> node.answers() && node.replicas.held().size() > 0).map(node -> node.id).toList();
     }
 
-    /** @param replicas null cancels */
+    /** Sends a reassignment request. Null {@code replicas} cancel the ongoing reassignment. */
     private ReassignablePartitionResponse reassign(boolean mayChangeFactor, Integer... replicas) {
         AlterPartitionReassignmentsRequestData request = new AlterPartitionReassignmentsRequestData()
                 .setAllowReplicationFactorChange(mayChangeFactor);
         request.topics().add(new ReassignableTopic().setName("orders").setPartitions(List.of(new ReassignablePartition().setPartitionIndex(0)
                 .setReplicas(replicas == null ? null : Arrays.asList(replicas)))));
-        CompletableFuture<AlterPartitionReassignmentsResponseData> answer = controller().topics.alterPartitionReassignments(request);
+        CompletableFuture<AlterPartitionReassignmentsResponseData> response = controller().topics.alterPartitionReassignments(request);
         cluster.world.advance(0);
-        return answer.join().responses().get(0).partitions().get(0);
+        return response.join().responses().get(0).partitions().get(0);
     }
 
-    private void move(Integer... replicas) {
+    private void reassignTo(Integer... replicas) {
         ReassignablePartitionResponse result = reassign(true, replicas);
         assertThat(result.errorCode()).as(result.errorMessage()).isZero();
     }
@@ -113,12 +113,12 @@ class ReassignmentTest {
     }
 
     @Test
-    void aPartitionMovesWithItsRecordsAndLeavesNothingBehind() {
+    void aReassignmentCopiesTheRecordsAndDeletesTheOldReplicas() {
         create(1, 1, 2);
         send("a", "b");
-        cluster.cut(1, 3); // the copy can't be made yet
+        cluster.cut(1, 3); // The new replicas cannot fetch yet.
         cluster.cut(1, 4);
-        move(3, 4);
+        reassignTo(3, 4);
         cluster.world.advance(3_000);
         assertThat(ongoing()).containsExactly(new OngoingPartitionReassignment().setPartitionIndex(0).setReplicas(List.of(3, 4, 1, 2))
                 .setAddingReplicas(List.of(3, 4)).setRemovingReplicas(List.of(1, 2)));
@@ -129,84 +129,84 @@ class ReassignmentTest {
         assertThat(partition().replicas()).containsExactly(3, 4);
         assertThat(partition().isr()).containsExactlyInAnyOrder(3, 4);
         assertThat(partition().leader()).isEqualTo(3);
-        assertThat(holders()).containsExactly(3, 4);
+        assertThat(brokersWithLog()).containsExactly(3, 4);
         send("d");
         assertThat(records(3)).isEqualTo(Map.of(0L, "a", 1L, "b", 2L, "c", 3L, "d")).isEqualTo(records(4));
     }
 
     @Test
-    void aBrokerThatWasAwayDeletesItsLogWhenItIsBack() {
+    void anOfflineBrokerDeletesItsRemovedReplicaWhenItRestarts() {
         create(1, 1, 2, 3);
         send("a");
         cluster.node(3).kill();
         cluster.world.advance(5_000);
-        move(1, 2);
+        reassignTo(1, 2);
         cluster.world.advance(1_000);
         assertThat(partition().replicas()).containsExactly(1, 2);
         cluster.node(3).start();
         cluster.world.advance(5_000);
-        assertThat(holders()).containsExactly(1, 2);
+        assertThat(brokersWithLog()).containsExactly(1, 2);
     }
 
     @Test
-    void fewerReplicasKeepTheLeaderOrGiveItToOneInSync() {
+    void removingTheLeadersReplicaElectsAnInSyncReplica() {
         create(1, 1, 2, 3);
         send("a");
-        move(2);
+        reassignTo(2);
         cluster.world.advance(1_000);
-        assertThat(partition()).satisfies(now -> assertThat(List.of(now.leader(), now.replicas(), now.isr()))
+        assertThat(partition()).satisfies(state -> assertThat(List.of(state.leader(), state.replicas(), state.isr()))
                 .containsExactly(2, List.of(2), List.of(2)));
-        assertThat(holders()).containsExactly(2);
+        assertThat(brokersWithLog()).containsExactly(2);
         send("b");
         assertThat(records(2)).isEqualTo(Map.of(0L, "a", 1L, "b"));
-        move(1, 2);
+        reassignTo(1, 2);
         cluster.world.advance(3_000);
-        assertThat(partition().isr()).as("it comes back to a broker that had it").containsExactlyInAnyOrder(1, 2);
+        assertThat(partition().isr()).as("a removed replica can be added again").containsExactlyInAnyOrder(1, 2);
         assertThat(records(1)).isEqualTo(records(2));
     }
 
     @Test
-    void aCancelledReassignmentLeavesThePartitionWhereItWas() {
+    void aCancelledReassignmentRestoresTheOriginalReplicas() {
         create(1, 1, 2);
         send("a");
         assertThat(reassign(true, (Integer[]) null).errorCode()).isEqualTo(Errors.NO_REASSIGNMENT_IN_PROGRESS.code());
         cluster.cut(1, 4);
-        move(3, 4);
+        reassignTo(3, 4);
         cluster.world.advance(3_000);
-        assertThat(partition().isr()).as("one of the two has come").containsExactlyInAnyOrder(1, 2, 3);
+        assertThat(partition().isr()).as("one of the two new replicas has caught up").containsExactlyInAnyOrder(1, 2, 3);
         assertThat(reassign(true, (Integer[]) null).errorCode()).isZero();
         cluster.heal();
         cluster.world.advance(3_000);
         assertThat(ongoing()).isEmpty();
         assertThat(partition().replicas()).containsExactly(1, 2);
         assertThat(partition().isr()).containsExactlyInAnyOrder(1, 2);
-        assertThat(holders()).containsExactly(1, 2);
+        assertThat(brokersWithLog()).containsExactly(1, 2);
         send("b");
     }
 
     @Test
-    void anotherTargetTakesTheFirstOnesPlace() {
+    void aNewTargetReplacesTheOngoingReassignment() {
         create(1, 1);
         send("a");
         cluster.cut(1, 4);
-        move(4);
+        reassignTo(4);
         cluster.world.advance(2_000);
-        move(2);
-        assertThat(ongoing().get(0).replicas()).as("4 has nothing that anybody needs").containsExactly(2, 1);
+        reassignTo(2);
+        assertThat(ongoing().get(0).replicas()).as("broker 4 is dropped, as it is not in the ISR").containsExactly(2, 1);
         cluster.heal();
         cluster.world.advance(3_000);
         assertThat(partition().replicas()).containsExactly(2);
-        assertThat(holders()).containsExactly(2);
+        assertThat(brokersWithLog()).containsExactly(2);
     }
 
-    /** With min.insync.replicas 2 a record is acknowledged because two brokers have it: it must not be on one alone afterwards. */
+    /** With min.insync.replicas=2, an acknowledged record is on two brokers. A reassignment must not leave it on only one. */
     @Test
-    void replicasStayUntilEnoughOthersAreInSync() {
+    void oldReplicasStayUntilEnoughTargetReplicasAreInSync() {
         create(2, 1, 2, 3);
         cluster.node(3).kill();
         cluster.world.advance(5_000);
         send("a");
-        move(4, 3);
+        reassignTo(4, 3);
         cluster.world.advance(5_000);
         assertThat(partition().isr()).containsExactlyInAnyOrder(1, 2, 4);
         assertThat(ongoing()).hasSize(1);
@@ -221,12 +221,12 @@ class ReassignmentTest {
         create(2, 1, 2);
         cluster.node(2).kill();
         cluster.world.advance(5_000);
-        move(3, 2);
+        reassignTo(3, 2);
         cluster.world.advance(5_000);
         send("a");
         assertThat(reassign(true, (Integer[]) null).errorCode()).isZero();
         cluster.world.advance(1_000);
-        assertThat(partition().isr()).as("both that have the record").containsExactlyInAnyOrder(1, 3);
+        assertThat(partition().isr()).as("both replicas that have the record").containsExactlyInAnyOrder(1, 3);
         cluster.node(2).start();
         cluster.world.advance(5_000);
         assertThat(ongoing()).isEmpty();
@@ -235,33 +235,33 @@ class ReassignmentTest {
     }
 
     @Test
-    void anotherControllerCarriesItOn() {
+    void aNewControllerCompletesTheReassignment() {
         create(1, 1);
         send("a");
         cluster.cut(1, 2);
-        move(2);
+        reassignTo(2);
         cluster.world.advance(1_000);
-        SimNode first = controller();
-        first.leave();
+        SimNode oldController = controller();
+        oldController.leave();
         cluster.world.advance(2_000);
-        first.kill();
-        first.start();
+        oldController.kill();
+        oldController.start();
         cluster.heal();
         cluster.world.advance(10_000);
-        assertThat(controller()).isNotSameAs(first);
+        assertThat(controller()).isNotSameAs(oldController);
         assertThat(ongoing()).isEmpty();
         assertThat(partition().replicas()).containsExactly(2);
         assertThat(records(2)).isEqualTo(Map.of(0L, "a"));
     }
 
     @Test
-    void whatCannotBeIsRefusedInKafkasWords() {
+    void invalidReassignmentsAreRejectedWithKafkasMessages() {
         create(1, 1, 2);
-        List<List<Object>> refusals = new ArrayList<>();
-        for (ReassignablePartitionResponse refused : List.of(reassign(true, 1, 9), reassign(true, 1, 1), reassign(true), reassign(false, 1, 2, 3))) {
-            refusals.add(List.of(Errors.forCode(refused.errorCode()), refused.errorMessage()));
+        List<List<Object>> errors = new ArrayList<>();
+        for (ReassignablePartitionResponse rejected : List.of(reassign(true, 1, 9), reassign(true, 1, 1), reassign(true), reassign(false, 1, 2, 3))) {
+            errors.add(List.of(Errors.forCode(rejected.errorCode()), rejected.errorMessage()));
         }
-        assertThat(refusals).containsExactly(
+        assertThat(errors).containsExactly(
                 List.of(Errors.INVALID_REPLICA_ASSIGNMENT, "The manual partition assignment includes broker 9, but no such broker is registered."),
                 List.of(Errors.INVALID_REPLICA_ASSIGNMENT, "The manual partition assignment includes the broker 1 more than once."),
                 List.of(Errors.INVALID_REPLICA_ASSIGNMENT, "The manual partition assignment includes an empty replica list."),

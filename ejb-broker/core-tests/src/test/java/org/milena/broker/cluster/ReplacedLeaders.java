@@ -10,21 +10,22 @@ import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.replication.Partition;
 
 /**
- * Checks that a leader whom another has replaced a while ago takes nothing more, unless a follower that is as cut off as itself confirms it. One that
- * hung may do so for a moment, by requests that have waited for it: what it takes then is not committed.
+ * Checks that a replaced leader stops accepting records within a bounded time, unless a follower with equally stale metadata still fetches from it.
+ * A leader that was paused may accept records briefly, because fetch requests that queued up during the pause renew its lease. Those records are
+ * not committed.
  */
 final class ReplacedLeaders {
 
-    /** By then a leader that was replaced has found out, if its followers have left it: the last request of one may wait there for half a second. */
-    private static final long REPLACED_NANOS = TimeUnit.MILLISECONDS.toNanos(Membership.SESSION_MS + 900);
+    /** The time in which a replaced leader without followers must stop. A follower's last fetch may wait at the leader for 500 ms. */
+    private static final long MAX_STALE_NANOS = TimeUnit.MILLISECONDS.toNanos(Membership.SESSION_MS + 900);
 
     private record Election(int leader, int epoch, long sinceNanos) {
     }
 
     private final SimCluster cluster;
-    /** By partition: the latest that any broker knows. */
+    /** The latest election that any broker knows, by partition. */
     private final Map<Integer, Election> elections = new HashMap<>();
-    /** Leaders whom nobody follows in their epoch, and since when. */
+    /** The leaders that have no follower in their leader epoch, and since when. */
     private final Map<Partition, Long> abandoned = new HashMap<>();
 
     ReplacedLeaders(SimCluster cluster) {
@@ -59,8 +60,8 @@ final class ReplacedLeaders {
         Long abandonedNanos = abandoned.get(leader);
         if (last != null && last.epoch > leader.leaderEpoch() && last.leader >= 0 && last.leader != node.id && abandonedNanos != null) {
             long sinceNanos = LongStream.of(last.sinceNanos, node.wokeNanos, abandonedNanos, cluster.lastLateNanos()).max().orElseThrow();
-            Invariant.ONE_LEADER.check(cluster.world.nanoTime() - sinceNanos <= REPLACED_NANOS,
-                    () -> "broker " + node.id + " still takes records in epoch " + leader.leaderEpoch() + " after " + last);
+            Invariant.ONE_LEADER.check(cluster.world.nanoTime() - sinceNanos <= MAX_STALE_NANOS,
+                    () -> "broker " + node.id + " still accepts records in epoch " + leader.leaderEpoch() + " after " + last);
         }
     }
 }

@@ -28,7 +28,7 @@ import org.milena.broker.log.PartitionLog;
 import org.milena.testing.SecondTier;
 import org.milena.testing.Wait;
 
-/** Three whole brokers with Infinispan between them. */
+/** Tests the segment cache of three embedded brokers that share it through Infinispan. */
 @SecondTier
 class ReplicatedCacheTest {
 
@@ -40,14 +40,14 @@ class ReplicatedCacheTest {
 
     @Test
     @Proves({LIMIT, ALWAYS})
-    void everyReplicaHoldsTheHotEndAndOneThatLostItGetsItFromTheOthers(@TempDir Path dir) throws Exception {
+    void everyReplicaCachesTheLogTailAndRefillsAnEmptyCacheFromTheOthers(@TempDir Path dir) throws Exception {
         Set<Thread> before = Thread.getAllStackTraces().keySet();
-        try (Brokers three = new Brokers(dir)) {
-            brokers = three;
-            alter("", ALWAYS, "true");
+        try (Brokers cluster = new Brokers(dir)) {
+            brokers = cluster;
+            alterConfig("", ALWAYS, "true");
             brokers.create("orders");
             brokers.awaitInSync();
-            awaitOneCacheOfThree();
+            awaitSharedCache();
             Wait.until("all brokers fill their caches", () -> ALL.stream().allMatch(id -> cache(id).takesAppends()));
             produce();
             for (int id : ALL) {
@@ -55,11 +55,11 @@ class ReplicatedCacheTest {
                 assertThat(cache(id).counters().adoptedBytes()).as("the bytes have crossed the network once").isZero();
             }
 
-            limit(2, "0");
+            setLimit(2, "0");
             Wait.until("the cache of broker 2 is empty", () -> cache(2).storedBytes() == 0 && broker(2).cacheMembers().isEmpty());
-            limit(2, "-1");
+            setLimit(2, "-1");
             awaitAllAdopted(2);
-            Wait.until("another broker tells of it", () -> UnregisterBrokerTest.members(brokers.broker(3)).stream()
+            Wait.until("another broker reports the adopted bytes", () -> UnregisterBrokerTest.members(brokers.broker(3)).stream()
                     .anyMatch(member -> member.id() == 2 && member.cache() != null && member.cache().adoptedBytes() == logBytes(2)));
             ByteArrayOutputStream metrics = new ByteArrayOutputStream();
             broker(2).metrics().scrape(metrics, "text/plain");
@@ -69,16 +69,16 @@ class ReplicatedCacheTest {
             brokers.stop(1);
             brokers.start(1);
             awaitAllAdopted(1);
-            awaitOneCacheOfThree();
+            awaitSharedCache();
 
-            limit(3, String.valueOf(1 << 20));
+            setLimit(3, String.valueOf(1 << 20));
             Wait.until("broker 3 keeps within its limit", () -> cache(3).storedBytes() <= 1 << 20);
             broker(3).logs().logs().forEach(CachedBytes::assertEqualToFiles);
 
-            limit(3, "0");
+            setLimit(3, "0");
             Wait.until("broker 3 has left the cache", () -> broker(3).cacheMembers().isEmpty());
-            limit(3, "64");
-            awaitOneCacheOfThree();
+            setLimit(3, "64");
+            awaitSharedCache();
         }
         Wait.until("the cache's threads have ended", () -> cacheThreads(before).isEmpty());
     }
@@ -100,7 +100,7 @@ class ReplicatedCacheTest {
         return broker(id).logs().logs().stream().mapToLong(PartitionLog::size).sum();
     }
 
-    private void awaitOneCacheOfThree() throws InterruptedException {
+    private void awaitSharedCache() throws InterruptedException {
         Wait.until("all share one cache", () -> ALL.stream().allMatch(id -> broker(id).cacheMembers().equals(Map.of(ALL, 3))));
     }
 
@@ -111,7 +111,7 @@ class ReplicatedCacheTest {
                 producer.send(new ProducerRecord<>("orders", i % 3, null, new byte[1_000]));
             }
         }
-        Wait.until("all have all", () -> ALL.stream().flatMap(id -> broker(id).logs().logs().stream())
+        Wait.until("all replicas have all records", () -> ALL.stream().flatMap(id -> broker(id).logs().logs().stream())
                 .allMatch(log -> log.logEndOffset() == 2_000));
     }
 
@@ -132,11 +132,11 @@ class ReplicatedCacheTest {
         assertThat(cache(id).counters().missedBytes(Use.COPY)).isEqualTo(missed);
     }
 
-    private void limit(int id, String bytes) throws Exception {
-        alter(String.valueOf(id), LIMIT, bytes);
+    private void setLimit(int id, String bytes) throws Exception {
+        alterConfig(String.valueOf(id), LIMIT, bytes);
     }
 
-    private void alter(String broker, String key, String value) throws Exception {
+    private void alterConfig(String broker, String key, String value) throws Exception {
         try (Admin admin = Admin.create(brokers.properties())) {
             admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.BROKER, broker),
                     List.of(new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET))))

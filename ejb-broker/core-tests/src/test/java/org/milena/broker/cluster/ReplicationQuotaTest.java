@@ -32,10 +32,10 @@ import org.milena.broker.config.Proves;
 import org.milena.broker.log.AppendOrigin;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 
-/** What replicas that are new or were away copy stays within the limits that Kafka's tool sets. */
+/** Tests that new and lagging replicas stay within the replication throttles that {@code kafka-reassign-partitions} sets. */
 class ReplicationQuotaTest {
 
-    private static final int BATCH = 10_000;
+    private static final int BATCH_BYTES = 10_000;
 
     private final SimCluster cluster = new SimCluster(new Random(1), 3, Map.of("replica.fetch.max.bytes", "20000"));
 
@@ -48,29 +48,29 @@ class ReplicationQuotaTest {
     }
 
     @SuppressWarnings("unchecked")
-    private <T extends ApiMessage> T ask(ApiMessage request) {
-        CompletableFuture<ApiMessage> answer = controller().ask(request);
+    private <T extends ApiMessage> T sendToController(ApiMessage request) {
+        CompletableFuture<ApiMessage> response = controller().ask(request);
         cluster.world.advance(100);
-        return (T) answer.join();
+        return (T) response.join();
     }
 
     private void create(String topic, Integer... replicas) {
         CreateTopicsRequestData request = new CreateTopicsRequestData().setTimeoutMs(10_000);
-        CreatableTopic wanted = new CreatableTopic().setName(topic).setNumPartitions(-1).setReplicationFactor((short) -1);
-        wanted.assignments().add(new CreateTopicsRequestData.CreatableReplicaAssignment().setPartitionIndex(0).setBrokerIds(List.of(replicas)));
-        request.topics().add(wanted);
-        CreateTopicsResponseData answer = ask(request);
-        assertThat(answer.topics()).allSatisfy(each -> assertThat(each.errorCode()).isZero());
+        CreatableTopic creatable = new CreatableTopic().setName(topic).setNumPartitions(-1).setReplicationFactor((short) -1);
+        creatable.assignments().add(new CreateTopicsRequestData.CreatableReplicaAssignment().setPartitionIndex(0).setBrokerIds(List.of(replicas)));
+        request.topics().add(creatable);
+        CreateTopicsResponseData response = sendToController(request);
+        assertThat(response.topics()).allSatisfy(each -> assertThat(each.errorCode()).isZero());
         cluster.world.advance(1_000);
     }
 
-    /** @return completed once all in-sync replicas have them */
+    /** Appends the batches. The future completes once all in-sync replicas have them. */
     private CompletableFuture<Void> fill(String topic, int batches) {
         CompletableFuture<Void> last = new CompletableFuture<>();
         for (int i = 0; i < batches; i++) {
             boolean isLast = i == batches - 1;
             cluster.node(partition(topic).leader()).replicas.partition(topic, 0).append(MemoryRecords.withRecords(Compression.NONE,
-                    new SimpleRecord(new byte[BATCH])).buffer(), AppendOrigin.CLIENT, -1, error -> {
+                    new SimpleRecord(new byte[BATCH_BYTES])).buffer(), AppendOrigin.CLIENT, -1, error -> {
                         if (isLast && error == null) {
                             last.complete(null);
                         }
@@ -79,24 +79,24 @@ class ReplicationQuotaTest {
         return last;
     }
 
-    private void alter(ConfigResource.Type type, String name, String key, String value) {
+    private void alterConfig(ConfigResource.Type type, String name, String key, String value) {
         AlterableConfigCollection configs = new AlterableConfigCollection();
         configs.add(new AlterableConfig().setName(key).setValue(value).setConfigOperation((byte) 0));
         IncrementalAlterConfigsRequestData request = new IncrementalAlterConfigsRequestData();
         request.resources().add(new AlterConfigsResource().setResourceType(type.id()).setResourceName(name).setConfigs(configs));
-        IncrementalAlterConfigsResponseData answer = ask(request);
-        assertThat(answer.responses()).allSatisfy(each -> assertThat(each.errorMessage()).isNull());
+        IncrementalAlterConfigsResponseData response = sendToController(request);
+        assertThat(response.responses()).allSatisfy(each -> assertThat(each.errorMessage()).isNull());
     }
 
-    private void move(String topic, Integer... replicas) {
+    private void reassign(String topic, Integer... replicas) {
         AlterPartitionReassignmentsRequestData request = new AlterPartitionReassignmentsRequestData().setTimeoutMs(10_000);
         request.topics().add(new ReassignableTopic().setName(topic).setPartitions(List.of(new ReassignablePartition().setPartitionIndex(0)
                 .setReplicas(Arrays.asList(replicas)))));
-        AlterPartitionReassignmentsResponseData answer = ask(request);
-        assertThat(answer.responses().get(0).partitions().get(0).errorCode()).isZero();
+        AlterPartitionReassignmentsResponseData response = sendToController(request);
+        assertThat(response.responses().get(0).partitions().get(0).errorCode()).isZero();
     }
 
-    private long copied(int node) {
+    private long logSize(int node) {
         return cluster.node(node).log(new TopicPartition("orders", 0)).size();
     }
 
@@ -104,51 +104,51 @@ class ReplicationQuotaTest {
     @CsvSource({"leader, 1", "follower, 3"})
     @Proves({"leader.replication.throttled.rate", "leader.replication.throttled.replicas", "follower.replication.throttled.rate",
             "follower.replication.throttled.replicas"})
-    void aNewReplicaTakesNoMoreThanItMay(String side, int broker) {
+    void aNewReplicaFetchesNoFasterThanTheThrottle(String side, int broker) {
         cluster.world.advance(2_000);
         create("orders", 1, 2);
         create("bills", 1, 2);
         fill("orders", 100);
         fill("bills", 100);
         cluster.world.advance(2_000);
-        alter(ConfigResource.Type.BROKER, String.valueOf(broker), side + ".replication.throttled.rate", "100000");
-        alter(ConfigResource.Type.TOPIC, "orders", side + ".replication.throttled.replicas", "7:" + broker + ",0:" + broker);
-        move("orders", 1, 2, 3);
-        move("bills", 1, 2, 3);
+        alterConfig(ConfigResource.Type.BROKER, String.valueOf(broker), side + ".replication.throttled.rate", "100000");
+        alterConfig(ConfigResource.Type.TOPIC, "orders", side + ".replication.throttled.replicas", "7:" + broker + ",0:" + broker);
+        reassign("orders", 1, 2, 3);
+        reassign("bills", 1, 2, 3);
         cluster.world.advance(1_000);
-        assertThat(partition("bills").isr()).as("what is not throttled waits for nobody").contains(3);
-        assertThat(copied(3)).as("after a second, and what was left of another").isBetween(100_000L, 250_000L);
+        assertThat(partition("bills").isr()).as("an unthrottled topic is not delayed").contains(3);
+        assertThat(logSize(3)).as("one second's quota, plus what was left of the previous second").isBetween(100_000L, 250_000L);
         CompletableFuture<Void> sent = fill("orders", 1);
         cluster.world.advance(100);
         assertThat(sent).as("committed without the new replica").isCompleted();
         cluster.world.advance(4_900);
-        assertThat(copied(3)).isBetween(550_000L, 750_000L);
+        assertThat(logSize(3)).isBetween(550_000L, 750_000L);
         assertThat(partition("orders").isr()).containsExactlyInAnyOrder(1, 2);
-        alter(ConfigResource.Type.BROKER, String.valueOf(broker), side + ".replication.throttled.rate", "10000000");
+        alterConfig(ConfigResource.Type.BROKER, String.valueOf(broker), side + ".replication.throttled.rate", "10000000");
         cluster.world.advance(1_000);
-        assertThat(partition("orders").isr()).as("a higher limit holds at once").contains(3);
+        assertThat(partition("orders").isr()).as("a higher rate takes effect at once").contains(3);
     }
 
     @Test
-    void whatReplicasInSyncHaveTakenIsNotWaitedForLong() {
+    void earlierTrafficOfInSyncReplicasDelaysAThrottledReplicaOnlyBriefly() {
         cluster.world.advance(2_000);
         create("orders", 1, 2);
-        alter(ConfigResource.Type.BROKER, "1", "leader.replication.throttled.rate", "100000");
-        alter(ConfigResource.Type.TOPIC, "orders", "leader.replication.throttled.replicas", "*");
+        alterConfig(ConfigResource.Type.BROKER, "1", "leader.replication.throttled.rate", "100000");
+        alterConfig(ConfigResource.Type.TOPIC, "orders", "leader.replication.throttled.replicas", "*");
         fill("orders", 500);
         cluster.world.advance(2_000);
-        move("orders", 1, 2, 3);
-        cluster.world.advance(4_000); // Making up for all that broker 2 has taken would last 50 seconds.
-        assertThat(copied(3)).isGreaterThan(150_000);
+        reassign("orders", 1, 2, 3);
+        cluster.world.advance(4_000); // At this rate, the bytes that broker 2 has fetched would use up the quota of 50 seconds.
+        assertThat(logSize(3)).isGreaterThan(150_000);
     }
 
     @Test
-    void aReplicaInSyncIsNeverHeldBack() {
+    void anInSyncReplicaIsNeverThrottled() {
         cluster.world.advance(2_000);
         create("orders", 1, 2, 3);
         for (String side : List.of("leader", "follower")) {
-            alter(ConfigResource.Type.BROKER, "", side + ".replication.throttled.rate", "1000");
-            alter(ConfigResource.Type.TOPIC, "orders", side + ".replication.throttled.replicas", "*");
+            alterConfig(ConfigResource.Type.BROKER, "", side + ".replication.throttled.rate", "1000");
+            alterConfig(ConfigResource.Type.TOPIC, "orders", side + ".replication.throttled.replicas", "*");
         }
         for (int i = 0; i < 10; i++) {
             CompletableFuture<Void> sent = fill("orders", 10);
@@ -162,9 +162,9 @@ class ReplicationQuotaTest {
         cluster.world.advance(500);
         cluster.node(3).start();
         cluster.world.advance(10_000);
-        assertThat(partition("orders").isr()).as("one that was away is").doesNotContain(3);
-        alter(ConfigResource.Type.TOPIC, "orders", "leader.replication.throttled.replicas", "");
-        alter(ConfigResource.Type.TOPIC, "orders", "follower.replication.throttled.replicas", "0:1,0:2");
+        assertThat(partition("orders").isr()).as("a replica that has left the ISR is throttled").doesNotContain(3);
+        alterConfig(ConfigResource.Type.TOPIC, "orders", "leader.replication.throttled.replicas", "");
+        alterConfig(ConfigResource.Type.TOPIC, "orders", "follower.replication.throttled.replicas", "0:1,0:2");
         cluster.world.advance(1_000);
         assertThat(partition("orders").isr()).contains(3);
     }

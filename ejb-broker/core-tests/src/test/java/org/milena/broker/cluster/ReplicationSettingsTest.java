@@ -18,13 +18,13 @@ import org.milena.broker.config.Proves;
 import org.milena.broker.log.AppendOrigin;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 
-/** The settings of replication, with three brokers that have them. */
+/** Tests the effect of the replication configs in a cluster of three brokers. */
 class ReplicationSettingsTest {
 
     private SimCluster cluster;
 
-    private void create(Map<String, String> settings) {
-        cluster = new SimCluster(new Random(1), 3, settings);
+    private void create(Map<String, String> configs) {
+        cluster = new SimCluster(new Random(1), 3, configs);
         cluster.world.advance(2_000);
         CreateTopicsRequestData request = new CreateTopicsRequestData().setTimeoutMs(10_000);
         request.topics().add(new CreatableTopic().setName("orders").setNumPartitions(1).setReplicationFactor((short) 3));
@@ -39,37 +39,37 @@ class ReplicationSettingsTest {
 
     @Test
     @Proves("replica.lag.time.max.ms")
-    void aFollowerThatIsBehindForLongerIsInSyncNoMore() {
+    void aFollowerLeavesTheIsrAfterTheMaximumLagTime() {
         create(Map.of("replica.lag.time.max.ms", "20000"));
         int leader = state().leader();
-        int silent = leader % 3 + 1;
-        cluster.cut(silent, leader);
+        int unreachable = leader % 3 + 1;
+        cluster.cut(unreachable, leader);
         cluster.node(leader).replicas.partition("orders", 0).append(
                 MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(new byte[1])).buffer(), AppendOrigin.CLIENT, 1, error -> { });
         cluster.world.advance(19_000);
         assertThat(state().isr()).hasSize(3);
         cluster.world.advance(3_000);
-        assertThat(state().isr()).hasSize(2).doesNotContain(silent);
+        assertThat(state().isr()).hasSize(2).doesNotContain(unreachable);
     }
 
     @Test
     @Proves({"replica.fetch.max.bytes", "replica.fetch.response.max.bytes"})
-    void aFollowerAsksForNoMoreAtATime() {
+    void followersFetchWithTheConfiguredMaxBytes() {
         create(Map.of("replica.fetch.max.bytes", "2000", "replica.fetch.response.max.bytes", "5000"));
-        Set<Integer> asked = new TreeSet<>();
+        Set<Integer> maxBytes = new TreeSet<>();
         cluster.observer = request -> {
             if (request instanceof FetchRequestData fetch) {
-                asked.add(fetch.maxBytes());
-                fetch.topics().forEach(topic -> topic.partitions().forEach(partition -> asked.add(partition.partitionMaxBytes())));
+                maxBytes.add(fetch.maxBytes());
+                fetch.topics().forEach(topic -> topic.partitions().forEach(partition -> maxBytes.add(partition.partitionMaxBytes())));
             }
         };
-        cluster.node(state().leader()).kill(); // so that followers begin anew
+        cluster.node(state().leader()).kill(); // The followers start new fetch sessions, which list their partitions.
         cluster.world.advance(5_000);
-        assertThat(asked).containsExactly(2_000, 5_000);
+        assertThat(maxBytes).containsExactly(2_000, 5_000);
     }
 
     @Test
-    void aFollowerThatAsksForTheLeastGetsEachBatch() {
+    void aFollowerWithZeroMaxBytesStillReceivesBatches() {
         create(Map.of("replica.fetch.max.bytes", "0"));
         cluster.node(state().leader()).replicas.partition("orders", 0).append(
                 MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(new byte[1])).buffer(), AppendOrigin.CLIENT, 1, error -> { });
@@ -79,7 +79,7 @@ class ReplicationSettingsTest {
 
     @Test
     @Proves("auto.leader.rebalance.enable")
-    void partitionsStayWithTheirLeadersIfNobodyWantsThemBack() {
+    void leadershipDoesNotReturnWithoutAutoLeaderRebalance() {
         create(Map.of("auto.leader.rebalance.enable", "false"));
         int preferred = state().replicas().get(0);
         cluster.node(preferred).kill();

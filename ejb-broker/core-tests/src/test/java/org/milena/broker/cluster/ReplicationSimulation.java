@@ -19,87 +19,89 @@ import org.milena.broker.metadata.MetadataStore.TopicRow;
 import org.milena.broker.transaction.TransactionTopic;
 
 /**
- * One history of three or five brokers under faults, all of it told by its seed. Clients of all kinds are at work, partitions and coordinators move,
- * and each {@link Invariant} is checked after every step. When all faults are over, every client gets on and the replicas become equal.
+ * One simulated run of three or five brokers under faults, determined entirely by its seed. Producers, consumers and groups are active, partitions
+ * and coordinators move, and each {@link Invariant} is checked after every step. After the faults are repaired, every client must make progress
+ * and all replicas must become identical.
  */
 final class ReplicationSimulation {
 
     static final String TOPIC = "t";
     static final List<TopicPartition> PARTITIONS = List.of(new TopicPartition(TOPIC, 0), new TopicPartition(TOPIC, 1));
 
-    private static final List<TopicPartition> ALL = List.of(PARTITIONS.get(0), PARTITIONS.get(1), SimClient.OFFSETS, SimClient.TRANSACTIONS);
+    private static final List<TopicPartition> ALL_PARTITIONS =
+            List.of(PARTITIONS.get(0), PARTITIONS.get(1), SimClient.OFFSETS, SimClient.TRANSACTIONS);
     private static final int REPLICAS = 3;
     private static final int STEPS = 150;
 
     /** How long a client may wait in a cluster without faults. */
-    private static final long PATIENCE_MS = 30_000;
+    private static final long PROGRESS_TIMEOUT_MS = 30_000;
 
     final SimCluster cluster;
     final SimFaults faults;
     private final Random random;
-    private final int minInSync;
+    private final int minIsr;
     private final ClusterHistory history;
-    private final ReplacedLeaders replaced;
+    private final ReplacedLeaders staleLeaders;
     private final SimWorkload workload;
     private final SimChangelog changelog;
-    private final boolean forgets;
-    /** Null in a history without a share group. */
+    private final boolean storeMayRollBack;
+    /** Null in a run without a share group. */
     private final SimQueue queue;
 
-    /** @param forgets whether the metadata store may go back in time */
-    ReplicationSimulation(long seed, boolean forgets) {
-        this(seed, forgets, SimCaches.Mode.values()[Math.floorMod(seed, SimCaches.Mode.values().length)]);
+    /** @param storeMayRollBack whether the metadata store may lose its latest changes */
+    ReplicationSimulation(long seed, boolean storeMayRollBack) {
+        this(seed, storeMayRollBack, SimCaches.Mode.values()[Math.floorMod(seed, SimCaches.Mode.values().length)]);
     }
 
-    ReplicationSimulation(long seed, boolean forgets, SimCaches.Mode cacheMode) {
-        this(seed, forgets, cacheMode, false);
+    ReplicationSimulation(long seed, boolean storeMayRollBack, SimCaches.Mode cacheMode) {
+        this(seed, storeMayRollBack, cacheMode, false);
     }
 
     static ReplicationSimulation withShareGroup(long seed) {
         return new ReplicationSimulation(seed, false, SimCaches.Mode.values()[Math.floorMod(seed, SimCaches.Mode.values().length)], true);
     }
 
-    private ReplicationSimulation(long seed, boolean forgets, SimCaches.Mode cacheMode, boolean hasShareGroup) {
-        random = new Random(seed * 0x9E3779B97F4A7C15L); // the first numbers of neighbouring seeds are alike
-        minInSync = 1 + random.nextInt(2);
-        cluster = new SimCluster(random, random.nextInt(8) == 0 ? 5 : 3, settings(), new SimCaches(cacheMode, seed));
-        history = new ClusterHistory(cluster, ALL);
-        replaced = new ReplacedLeaders(cluster);
-        workload = new SimWorkload(cluster, history, replaced);
-        faults = new SimFaults(cluster, minInSync, forgets, this::work);
+    private ReplicationSimulation(long seed, boolean storeMayRollBack, SimCaches.Mode cacheMode, boolean hasShareGroup) {
+        random = new Random(seed * 0x9E3779B97F4A7C15L); // Scrambled, because the first numbers of adjacent seeds are similar.
+        minIsr = 1 + random.nextInt(2);
+        cluster = new SimCluster(random, random.nextInt(8) == 0 ? 5 : 3, configs(), new SimCaches(cacheMode, seed));
+        history = new ClusterHistory(cluster, ALL_PARTITIONS);
+        staleLeaders = new ReplacedLeaders(cluster);
+        workload = new SimWorkload(cluster, history, staleLeaders);
+        faults = new SimFaults(cluster, minIsr, storeMayRollBack, this::work);
         create(TOPIC, PARTITIONS.size(), Map.of("leader.replication.throttled.replicas", "*", "follower.replication.throttled.replicas", "*"));
         create(OffsetsTopic.NAME, 1, Map.of());
         create(TransactionTopic.NAME, 1, Map.of());
         if (hasShareGroup) {
             create(SimQueue.DEAD_LETTERS, 1, Map.of());
         }
-        this.forgets = forgets;
-        changelog = new SimChangelog(cluster, () -> anyBrokers(REPLICAS));
+        this.storeMayRollBack = storeMayRollBack;
+        changelog = new SimChangelog(cluster, () -> randomBrokers(REPLICAS));
         changelog.recreate();
         cluster.world.advance(1_500);
         queue = hasShareGroup ? new SimQueue(cluster, history) : null;
     }
 
-    private Map<String, String> settings() {
-        String rate = String.valueOf(random.nextBoolean() ? 5_000 : Long.MAX_VALUE); // of bytes a second, for replicas that have fallen behind
-        Map<String, String> settings = new HashMap<>(Map.of("min.insync.replicas", String.valueOf(minInSync),
+    private Map<String, String> configs() {
+        String rate = String.valueOf(random.nextBoolean() ? 5_000 : Long.MAX_VALUE); // Bytes per second, for replicas that have fallen behind.
+        Map<String, String> configs = new HashMap<>(Map.of("min.insync.replicas", String.valueOf(minIsr),
                 "leader.replication.throttled.rate", rate, "follower.replication.throttled.rate", rate, "offsets.topic.num.partitions", "1",
                 "transaction.state.log.num.partitions", "1", "group.initial.rebalance.delay.ms", "0",
                 "group.consumer.heartbeat.interval.ms", "1000", "group.consumer.min.heartbeat.interval.ms", "1000"));
         List.of("group.min.session.timeout.ms", "group.consumer.session.timeout.ms", "group.consumer.min.session.timeout.ms")
-                .forEach(key -> settings.put(key, String.valueOf(SimGroupMember.SESSION_MS)));
-        settings.putAll(SimQueue.BROKER_CONFIG);
-        return settings;
+                .forEach(key -> configs.put(key, String.valueOf(SimGroupMember.SESSION_MS)));
+        configs.putAll(SimQueue.BROKER_CONFIG);
+        return configs;
     }
 
     /**
-     * Plans a topic, and has a new controller find it. The order in which brokers go through topics must follow from the seed: so the id does, and
-     * topics are planned one at a time.
+     * Writes a planned topic to the store and forces a controller election, so that the new controller creates the topic. The order in which brokers
+     * iterate over topics must depend only on the seed, so the topic id is derived from the seed and topics are created one at a time.
      */
     private void create(String name, int partitions, Map<String, String> configs) {
         List<PartitionRow> rows = new ArrayList<>();
         for (int index = 0; index < partitions; index++) {
-            List<Integer> replicas = anyBrokers(REPLICAS);
+            List<Integer> replicas = randomBrokers(REPLICAS);
             rows.add(new PartitionRow(index, -1, -1, replicas, replicas, 0));
         }
         cluster.store.createTopic(new TopicRow(new Uuid(random.nextLong(), random.nextLong()), name, Topic.isInternal(name), false, rows, configs));
@@ -107,20 +109,20 @@ final class ReplicationSimulation {
         cluster.world.advance(Membership.INTERVAL_MS + 100);
     }
 
-    private List<Integer> anyBrokers(int count) {
+    private List<Integer> randomBrokers(int count) {
         List<Integer> brokers = new ArrayList<>(cluster.nodes.stream().map(node -> node.id).toList());
         Collections.shuffle(brokers, random);
         return List.copyOf(brokers.subList(0, count));
     }
 
-    /** What has been done, by name. */
+    /** How often each kind of event has occurred, by name. */
     Map<String, Long> counts() {
         Map<String, Long> counts = new HashMap<>(Map.of(
                 "records", PARTITIONS.stream().mapToLong(partition -> history.of(partition).committed().size()).sum(),
-                "elections", ALL.stream().mapToLong(partition -> history.of(partition).elections()).sum(),
+                "elections", ALL_PARTITIONS.stream().mapToLong(partition -> history.of(partition).elections()).sum(),
                 "transactions", history.transactions.commits(), "offset commits", (long) workload.commits(),
                 "bytes adopted by caches", cluster.caches.adoptedBytes()));
-        List.of("compactions", "DeleteRecords").forEach(what -> counts.put(what, 0L));
+        List.of("compactions", "DeleteRecords").forEach(name -> counts.put(name, 0L));
         counts.putAll(changelog.counts);
         return counts;
     }
@@ -133,42 +135,43 @@ final class ReplicationSimulation {
         for (int step = 0; step < STEPS; step++) {
             faults.step();
             if (random.nextInt(15) == 0) {
-                reassign(ALL.get(random.nextInt(ALL.size())), random.nextInt(5) == 0 ? null : anyBrokers(random.nextInt(minInSync, REPLICAS + 1)));
+                reassign(ALL_PARTITIONS.get(random.nextInt(ALL_PARTITIONS.size())),
+                        random.nextInt(5) == 0 ? null : randomBrokers(random.nextInt(minIsr, REPLICAS + 1)));
             }
             if (random.nextInt(40) == 0) {
-                reassign(SimChangelog.PARTITION, anyBrokers(random.nextInt(2, REPLICAS + 1)));
-            } else if (random.nextInt(150) == 0 && !forgets) {
+                reassign(SimChangelog.PARTITION, randomBrokers(random.nextInt(2, REPLICAS + 1)));
+            } else if (random.nextInt(150) == 0 && !storeMayRollBack) {
                 changelog.recreate();
             }
             changelog.step();
-            // The short steps let the next fault strike between a request and its answer.
+            // Short steps let the next fault occur between a request and its response.
             work(random.nextInt(random.nextInt(12) == 0 ? 5_000 : random.nextBoolean() ? 100 : 10));
         }
         faults.mendAll();
         finish();
     }
 
-    /** Lets clients send, and time pass. */
+    /** Lets the clients send requests, then advances the clock and checks the invariants. */
     void work(long ms) {
         workload.step();
         if (queue != null) {
             queue.step();
         }
-        pass(ms);
+        advance(ms);
     }
 
-    private void pass(long ms) {
+    private void advance(long ms) {
         cluster.world.advance(ms);
         cluster.nodes.stream().filter(SimNode::answers).forEach(SimNode::stepCache);
         if (queue != null) { // Otherwise only private requests make a broker flush, and the marker of an XA branch is not one.
             cluster.nodes.stream().filter(SimNode::answers).forEach(node -> node.threads().execute(node::serveFlushes));
         }
         history.check();
-        replaced.observe();
+        staleLeaders.observe();
         changelog.observe();
     }
 
-    /** @param target null gives up what is under way */
+    /** Requests a reassignment. A null {@code target} cancels the ongoing one. */
     private void reassign(TopicPartition partition, List<Integer> target) {
         cluster.trace(() -> partition + " is to have replicas " + target);
         AlterPartitionReassignmentsRequestData request = new AlterPartitionReassignmentsRequestData();
@@ -178,7 +181,7 @@ final class ReplicationSimulation {
                 .ifPresent(controller -> controller.topics.alterPartitionReassignments(request));
     }
 
-    /** Waits for all that a cluster without faults must come to. */
+    /** Waits until the cluster, which must be free of faults by now, has converged and all clients have finished. */
     void finish() {
         await("all replicas to be in sync", () -> {
             changelog.recreateIfLostAtCreation();
@@ -199,11 +202,11 @@ final class ReplicationSimulation {
         history.checkAll();
     }
 
-    private void await(String what, BooleanSupplier condition) {
+    private void await(String description, BooleanSupplier condition) {
         for (long waitedMs = 0; !condition.getAsBoolean(); waitedMs += 150) {
-            Invariant.PROGRESS.check(waitedMs < PATIENCE_MS, () -> "waited in vain for " + what + ": " + cluster.store.load().topics()
+            Invariant.PROGRESS.check(waitedMs < PROGRESS_TIMEOUT_MS, () -> "waited in vain for " + description + ": " + cluster.store.load().topics()
                     + ", stalled: " + cluster.nodes.stream().map(node -> node.replicas.stalledReplicas()).toList());
-            pass(150);
+            advance(150);
         }
     }
 }

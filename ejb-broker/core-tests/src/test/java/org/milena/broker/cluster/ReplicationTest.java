@@ -29,7 +29,7 @@ import org.milena.broker.log.PartitionLog;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.SingleCopies;
 
-/** Three brokers share a metadata store: records are copied, and another broker leads when one is gone. */
+/** Tests replication and leader failover with three simulated brokers that share a metadata store. */
 class ReplicationTest {
 
     private final SimCluster cluster = new SimCluster(new Random(1), 3);
@@ -54,12 +54,12 @@ class ReplicationTest {
     private void create(String topic, int replicas) {
         CreateTopicsRequestData request = new CreateTopicsRequestData().setTimeoutMs(10_000);
         request.topics().add(new CreatableTopic().setName(topic).setNumPartitions(1).setReplicationFactor((short) replicas));
-        CompletableFuture<CreateTopicsResponseData> answer = controller().topics.createTopics(request);
+        CompletableFuture<CreateTopicsResponseData> response = controller().topics.createTopics(request);
         cluster.world.advance(1_000);
-        assertThat(answer.join().topics().find(topic).errorCode()).isZero();
+        assertThat(response.join().topics().find(topic).errorCode()).isZero();
     }
 
-    /** Completed once it is committed. */
+    /** Appends with acks=all. The future completes once the record is committed. */
     private CompletableFuture<Void> send(String value) {
         CompletableFuture<Void> sent = new CompletableFuture<>();
         SimNode leader = cluster.node(partition().leader());
@@ -87,7 +87,7 @@ class ReplicationTest {
     }
 
     @Test
-    void anotherInSyncReplicaLeadsWhenTheLeaderIsGone() {
+    void anotherInSyncReplicaIsElectedWhenTheLeaderDies() {
         create();
         CompletableFuture<Void> before = send("a");
         cluster.world.advance(200);
@@ -102,45 +102,45 @@ class ReplicationTest {
         assertThat(after).isCompleted();
         cluster.node(first.leader()).start();
         cluster.world.advance(5_000);
-        assertThat(partition().isr()).as("it has caught up").hasSize(3);
+        assertThat(partition().isr()).as("the old leader has caught up").hasSize(3);
     }
 
     @Test
-    void aLeaderThatWasReplacedTakesNothingWhenItsSuccessorIsGoneAsWell() {
+    void aReplacedLeaderDoesNotResumeWhenItsSuccessorDies() {
         create(2);
-        SimNode former = cluster.node(partition().leader());
-        former.cutFromStore(true);
+        SimNode oldLeader = cluster.node(partition().leader());
+        oldLeader.cutFromStore(true);
         cluster.world.advance(10_000);
-        int successor = cluster.nodes.stream().filter(node -> node != former).findAny().orElseThrow().image().topic("orders").partitions().get(0)
+        int successor = cluster.nodes.stream().filter(node -> node != oldLeader).findAny().orElseThrow().image().topic("orders").partitions().get(0)
                 .leader();
-        assertThat(successor).isNotEqualTo(former.id).isNotNegative();
+        assertThat(successor).isNotEqualTo(oldLeader.id).isNotNegative();
         cluster.node(successor).kill();
         cluster.world.advance(10_000);
-        former.cutFromStore(false);
+        oldLeader.cutFromStore(false);
         cluster.world.advance(5_000);
-        assertThat(former.image().topic("orders").partitions().get(0).leader()).isNegative();
-        assertThatThrownBy(() -> former.replicas.partition("orders", 0)).isInstanceOf(NotLeaderOrFollowerException.class);
+        assertThat(oldLeader.image().topic("orders").partitions().get(0).leader()).isNegative();
+        assertThatThrownBy(() -> oldLeader.replicas.partition("orders", 0)).isInstanceOf(NotLeaderOrFollowerException.class);
     }
 
     @Test
-    void anotherLeadsWhereTheLeadersDiskFails() {
+    void anotherReplicaIsElectedWhenTheLeadersDiskFails() {
         create();
         PartitionImage first = partition();
-        SimNode former = cluster.node(first.leader());
-        former.breakDisk();
+        SimNode oldLeader = cluster.node(first.leader());
+        oldLeader.breakDisk();
         assertThatThrownBy(() -> send("a")).isInstanceOf(KafkaStorageException.class);
         cluster.world.advance(1_200); // housekeeping checks the directories every second
-        assertThat(partition().leader()).isNotEqualTo(former.id).isNotNegative();
-        assertThat(partition().isr()).as("without waiting for its lag").hasSize(2).doesNotContain(former.id);
+        assertThat(partition().leader()).isNotEqualTo(oldLeader.id).isNotNegative();
+        assertThat(partition().isr()).as("without waiting for replica.lag.time.max.ms").hasSize(2).doesNotContain(oldLeader.id);
         CompletableFuture<Void> sent = send("b");
         cluster.world.advance(40_000);
         assertThat(sent).isCompleted();
-        assertThat(partition().leader()).as("its broker lives, and can't lead").isNotEqualTo(former.id);
+        assertThat(partition().leader()).as("the broker is alive, but its replica is offline").isNotEqualTo(oldLeader.id);
     }
 
-    /** Its leader last heard that it has everything. Among the in-sync replicas it would fail each flush, and so each recovery of XA branches. */
+    /** By its last fetch the follower is caught up. If it rejoined the ISR, every flush would fail, and with it every recovery of XA branches. */
     @Test
-    void aFollowerWhoseDiskHasFailedStaysOutOfAnIdlePartition() {
+    void aFollowerWithAFailedDiskStaysOutOfTheIsrOfAnIdlePartition() {
         create();
         SimNode follower = cluster.node(partition().replicas().get(1));
         follower.breakDisk();
@@ -152,32 +152,32 @@ class ReplicationTest {
     }
 
     @Test
-    void leadersGoWhereThereIsSpaceAndComeBackWhenThereIsSomeAgain() {
+    void leadershipLeavesABrokerWithLowDiskSpaceAndReturnsWhenSpaceIsFreed() {
         create();
         SimNode first = cluster.node(partition().leader());
         first.space(SimNode.Space.LOW);
         cluster.world.advance(40_000);
         assertThat(partition().leader()).isNotEqualTo(first.id).isNotNegative();
-        assertThat(partition().isr()).as("replication may go on").hasSize(3);
+        assertThat(partition().isr()).as("replication continues").hasSize(3);
         first.space(SimNode.Space.SUFFICIENT);
         cluster.world.advance(40_000);
         assertThat(partition().leader()).isEqualTo(first.id);
     }
 
     @Test
-    void writersDontWaitForADiskWithoutSpace() {
+    void aFollowerWithAFullDiskLeavesTheIsrButThePartitionKeepsALeader() {
         create();
         SimNode full = cluster.node(partition().replicas().get(1));
         full.space(SimNode.Space.CRITICAL);
         cluster.world.advance(5_000);
-        assertThat(partition().isr()).as("though it has all there is").hasSize(2).doesNotContain(full.id);
+        assertThat(partition().isr()).as("although it is caught up").hasSize(2).doesNotContain(full.id);
         full.space(SimNode.Space.SUFFICIENT);
         cluster.world.advance(5_000);
         assertThat(partition().isr()).hasSize(3);
 
         cluster.nodes.forEach(node -> node.space(SimNode.Space.CRITICAL));
         cluster.world.advance(3_000);
-        assertThat(partition().leader()).as("where all are full, records can be read and deleted").isNotNegative();
+        assertThat(partition().leader()).as("if all disks are full, records can still be read and deleted").isNotNegative();
     }
 
     private void append(String value) {
@@ -193,8 +193,9 @@ class ReplicationTest {
     }
 
     @Test
-    void aFollowerCutsItsLogBackBeforeItTakesWhatANewLeaderHas() {
-        new SimTopics(cluster).create("orders", 2, 3, 1); // Not led by the controller, whose successor would elect whoever reports first.
+    void aFollowerTruncatesItsLogBeforeItFetchesFromANewLeader() {
+        // The controller is not the leader here, because a new controller would elect whichever replica reports first.
+        new SimTopics(cluster).create("orders", 2, 3, 1);
         PartitionImage first = partition();
         int shorter = first.replicas().get(1);
         int longer = first.replicas().get(2);
@@ -209,14 +210,14 @@ class ReplicationTest {
         cluster.node(first.leader()).kill();
         cluster.heal();
         cluster.world.advance(5_000);
-        assertThat(partition().leader()).as("in sync, and the first of the replicas that are left").isEqualTo(shorter);
+        assertThat(partition().leader()).as("the first remaining replica in the ISR").isEqualTo(shorter);
         append("three");
         cluster.world.advance(500);
         assertThat(records(longer)).isEqualTo(Map.of(0L, "both", 1L, "three")).isEqualTo(records(shorter));
     }
 
     @Test
-    void aBrokerWhoseMachineWentDownIsNotElectedWhereAnotherHasAllRecords() {
+    void afterAPowerCutABrokerIsNotElectedIfAnotherHasAllRecords() {
         create();
         CompletableFuture<Void> sent = send("a");
         cluster.world.advance(200);
@@ -229,9 +230,9 @@ class ReplicationTest {
         cluster.nodes.forEach(node -> assertThat(records(node.id)).as("node " + node.id).isEqualTo(Map.of(0L, "a")));
     }
 
-    /** It is back before anybody has missed it, and its partition is just being moved. */
+    /** The broker restarts before its session expires, and its partition is reassigned at the same moment. */
     @Test
-    void aBrokerWhoseMachineWentDownLeadsNothingBeforeTheControllerKnows() {
+    void afterAPowerCutABrokerDoesNotLeadBeforeTheControllerKnowsOfIt() {
         cluster.world.advance(2_000);
         int controller = controller().id;
         int first = controller % 3 + 1;
@@ -244,7 +245,8 @@ class ReplicationTest {
         CompletableFuture<Void> sent = send("a");
         cluster.world.advance(200);
         assertThat(sent).isCompleted();
-        cluster.world.advance(Membership.INTERVAL_MS - cluster.world.nanoTime() / 1_000_000 % Membership.INTERVAL_MS + 10); // after a beat
+        // Advances to just after a heartbeat.
+        cluster.world.advance(Membership.INTERVAL_MS - cluster.world.nanoTime() / 1_000_000 % Membership.INTERVAL_MS + 10);
         cluster.node(first).powerCut(new Random(1));
         cluster.node(first).start();
         AlterPartitionReassignmentsRequestData request = new AlterPartitionReassignmentsRequestData()
@@ -258,7 +260,7 @@ class ReplicationTest {
     }
 
     @Test
-    void aLeaderThatWasCutOffCommitsNothingAnyMore() {
+    void anIsolatedLeaderCommitsNoRecords() {
         create();
         int first = partition().leader();
         int other = first % 3 + 1;
@@ -267,19 +269,19 @@ class ReplicationTest {
             cluster.cut(first, node.id);
         });
         cluster.node(first).cutFromStore(true);
-        CompletableFuture<Void> late = send("lost");
+        CompletableFuture<Void> pending = send("lost");
         cluster.world.advance(10_000);
-        assertThat(late.isDone() && !late.isCompletedExceptionally()).isFalse();
+        assertThat(pending.isDone() && !pending.isCompletedExceptionally()).isFalse();
         assertThat(cluster.node(other).image().topic("orders").partitions().get(0).leader()).isNotEqualTo(first);
         cluster.heal();
         cluster.node(first).cutFromStore(false);
         cluster.world.advance(5_000);
-        assertThat(late).isCompletedExceptionally();
+        assertThat(pending).isCompletedExceptionally();
         assertThat(records(first)).isEmpty();
     }
 
     @Test
-    void aTopicWithOneReplicaGetsMore() {
+    void aReassignmentAddsAReplicaToAnUnreplicatedTopic() {
         cluster.world.advance(2_000);
         create(1);
         CompletableFuture<Void> sent = send("a");
@@ -296,7 +298,7 @@ class ReplicationTest {
     }
 
     @Test
-    void partitionsGoBackToTheirPreferredLeader() {
+    void aPreferredElectionRestoresThePreferredLeader() {
         create();
         int preferred = partition().replicas().get(0);
         cluster.node(preferred).kill();
@@ -304,10 +306,10 @@ class ReplicationTest {
         cluster.node(preferred).start();
         cluster.world.advance(5_000);
         assertThat(partition().leader()).isNotEqualTo(preferred);
-        CompletableFuture<ElectLeadersResponseData> answer = controller().topics.electLeaders(new ElectLeadersRequestData().setElectionType((byte) 0)
-                .setTopicPartitions(null));
+        CompletableFuture<ElectLeadersResponseData> response = controller().topics.electLeaders(new ElectLeadersRequestData()
+                .setElectionType((byte) 0).setTopicPartitions(null));
         cluster.world.advance(1_000);
-        assertThat(answer.join().replicaElectionResults()).hasSize(1);
+        assertThat(response.join().replicaElectionResults()).hasSize(1);
         assertThat(partition().leader()).isEqualTo(preferred);
         assertThat(send("a")).satisfies(sent -> {
             cluster.world.advance(500);
@@ -316,7 +318,7 @@ class ReplicationTest {
     }
 
     @Test
-    void leadersComeBackAndTheBrokersOwnTopicsGetCopiesByThemselves() {
+    void preferredLeadersAreRestoredAndInternalTopicsGainReplicasAutomatically() {
         cluster.world.advance(2_000);
         create("__consumer_offsets", 1);
         create("orders", 3);

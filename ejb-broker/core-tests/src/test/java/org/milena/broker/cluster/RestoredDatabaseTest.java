@@ -24,7 +24,10 @@ import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.transaction.ProducerIds;
 
-/** The metadata database of a cluster goes back in time (rules 7 and 8): no epoch has two leaders, no id two producers, and no record is lost. */
+/**
+ * Tests a cluster whose metadata database is rolled back to an earlier state (protocol rules 7 and 8): no leader epoch has two leaders, no producer
+ * id is allocated twice, and no record is lost.
+ */
 class RestoredDatabaseTest {
 
     private final SimCluster cluster = new SimCluster(new Random(1), 3);
@@ -46,12 +49,12 @@ class RestoredDatabaseTest {
         topic.configs().add(new CreatableTopicConfig().setName("retention.ms").setValue("-1"));
         CreateTopicsRequestData request = new CreateTopicsRequestData().setTimeoutMs(10_000);
         request.topics().add(topic);
-        CompletableFuture<CreateTopicsResponseData> answer = controller().topics.createTopics(request);
+        CompletableFuture<CreateTopicsResponseData> response = controller().topics.createTopics(request);
         cluster.world.advance(1_000);
-        assertThat(answer.join().topics().find(name).errorCode()).isZero();
+        assertThat(response.join().topics().find(name).errorCode()).isZero();
     }
 
-    /** Acknowledged by all in-sync replicas. */
+    /** Appends each value and asserts that all in-sync replicas acknowledge it. */
     private void send(String topic, String... values) {
         for (String value : values) {
             CompletableFuture<Void> sent = new CompletableFuture<>();
@@ -77,74 +80,74 @@ class RestoredDatabaseTest {
     }
 
     @Test
-    void anElectionThatTheDatabaseForgetsIsNotHeldAgainInItsEpoch() {
+    void aLeaderEpochIsNotReusedAfterARollback() {
         cluster.world.advance(2_000);
         create("orders");
         send("orders", "a");
-        InMemoryMetadataStore before = cluster.store.copy();
-        SimNode former = cluster.node(partition("orders").leader());
-        former.kill();
+        InMemoryMetadataStore snapshot = cluster.store.copy();
+        SimNode oldLeader = cluster.node(partition("orders").leader());
+        oldLeader.kill();
         cluster.world.advance(10_000);
         PartitionImage elected = partition("orders");
-        assertThat(elected.leader()).isNotEqualTo(former.id);
+        assertThat(elected.leader()).isNotEqualTo(oldLeader.id);
         send("orders", "b");
 
-        cluster.store.goBackTo(before);
+        cluster.store.goBackTo(snapshot);
         cluster.world.advance(5_000);
 
-        assertThat(partition("orders").leader()).isNotNegative().isNotEqualTo(former.id);
+        assertThat(partition("orders").leader()).isNotNegative().isNotEqualTo(oldLeader.id);
         assertThat(partition("orders").leaderEpoch()).isGreaterThan(elected.leaderEpoch());
-        former.start();
+        oldLeader.start();
         cluster.world.advance(10_000);
         send("orders", "c");
         assertRecords("orders", "a", "b", "c");
     }
 
     @Test
-    void aTopicThatTheDatabaseForgetsIsThereAgainWithItsRecordsAndSettings() {
+    void aTopicLostByARollbackIsRestoredWithItsRecordsAndConfigs() {
         cluster.world.advance(2_000);
-        InMemoryMetadataStore before = cluster.store.copy();
+        InMemoryMetadataStore snapshot = cluster.store.copy();
         create("orders");
         send("orders", "a");
-        TopicImage known = topic("orders");
+        TopicImage original = topic("orders");
 
-        cluster.store.goBackTo(before);
+        cluster.store.goBackTo(snapshot);
         cluster.world.advance(5_000);
 
-        assertThat(topic("orders").id()).isEqualTo(known.id());
-        assertThat(topic("orders").configs()).isEqualTo(known.configs());
+        assertThat(topic("orders").id()).isEqualTo(original.id());
+        assertThat(topic("orders").configs()).isEqualTo(original.configs());
         assertThat(cluster.store.load().topics()).extracting(row -> row.name()).contains("orders");
         send("orders", "b");
         assertRecords("orders", "a", "b");
     }
 
     @Test
-    void producerIdsThatTheDatabaseForgetsAreNotHandedOutAgain() {
-        InMemoryMetadataStore before = cluster.store.copy();
+    void producerIdsAreNotReusedAfterARollback() {
+        InMemoryMetadataStore snapshot = cluster.store.copy();
         Set<Long> ids = new HashSet<>();
         for (SimNode node : cluster.nodes) {
             ProducerIds producerIds = new ProducerIds(node.store(), Runnable::run, () -> ProducerIds.latest(node.threads()));
             for (int i = 0; i < 1_500; i++) {
                 producerIds.next((id, error) -> assertThat(ids.add(id)).as("producer id %s is new", id).isTrue());
             }
-            cluster.store.goBackTo(before);
+            cluster.store.goBackTo(snapshot);
             cluster.world.advance(5);
         }
         assertThat(ids).hasSize(4_500);
     }
 
     @Test
-    void aBrokerWhoseStartTheDatabaseForgetsIsRegisteredAgain() {
+    void aBrokerWhoseRegistrationWasRolledBackRegistersAgain() {
         cluster.world.advance(2_000);
         create("orders");
         SimNode restarted = cluster.nodes.get(2);
         restarted.kill();
         cluster.world.advance(5_000);
-        InMemoryMetadataStore before = cluster.store.copy();
+        InMemoryMetadataStore snapshot = cluster.store.copy();
         restarted.start();
         cluster.world.advance(2_000);
 
-        cluster.store.goBackTo(before);
+        cluster.store.goBackTo(snapshot);
         cluster.world.advance(10_000);
 
         assertThat(cluster.store.view().members()).anyMatch(member -> member.id() == restarted.id
@@ -153,48 +156,51 @@ class RestoredDatabaseTest {
         assertRecords("orders", "a");
     }
 
-    /** The number of its start would be found missing in the database: as after a backup was restored, nobody would lead until all are there. */
+    /**
+     * If the broker's incarnation stayed missing from the database, its next start would look like a restore from a backup, and its partitions would
+     * have no leader until all replicas had reported.
+     */
     @Test
-    void aBrokerWhoseStartTheDatabaseForgetsMayStartAgain() {
+    void aBrokerWhoseRegistrationWasRolledBackRestartsWithoutAnElection() {
         cluster.world.advance(2_000);
         create("orders");
         SimNode restarted = cluster.nodes.stream().filter(node -> node.id != partition("orders").leader()
                 && node.id != node.image().controllerId()).findAny().orElseThrow();
         restarted.kill();
         cluster.world.advance(5_000);
-        InMemoryMetadataStore before = cluster.store.copy();
+        InMemoryMetadataStore snapshot = cluster.store.copy();
         restarted.start();
-        cluster.store.goBackTo(before);
+        cluster.store.goBackTo(snapshot);
         cluster.world.advance(5_000);
-        PartitionImage led = partition("orders");
+        PartitionImage beforeRestart = partition("orders");
 
         restarted.kill();
         restarted.start();
         cluster.world.advance(5_000);
 
-        assertThat(partition("orders").leader()).isEqualTo(led.leader());
-        assertThat(partition("orders").leaderEpoch()).isEqualTo(led.leaderEpoch());
+        assertThat(partition("orders").leader()).isEqualTo(beforeRestart.leader());
+        assertThat(partition("orders").leaderEpoch()).isEqualTo(beforeRestart.leaderEpoch());
         send("orders", "a");
         assertRecords("orders", "a");
     }
 
-    /** Those who are left don't know for sure who was in sync last. They know that the leader was, but it has lost its last records. */
+    /** The surviving brokers cannot be sure of the last ISR. They know that the leader was in it, but the leader has lost its last records. */
     @Test
-    void recordsStayWhereControllerLeaderAndDatabaseFailTogether() {
+    void recordsSurviveWhenControllerLeaderAndDatabaseFailTogether() {
         cluster.world.advance(2_000);
         SimNode failed = controller();
         String topic = createLedBy(failed);
         send(topic, "a", "b", "c");
-        InMemoryMetadataStore before = cluster.store.copy();
+        InMemoryMetadataStore snapshot = cluster.store.copy();
         create("later");
 
         failed.powerCut(new Random() {
             @Override
             public int nextInt(int bound) {
-                return 0; // nothing stays that was not synced
+                return 0; // All data that was not synced is lost.
             }
         });
-        cluster.store.goBackTo(before);
+        cluster.store.goBackTo(snapshot);
         cluster.world.advance(10_000);
         send(topic, "d");
         failed.start();
@@ -204,27 +210,27 @@ class RestoredDatabaseTest {
         assertRecords(topic, "a", "b", "c", "d");
     }
 
-    /** The database names a former controller again, which was cut off and does not know that it was not in sync any more. */
+    /** After the rollback, the database names an earlier controller, which was isolated and does not know that it has left the ISR. */
     @Test
-    void theLastControllerPutsBackWhatAFormerOneHasNotSeen() {
+    void theLatestControllerRestoresChangesThatAnEarlierControllerMissed() {
         cluster.world.advance(2_000);
-        SimNode former = controller();
-        String topic = createLedBy(former);
+        SimNode oldController = controller();
+        String topic = createLedBy(oldController);
         send(topic, "a");
-        InMemoryMetadataStore before = cluster.store.copy();
-        former.hang();
+        InMemoryMetadataStore snapshot = cluster.store.copy();
+        oldController.hang();
         cluster.world.advance(5_000);
-        former.goOn();
+        oldController.goOn();
         cluster.world.advance(40_000);
-        assertThat(partition(topic).leader()).as("leads again what it has led").isEqualTo(former.id);
-        assertThat(controller()).isNotSameAs(former);
-        isolate(former);
+        assertThat(partition(topic).leader()).as("the preferred leader is restored").isEqualTo(oldController.id);
+        assertThat(controller()).isNotSameAs(oldController);
+        isolate(oldController);
         cluster.world.advance(10_000);
         send(topic, "b");
 
-        former.cutFromStore(false);
+        oldController.cutFromStore(false);
         cluster.heal();
-        cluster.store.goBackTo(before);
+        cluster.store.goBackTo(snapshot);
         cluster.world.advance(10_000);
 
         send(topic, "c");
@@ -245,7 +251,7 @@ class RestoredDatabaseTest {
         });
     }
 
-    /** The backup says that all were in sync; since then one broker alone has taken records. */
+    /** According to the backup all replicas are in the ISR, but one broker alone has accepted records since. */
     @Test
     void withARestoredBackupAPartitionWaitsForAllItsReplicasAndKeepsTheLongestLog() {
         cluster.world.advance(2_000);

@@ -11,18 +11,18 @@ import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.faults.DefaultClients;
 import org.milena.testing.SecondTier;
 
-/** Each of three brokers is restarted in turn, and clients that nobody has prepared for it go on. */
+/** Restarts each of three brokers in turn, and checks that clients with default configs keep making progress. */
 @SecondTier
 class RollingRestartTest {
 
-    /** Below every timeout of Kafka's clients: nobody has waited for one. It takes a few hundred milliseconds where the machine has time. */
-    private static final long LONGEST_WAIT_MS = 29_000;
+    /** Just below the clients' default request timeout, so no client has run into it. On an idle machine the waits are a few hundred ms. */
+    private static final long MAX_WAIT_MS = 29_000;
 
     @TempDir
     Path dir;
 
     @Test
-    void clientsWithDefaultSettingsDoNotNotice() throws Exception {
+    void clientsWithDefaultConfigsSeeNoTimeoutsOrRebalances() throws Exception {
         try (Brokers brokers = Brokers.withoutSegmentCache(dir)) {
             brokers.create("orders");
             try (DefaultClients clients = new DefaultClients(brokers.properties().getProperty("bootstrap.servers"), "orders", 3);
@@ -42,9 +42,9 @@ class RollingRestartTest {
         }
     }
 
-    private static void assertServed(DefaultClients clients, String what) throws Exception {
+    private static void assertServed(DefaultClients clients, String phase) throws Exception {
         clients.awaitProgress();
-        assertThat(clients.longestWaits().values()).as("%s: %s", what, clients.longestWaits()).allMatch(wait -> wait < LONGEST_WAIT_MS);
+        assertThat(clients.longestWaits().values()).as("%s: %s", phase, clients.longestWaits()).allMatch(wait -> wait < MAX_WAIT_MS);
         clients.reset();
     }
 }

@@ -5,14 +5,14 @@ import java.lang.reflect.Proxy;
 import java.util.Set;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 
-/** The way from a simulated broker to the metadata store, on which a statement or its answer can be late. */
+/** A simulated broker's connection to the metadata store, which can delay a statement or its result. */
 final class SlowStore {
 
-    /** The calls that a running broker sends to the database. */
+    /** The names of the store methods that a running broker sends to the database. */
     private static final Set<String> STATEMENTS = Set.of("beat", "takeControl", "changesSince", "updatePartitions");
 
-    /** More than a session, so that others may take the broker for dead meanwhile. */
-    private static final int LONGEST_DELAY_MS = 5_000;
+    /** Longer than the session timeout, so that other brokers may consider the broker dead during a delay. */
+    private static final int MAX_DELAY_MS = 5_000;
 
     private final InMemoryMetadataStore store;
     private final SimCluster cluster;
@@ -23,30 +23,30 @@ final class SlowStore {
         this.cluster = cluster;
     }
 
-    /** Makes so many of the coming statements and answers late. */
+    /** Delays this many of the upcoming statements and results, chosen at random. */
     void delay(int times) {
         delaysLeft = times;
     }
 
-    /** The store as one thread sees it. */
+    /** Returns a proxy of the store whose delays block the given simulated thread. */
     <T> T calledBy(SimExecutor thread, Class<T> type) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
-            travel(thread, method.getName());
+            maybeDelay(thread, method.getName());
             try {
                 return method.invoke(store, arguments);
             } catch (InvocationTargetException e) {
                 throw e.getCause();
             } finally {
-                travel(thread, method.getName());
+                maybeDelay(thread, method.getName());
             }
         }));
     }
 
-    private void travel(SimExecutor thread, String call) {
-        // Beats are by far the most frequent statement, and would get all the delays.
+    private void maybeDelay(SimExecutor thread, String call) {
+        // Heartbeats are by far the most frequent statement, and would otherwise get all the delays.
         if (delaysLeft > 0 && STATEMENTS.contains(call) && cluster.random.nextInt(call.equals("beat") ? 20 : 3) == 0) {
             delaysLeft--;
-            int ms = cluster.random.nextInt(LONGEST_DELAY_MS);
+            int ms = cluster.random.nextInt(MAX_DELAY_MS);
             cluster.trace(() -> call + " is late by " + ms + " ms");
             thread.block(ms);
         }

@@ -20,38 +20,38 @@ import org.junit.jupiter.api.Test;
 import org.milena.broker.log.AppendOrigin;
 import org.milena.broker.replication.Partition;
 
-/** Anybody can send a Fetch with a replica's id. It counts only on a connection that has proved to be that broker's. */
+/** Any client can put a replica id into a Fetch. The leader must count it only if the connection is authenticated as that broker. */
 class StrangerAsReplicaTest {
 
-    private static final int NO_MEMBER = -1;
+    private static final int NOT_A_BROKER = -1;
     private static final short VERSION = 17;
 
     private final SimCluster cluster = new SimCluster(new Random(1), 3);
     private final SimTopics topics = new SimTopics(cluster);
 
-    /** Says in the name of broker 2 that it has the first record. */
-    private void claimTheRecord(int provedToBe, Partition leader) {
+    /** Sends a Fetch with the replica id of broker 2, whose fetch offset claims that the replica has the first record. */
+    private void fetchAsBrokerTwo(int authenticatedAs, Partition leader) {
         FetchRequestData request = new FetchRequestData().setMaxBytes(1 << 20)
                 .setReplicaState(new ReplicaState().setReplicaId(2).setReplicaEpoch(cluster.node(2).topics.incarnation()))
                 .setTopics(List.of(new FetchTopic().setTopicId(leader.topicId()).setPartitions(List.of(new FetchPartition().setFetchOffset(1)
                         .setCurrentLeaderEpoch(leader.leaderEpoch()).setLogStartOffset(0).setPartitionMaxBytes(1 << 20)))));
-        CompletableFuture<ApiMessage> answer = cluster.node(1).serve(provedToBe, ApiKeys.FETCH, VERSION, request);
+        CompletableFuture<ApiMessage> response = cluster.node(1).serve(authenticatedAs, ApiKeys.FETCH, VERSION, request);
         cluster.world.advance(100);
-        assertThat(((FetchResponseData) answer.getNow(null)).responses().get(0).partitions().get(0).errorCode()).isEqualTo(Errors.NONE.code());
+        assertThat(((FetchResponseData) response.getNow(null)).responses().get(0).partitions().get(0).errorCode()).isEqualTo(Errors.NONE.code());
     }
 
     @Test
-    void onlyTheFollowerItselfMovesTheHighWatermark() {
+    void onlyTheAuthenticatedFollowerAdvancesTheHighWatermark() {
         topics.create("orders", 1, 2);
         Partition leader = topics.leader("orders");
         cluster.node(2).hang();
         leader.append(MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(new byte[1])).buffer(), AppendOrigin.CLIENT, -1, error -> { });
 
-        claimTheRecord(NO_MEMBER, leader);
-        assertThat(leader.highWatermark()).as("by a stranger's word").isZero();
-        claimTheRecord(3, leader);
-        assertThat(leader.highWatermark()).as("by another broker's").isZero();
-        claimTheRecord(2, leader);
+        fetchAsBrokerTwo(NOT_A_BROKER, leader);
+        assertThat(leader.highWatermark()).as("after a fetch from a client").isZero();
+        fetchAsBrokerTwo(3, leader);
+        assertThat(leader.highWatermark()).as("after a fetch from another broker").isZero();
+        fetchAsBrokerTwo(2, leader);
         assertThat(leader.highWatermark()).isEqualTo(1);
     }
 }

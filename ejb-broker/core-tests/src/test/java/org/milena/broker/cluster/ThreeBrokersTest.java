@@ -20,14 +20,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.testing.Wait;
 
-/** Three whole brokers and Kafka's own clients: one of them ends, and nobody loses anything. */
+/** Tests three embedded brokers with Kafka's own clients: no record is lost when one broker stops. */
 class ThreeBrokersTest {
 
     @TempDir
     Path dir;
 
     @Test
-    void producersAndConsumersGoOnWhenALeaderStops() throws Exception {
+    void producersAndConsumersContinueWhenALeaderStops() throws Exception {
         try (Brokers brokers = new Brokers(dir)) {
             brokers.create("orders");
             Set<String> acknowledged = new HashSet<>();

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.milena.broker.log.AppendOrigin;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 
-/** While a server restarts, applications make topics with as many replicas as always. */
+/** Tests topics while one broker is offline, for example during a restart: they can still be created with the full replication factor. */
 class TopicsWhileOneIsAwayTest {
 
     private final SimCluster cluster = new SimCluster(new Random(1), 3);
@@ -36,24 +36,24 @@ class TopicsWhileOneIsAwayTest {
     }
 
     @SuppressWarnings("unchecked")
-    private <T extends ApiMessage> T ask(ApiMessage request) {
-        CompletableFuture<ApiMessage> answer = controller().ask(request);
+    private <T extends ApiMessage> T sendToController(ApiMessage request) {
+        CompletableFuture<ApiMessage> response = controller().ask(request);
         cluster.world.advance(1_000);
-        return (T) answer.join();
+        return (T) response.join();
     }
 
     private CreatableTopicResult create(CreatableTopic topic) {
         CreateTopicsRequestData request = new CreateTopicsRequestData().setTimeoutMs(10_000);
         request.topics().add(topic);
-        CreateTopicsResponseData answer = ask(request);
-        return answer.topics().iterator().next();
+        CreateTopicsResponseData response = sendToController(request);
+        return response.topics().iterator().next();
     }
 
     private List<PartitionImage> partitions() {
         return controller().image().topic("orders").partitions();
     }
 
-    private static CreatableTopic on(String name, Integer... brokers) {
+    private static CreatableTopic assignedTo(String name, Integer... brokers) {
         CreatableTopic topic = new CreatableTopic().setName(name).setNumPartitions(-1).setReplicationFactor((short) -1);
         topic.assignments().add(new CreatableReplicaAssignment().setPartitionIndex(0).setBrokerIds(List.of(brokers)));
         topic.configs().add(new CreatableTopicConfig().setName("min.insync.replicas").setValue("2"));
@@ -61,50 +61,50 @@ class TopicsWhileOneIsAwayTest {
     }
 
     @Test
-    void toolsAreToldWhoCouldLeadAndWhyNobodyDoes() {
+    void responsesNameEligibleLeaderReplicasAndWhyAnElectionFails() {
         cluster.world.advance(2_000);
-        SimNode away = cluster.node(controller().id % 3 + 1);
-        create(on("pair", controller().id, away.id));
-        create(on("alone", away.id));
-        away.kill();
+        SimNode offline = cluster.node(controller().id % 3 + 1);
+        create(assignedTo("pair", controller().id, offline.id));
+        create(assignedTo("alone", offline.id));
+        offline.kill();
         cluster.world.advance(5_000);
-        DescribeTopicPartitionsResponseData described = ask(new DescribeTopicPartitionsRequestData().setTopics(List.of(
+        DescribeTopicPartitionsResponseData described = sendToController(new DescribeTopicPartitionsRequestData().setTopics(List.of(
                 new DescribeTopicPartitionsRequestData.TopicRequest().setName("pair"))));
         assertThat(described.topics().find("pair").partitions().get(0)).satisfies(pair -> {
             assertThat(pair.isrNodes()).containsExactly(controller().id);
-            assertThat(pair.eligibleLeaderReplicas()).containsExactly(away.id);
+            assertThat(pair.eligibleLeaderReplicas()).containsExactly(offline.id);
         });
-        ElectLeadersResponseData elected = ask(new ElectLeadersRequestData().setTopicPartitions(null));
-        assertThat(elected.replicaElectionResults()).singleElement().satisfies(alone ->
-                assertThat(alone.partitionResult().get(0).errorMessage()).isEqualTo("No eligible replica of alone-0 is online."));
+        ElectLeadersResponseData elected = sendToController(new ElectLeadersRequestData().setTopicPartitions(null));
+        assertThat(elected.replicaElectionResults()).singleElement().satisfies(result ->
+                assertThat(result.partitionResult().get(0).errorMessage()).isEqualTo("No eligible replica of alone-0 is online."));
     }
 
     @Test
-    void theBrokerThatIsAwayGetsItsReplicasWhenItIsBack() {
+    void anOfflineBrokerIsAssignedReplicasAndCatchesUpAfterItsRestart() {
         cluster.world.advance(2_000);
-        SimNode away = cluster.node(controller().id % 3 + 1);
-        away.kill();
+        SimNode offline = cluster.node(controller().id % 3 + 1);
+        offline.kill();
         cluster.world.advance(5_000);
         assertThat(create(new CreatableTopic().setName("orders").setNumPartitions(2).setReplicationFactor((short) 3)).errorMessage()).isNull();
-        CreatePartitionsRequestData more = new CreatePartitionsRequestData().setTimeoutMs(10_000);
-        more.topics().add(new CreatePartitionsTopic().setName("orders").setCount(3).setAssignments(null));
-        CreatePartitionsResponseData grown = ask(more);
-        assertThat(grown.results().get(0).errorMessage()).isNull();
+        CreatePartitionsRequestData addPartitions = new CreatePartitionsRequestData().setTimeoutMs(10_000);
+        addPartitions.topics().add(new CreatePartitionsTopic().setName("orders").setCount(3).setAssignments(null));
+        CreatePartitionsResponseData response = sendToController(addPartitions);
+        assertThat(response.results().get(0).errorMessage()).isNull();
         assertThat(partitions()).hasSize(3).allSatisfy(partition -> {
             assertThat(partition.replicas()).containsExactlyInAnyOrder(1, 2, 3);
-            assertThat(partition.isr()).hasSize(2).doesNotContain(away.id).contains(partition.leader());
+            assertThat(partition.isr()).hasSize(2).doesNotContain(offline.id).contains(partition.leader());
         });
         CompletableFuture<Void> sent = new CompletableFuture<>();
         cluster.node(partitions().get(0).leader()).replicas.partition("orders", 0).append(
                 MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(new byte[1])).buffer(), AppendOrigin.CLIENT, -1, error ->
                         sent.complete(null));
         cluster.world.advance(100);
-        assertThat(sent).as("nobody waits for it").isCompleted();
-        assertThat(create(on("bills", away.id)).errorMessage())
+        assertThat(sent).as("the append does not wait for the offline broker").isCompleted();
+        assertThat(create(assignedTo("bills", offline.id)).errorMessage())
                 .isEqualTo("All brokers specified in the manual partition assignment for partition 0 are fenced or in controlled shutdown.");
         assertThat(create(new CreatableTopic().setName("bills").setNumPartitions(1).setReplicationFactor((short) 4)).errorMessage())
                 .endsWith("because only 3 broker(s) are registered.");
-        away.start();
+        offline.start();
         cluster.world.advance(5_000);
         assertThat(partitions()).allSatisfy(partition -> assertThat(partition.isr()).hasSize(3));
     }

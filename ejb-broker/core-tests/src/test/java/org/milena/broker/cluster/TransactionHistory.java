@@ -8,8 +8,8 @@ import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * How each transaction has ended, as markers, its producer and consumers tell it: all must agree. A transaction is known by producer id and epoch,
- * because the epoch rises with each (KIP-890).
+ * Records the outcome of each transaction as seen in markers, by its producer and by consumers, and checks that all agree. Producer id and epoch
+ * identify a transaction, because the epoch is bumped for each one (KIP-890).
  */
 final class TransactionHistory {
 
@@ -22,10 +22,10 @@ final class TransactionHistory {
     private final Map<Writer, Transaction> open = new HashMap<>();
     private final Map<Writer, Integer> markerEpochs = new HashMap<>();
     private final Map<Transaction, Boolean> outcomes = new HashMap<>();
-    /** The group offset of each transaction whose producer has asked to commit it. */
-    private final Map<Transaction, Long> commitsAsked = new HashMap<>();
+    /** The consumer offset sent in each transaction whose producer has requested a commit. */
+    private final Map<Transaction, Long> requestedCommits = new HashMap<>();
 
-    /** Takes the next committed entry of a partition. */
+    /** Reports the next entry below the high watermark of a partition. */
     void committed(TopicPartition partition, LogEntry entry) {
         Writer writer = new Writer(partition, entry.producerId());
         if (entry.isMarker()) {
@@ -36,33 +36,33 @@ final class TransactionHistory {
             }
         } else if (entry.kind() == LogEntry.Kind.TRANSACTIONAL) {
             Transaction transaction = new Transaction(entry.producerId(), entry.producerEpoch());
-            ATOMICITY.check(entry.producerEpoch() >= markerEpochs.getOrDefault(writer, 0), () -> partition + " has taken the late " + entry);
-            Transaction before = open.put(writer, transaction);
-            ATOMICITY.check(before == null || before.equals(transaction), () -> transaction + " begins within " + before + " in " + partition);
+            ATOMICITY.check(entry.producerEpoch() >= markerEpochs.getOrDefault(writer, 0), () -> partition + " has accepted the late " + entry);
+            Transaction previous = open.put(writer, transaction);
+            ATOMICITY.check(previous == null || previous.equals(transaction), () -> transaction + " begins within " + previous + " in " + partition);
         }
     }
 
     void asksToCommit(long producerId, int epoch, long groupOffset) {
-        commitsAsked.put(new Transaction(producerId, epoch), groupOffset);
+        requestedCommits.put(new Transaction(producerId, epoch), groupOffset);
     }
 
-    /** A marker says so, or the coordinator's answer to the producer. */
+    /** Reports the outcome of a transaction, as given by a marker or by the coordinator's response to the producer. */
     void ended(long producerId, int epoch, boolean committed) {
         Transaction transaction = new Transaction(producerId, epoch);
-        ATOMICITY.check(outcomes.computeIfAbsent(transaction, first -> committed) == committed, () -> transaction + " is committed and aborted");
-        ATOMICITY.check(!committed || commitsAsked.containsKey(transaction), () -> transaction + " is committed, and nobody asked for that");
+        ATOMICITY.check(outcomes.computeIfAbsent(transaction, key -> committed) == committed, () -> transaction + " is committed and aborted");
+        ATOMICITY.check(!committed || requestedCommits.containsKey(transaction), () -> transaction + " is committed, and nobody asked for that");
     }
 
-    /** A read_committed consumer was sent a record of a transaction, and told whether to drop it. */
+    /** Reports that a read_committed consumer received a transactional record, and whether the response listed its transaction as aborted. */
     void fetched(LogEntry entry, boolean aborted) {
         Boolean committed = outcomes.get(new Transaction(entry.producerId(), entry.producerEpoch()));
         ISOLATION.check(committed != null && committed != aborted,
                 () -> "read_committed " + (aborted ? "drops " : "shows ") + entry + " of a transaction whose commit is " + committed);
     }
 
-    /** The group's offset, when no transaction is open any more. */
+    /** Reports the group's committed offset. Must be called when no transaction is open. */
     void groupOffset(long offset) {
-        long expected = commitsAsked.entrySet().stream().filter(each -> outcomes.getOrDefault(each.getKey(), false))
+        long expected = requestedCommits.entrySet().stream().filter(each -> outcomes.getOrDefault(each.getKey(), false))
                 .mapToLong(Map.Entry::getValue).max().orElse(-1);
         ATOMICITY.check(offset == expected, () -> "the group's offset is " + offset + ", that of the last committed transaction " + expected);
     }

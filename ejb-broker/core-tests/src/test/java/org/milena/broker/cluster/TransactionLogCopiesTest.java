@@ -11,12 +11,15 @@ import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.Re
 import org.junit.jupiter.api.Test;
 import org.milena.broker.transaction.TransactionTopic;
 
-/** A decision that only one broker has is lost with its disk, after some of the markers are written. So in a cluster of three it takes two. */
+/**
+ * Tests that the transaction log requires two in-sync replicas once the cluster has three brokers. A commit or abort decision on a single broker
+ * could be lost with its disk after some of the markers have been written.
+ */
 class TransactionLogCopiesTest {
 
-    private static SimCluster cluster(Map<String, String> settings, int joinLater) {
-        SimCluster cluster = new SimCluster(new Random(1), 3, settings);
-        for (SimNode node : cluster.nodes.subList(3 - joinLater, 3)) {
+    private static SimCluster cluster(Map<String, String> configs, int absentBrokers) {
+        SimCluster cluster = new SimCluster(new Random(1), 3, configs);
+        for (SimNode node : cluster.nodes.subList(3 - absentBrokers, 3)) {
             node.kill();
             assertThat(cluster.store.unregister(node.id, node.topics.incarnation())).isTrue();
         }
@@ -26,7 +29,7 @@ class TransactionLogCopiesTest {
         return cluster;
     }
 
-    private static int minInSync(SimCluster cluster) {
+    private static int minIsr(SimCluster cluster) {
         return new SimTopics(cluster).leader(TransactionTopic.NAME).log().config().minInsyncReplicas();
     }
 
@@ -36,22 +39,22 @@ class TransactionLogCopiesTest {
     }
 
     @Test
-    void aNewClusterNeedsTwo() {
-        assertThat(minInSync(cluster(Map.of(), 0))).isEqualTo(2);
+    void aNewClusterOfThreeHasMinIsrTwo() {
+        assertThat(minIsr(cluster(Map.of(), 0))).isEqualTo(2);
     }
 
     @Test
-    void aGrowingClusterNeedsTwoFromItsThirdBrokerOn() {
+    void minIsrRisesToTwoWhenTheThirdBrokerJoins() {
         SimCluster cluster = cluster(Map.of(), 2);
         join(cluster, 2);
-        assertThat(minInSync(cluster)).isEqualTo(1);
+        assertThat(minIsr(cluster)).isEqualTo(1);
         join(cluster, 3);
-        assertThat(minInSync(cluster)).isEqualTo(2);
+        assertThat(minIsr(cluster)).isEqualTo(2);
         assertThat(cluster.isInSync()).isTrue();
     }
 
     @Test
-    void copiesThatAnOperatorHasMadeCountToo() {
+    void minIsrAlsoRisesAfterAManualReassignment() {
         SimCluster cluster = cluster(Map.of(), 2);
         cluster.node(2).start();
         cluster.node(3).start();
@@ -64,13 +67,13 @@ class TransactionLogCopiesTest {
         cluster.world.advance(5_000);
         assertThat(new SimTopics(cluster).state(TransactionTopic.NAME).isr()).hasSize(3);
         cluster.world.advance(30_000);
-        assertThat(minInSync(cluster)).isEqualTo(2);
+        assertThat(minIsr(cluster)).isEqualTo(2);
     }
 
     @Test
-    void whatTheOperatorHasSetHolds() {
+    void aConfiguredMinIsrIsNotChanged() {
         SimCluster cluster = cluster(Map.of("transaction.state.log.min.isr", "1"), 1);
         join(cluster, 3);
-        assertThat(minInSync(cluster)).isEqualTo(1);
+        assertThat(minIsr(cluster)).isEqualTo(1);
     }
 }

@@ -36,7 +36,7 @@ import org.milena.broker.transaction.TransactionTopic;
 import org.milena.broker.transaction.XaAnswer;
 import org.milena.testing.Wait;
 
-/** Transactions over three partitions, each led by another broker, whose own brokers come and go. */
+/** Tests transactions over three partitions with different leaders, while coordinators and leaders stop and restart. */
 class TransactionsAcrossBrokersTest {
 
     private static final int TRANSACTIONS = 20;
@@ -70,9 +70,9 @@ class TransactionsAcrossBrokersTest {
                 new StringSerializer());
     }
 
-    /** The console's overview asks this. A topic that is made by the question would not be loaded in time for the answer. */
+    /** The console's overview makes this call. If the call created the transaction log, the log would not be loaded in time for the response. */
     @Test
-    void anOperatorIsToldThatNothingIsInDoubtBeforeTheFirstTransaction() throws Exception {
+    void recoveryBeforeTheFirstTransactionListsNoBranchesAndCreatesNoTopic() throws Exception {
         for (EmbeddedBroker each : brokers.all()) {
             assertThat(each.broker().transactions().branches().recover(null).get()).isEmpty();
             assertThat(each.broker().metadata().image().topic(TransactionTopic.NAME)).isNull();
@@ -81,7 +81,7 @@ class TransactionsAcrossBrokersTest {
 
     @SuppressWarnings("removal") // offsets of a group without members
     @Test
-    void eachTransactionIsThereWholeOrNotAtAllWhileBrokersStop() throws Exception {
+    void transactionsAreAtomicWhileBrokersStop() throws Exception {
         Set<String> committed = new TreeSet<>();
         long lastOffset = -1;
         KafkaProducer<String, String> producer = producer();
@@ -116,7 +116,7 @@ class TransactionsAcrossBrokersTest {
             producer.close(Duration.ofSeconds(10));
         }
         for (int partition = 0; partition < 3; partition++) {
-            assertThat(committed("orders", partition)).as("partition " + partition).containsExactlyElementsOf(committed);
+            assertThat(readCommitted("orders", partition)).as("partition " + partition).containsExactlyElementsOf(committed);
         }
         assertThat(committed).hasSize(TRANSACTIONS * 3 / 4);
         try (Admin admin = Admin.create(brokers.properties())) {
@@ -127,14 +127,14 @@ class TransactionsAcrossBrokersTest {
         }
     }
 
-    /** False when it is aborted instead, and will be tried by nobody. */
+    /** Returns false if the commit failed and the transaction was aborted instead. Such a transaction is not retried. */
     private static boolean commit(KafkaProducer<String, String> producer) {
         while (true) {
             try {
                 producer.commitTransaction();
                 return true;
-            } catch (TimeoutException again) {
-                // as its documentation says
+            } catch (TimeoutException retriable) {
+                // The producer's Javadoc says to retry the commit after a timeout.
             } catch (ApplicationRecoverableException e) {
                 throw e;
             } catch (KafkaException e) {
@@ -144,15 +144,16 @@ class TransactionsAcrossBrokersTest {
         }
     }
 
-    /** What a read_committed consumer sees, once nothing is undecided. */
-    private List<String> committed(String topic, int partition) throws Exception {
+    /** Returns the values that a read_committed consumer sees once no transaction is open. */
+    private List<String> readCommitted(String topic, int partition) throws Exception {
         List<String> values = new ArrayList<>();
         TopicPartition tp = new TopicPartition(topic, partition);
-        try (KafkaConsumer<String, String> all = consumer("read_uncommitted"); KafkaConsumer<String, String> consumer = consumer("read_committed")) {
-            long end = all.endOffsets(List.of(tp)).get(tp);
+        try (KafkaConsumer<String, String> uncommitted = consumer("read_uncommitted");
+                KafkaConsumer<String, String> consumer = consumer("read_committed")) {
+            long end = uncommitted.endOffsets(List.of(tp)).get(tp);
             consumer.assign(List.of(tp));
             consumer.seekToBeginning(List.of(tp));
-            Wait.until("nothing is undecided in " + tp, () -> {
+            Wait.until("no transaction is open in " + tp, () -> {
                 consumer.poll(Duration.ofMillis(100)).forEach(record -> values.add(record.value()));
                 return consumer.position(tp) >= end;
             });
@@ -172,52 +173,52 @@ class TransactionsAcrossBrokersTest {
         int coordinator = coordinator("branch");
         BranchId xid = new BranchId(1, new byte[] {1}, new byte[] {2});
         BranchRequest branch = PreparedBranches.prepare(brokers.broker(coordinator), "orders", 3, "branch", xid, "server");
-        assertThat(listedByEach()).containsExactly(branch, branch, branch);
+        assertThat(recoverOnEachBroker()).containsExactly(branch, branch, branch);
         brokers.stop(coordinator);
-        assertThat(listedByEach()).containsExactly(branch, branch);
+        assertThat(recoverOnEachBroker()).containsExactly(branch, branch);
         brokers.start(coordinator);
         brokers.awaitInSync();
         int leader = brokers.leader("orders", 2);
         brokers.stop(leader);
-        assertThat(listedByEach()).containsExactly(branch, branch);
+        assertThat(recoverOnEachBroker()).containsExactly(branch, branch);
         assertThat(commit(branch)).isEqualTo(XaAnswer.OK);
         for (int partition = 0; partition < 3; partition++) {
-            assertThat(committed("orders", partition)).containsExactly("v" + partition);
+            assertThat(readCommitted("orders", partition)).containsExactly("v" + partition);
         }
         brokers.start(leader);
-        assertThat(listedByEach()).isEmpty();
+        assertThat(recoverOnEachBroker()).isEmpty();
     }
 
-    /** What each broker lists that is asked. */
-    private List<BranchRequest> listedByEach() throws Exception {
+    /** Returns the prepared branches that each running broker lists, concatenated. */
+    private List<BranchRequest> recoverOnEachBroker() throws Exception {
         List<BranchRequest> listed = new ArrayList<>();
         for (EmbeddedBroker broker : brokers.all()) {
-            List<List<RecoveredBranch>> answer = new ArrayList<>();
-            Wait.until("all coordinators can be asked", () -> {
+            List<List<RecoveredBranch>> result = new ArrayList<>();
+            Wait.until("all coordinators are available", () -> {
                 try {
-                    return answer.add(broker.broker().transactions().branches().recover("server").get(Brokers.PATIENCE_S, TimeUnit.SECONDS));
+                    return result.add(broker.broker().transactions().branches().recover("server").get(Brokers.PATIENCE_S, TimeUnit.SECONDS));
                 } catch (java.util.concurrent.ExecutionException unavailable) {
                     return false;
                 } catch (Exception e) {
                     throw new AssertionError(e);
                 }
             });
-            answer.get(0).forEach(each -> listed.add(each.request()));
+            result.get(0).forEach(each -> listed.add(each.request()));
         }
         return listed;
     }
 
     private XaAnswer commit(BranchRequest branch) throws Exception {
-        XaAnswer[] answer = new XaAnswer[1];
+        XaAnswer[] result = new XaAnswer[1];
         Wait.until("the branch is committed", () -> {
             try {
-                answer[0] = brokers.broker(coordinator(branch.transactionalId())).broker().transactions().branches().decide(branch, true)
+                result[0] = brokers.broker(coordinator(branch.transactionalId())).broker().transactions().branches().decide(branch, true)
                         .get(Brokers.PATIENCE_S, TimeUnit.SECONDS);
-                return answer[0] != XaAnswer.UNAVAILABLE;
+                return result[0] != XaAnswer.UNAVAILABLE;
             } catch (Exception e) {
                 throw new AssertionError(e);
             }
         });
-        return answer[0];
+        return result[0];
     }
 }

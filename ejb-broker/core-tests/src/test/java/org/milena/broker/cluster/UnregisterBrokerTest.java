@@ -17,18 +17,19 @@ import org.milena.broker.api.operation.Caller;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.testing.Wait;
 
-/** Kafka's admin client takes a broker out of the cluster. */
+/** Tests that Kafka's admin client can unregister a broker. */
 class UnregisterBrokerTest {
 
     @Test
-    void aBrokerIsRemovedOnceItHasStopped(@TempDir Path dir) throws Exception {
+    void aBrokerCanBeUnregisteredOnceItHasStopped(@TempDir Path dir) throws Exception {
         try (Brokers brokers = new Brokers(dir); Admin admin = Admin.create(brokers.properties())) {
             assertThat(members(brokers.broker(1))).extracting(Member::state).containsOnly(MemberState.UP).hasSize(3);
             assertThatThrownBy(() -> unregister(admin)).hasCauseInstanceOf(InvalidRequestException.class).hasMessageContaining("Broker 3 is running");
             brokers.stop(3);
-            Wait.until("all see it stopped", () -> brokers.all().stream().allMatch(each -> members(each).get(2).state() == MemberState.STOPPED));
+            Wait.until("all brokers see broker 3 stopped",
+                    () -> brokers.all().stream().allMatch(each -> members(each).get(2).state() == MemberState.STOPPED));
             unregister(admin);
-            Wait.until("nobody lists it", () -> brokers.all().stream().allMatch(each -> members(each).size() == 2));
+            Wait.until("no broker lists broker 3", () -> brokers.all().stream().allMatch(each -> members(each).size() == 2));
             assertThatThrownBy(() -> unregister(admin)).hasCauseInstanceOf(BrokerIdNotRegisteredException.class);
         }
     }
@@ -37,7 +38,7 @@ class UnregisterBrokerTest {
         admin.unregisterBroker(3).all().get(Brokers.PATIENCE_S, TimeUnit.SECONDS);
     }
 
-    static List<Member> members(EmbeddedBroker asked) {
-        return asked.broker().operations().brokers().members(new Caller("bean", Caller.Origin.APPLICATION, null)).toCompletableFuture().join();
+    static List<Member> members(EmbeddedBroker broker) {
+        return broker.broker().operations().brokers().members(new Caller("bean", Caller.Origin.APPLICATION, null)).toCompletableFuture().join();
     }
 }

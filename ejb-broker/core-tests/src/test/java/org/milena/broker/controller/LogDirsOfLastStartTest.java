@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
 
-/** Starts of one node whose {@code log.dirs} change in between. */
+/** Tests restarts of a broker whose {@code log.dirs} have changed. */
 class LogDirsOfLastStartTest {
 
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
@@ -27,14 +27,14 @@ class LogDirsOfLastStartTest {
     @TempDir
     Path dir;
     private final InMemoryMetadataStore store = new InMemoryMetadataStore();
-    private Path old;
-    private Path other;
+    private Path oldDir;
+    private Path otherDir;
 
     @BeforeEach
     void createTopic() {
-        old = dir.resolve("old");
-        other = dir.resolve("other");
-        try (EmbeddedBroker broker = start(store, old)) {
+        oldDir = dir.resolve("old");
+        otherDir = dir.resolve("other");
+        try (EmbeddedBroker broker = start(store, oldDir)) {
             create(broker);
         }
     }
@@ -50,79 +50,79 @@ class LogDirsOfLastStartTest {
         assertThat(broker.broker().topics().createTopics(request).join().topics().find(ORDERS.topic()).errorCode()).isZero();
     }
 
-    private void starts(boolean withRecords, Path... directories) {
+    private void assertStarts(boolean expectLog, Path... directories) {
         try (EmbeddedBroker broker = start(store, directories)) {
-            assertThat(broker.broker().logs().log(ORDERS).isPresent()).as("orders in %s", List.of(directories)).isEqualTo(withRecords);
+            assertThat(broker.broker().logs().log(ORDERS).isPresent()).as("orders in %s", List.of(directories)).isEqualTo(expectLog);
         }
     }
 
-    private void isRefused(Path... directories) {
+    private void assertStartFails(Path... directories) {
         assertThatThrownBy(() -> start(store, directories)).isInstanceOf(KafkaStorageException.class)
-                .hasMessageContaining("The log directories were [" + old + "] at the last start")
+                .hasMessageContaining("The log directories were [" + oldDir + "] at the last start")
                 .hasMessageContaining("is now " + List.of(directories))
                 .hasMessageContaining("none of this broker's 1 partitions");
     }
 
     @Test
-    void directoriesThatMovedWithoutTheirPartitionsStopEachStart() {
-        isRefused(other);
-        isRefused(other);
-        starts(true, old);
+    void everyStartFailsWhileTheNewDirectoriesHoldNoPartition() {
+        assertStartFails(otherDir);
+        assertStartFails(otherDir);
+        assertStarts(true, oldDir);
     }
 
     @Test
-    void anotherNodesPartitionOfTheSameNameIsNotThisNodes() throws IOException {
-        try (EmbeddedBroker stranger = start(new InMemoryMetadataStore(), other)) {
-            create(stranger);
+    void anotherBrokersPartitionOfTheSameNameDoesNotCount() throws IOException {
+        try (EmbeddedBroker otherBroker = start(new InMemoryMetadataStore(), otherDir)) {
+            create(otherBroker);
         }
-        Files.delete(other.resolve("meta.properties"));
-        isRefused(other);
+        Files.delete(otherDir.resolve("meta.properties"));
+        assertStartFails(otherDir);
     }
 
     @Test
-    void aRenamedDirectoryIsTheSame() throws IOException {
-        Files.move(old, other);
-        starts(true, other);
+    void aRenamedDirectoryIsAccepted() throws IOException {
+        Files.move(oldDir, otherDir);
+        assertStarts(true, otherDir);
     }
 
     @Test
-    void partitionsMayMoveAlone() throws IOException {
-        Files.createDirectories(other);
-        Files.move(old.resolve("orders-0"), other.resolve("orders-0"));
-        starts(true, other);
+    void aNewDirectoryWithTheMovedPartitionsIsAccepted() throws IOException {
+        Files.createDirectories(otherDir);
+        Files.move(oldDir.resolve("orders-0"), otherDir.resolve("orders-0"));
+        assertStarts(true, otherDir);
     }
 
     @Test
-    void aReplacedDiskIsNoMoveNorIsAnotherNameOfIt() throws IOException {
-        Files.move(old, dir.resolve("broken"));
-        starts(false, old);
-        starts(false, Files.createSymbolicLink(dir.resolve("link"), old));
+    void anEmptyDirectoryAtTheSamePathOrASymlinkToItIsAccepted() throws IOException {
+        Files.move(oldDir, dir.resolve("broken"));
+        assertStarts(false, oldDir);
+        assertStarts(false, Files.createSymbolicLink(dir.resolve("link"), oldDir));
     }
 
     @Test
-    void directoriesMayBeAddedAndOneOfThemMayMove() {
-        starts(true, old, other);
-        starts(true, old, dir.resolve("third"));
-        starts(true, old);
+    void otherDirectoriesMayBeAddedReplacedAndRemoved() {
+        assertStarts(true, oldDir, otherDir);
+        assertStarts(true, oldDir, dir.resolve("third"));
+        assertStarts(true, oldDir);
     }
 
-    /** What the message of the refusal recommends. */
+    /** This is the remedy that the error message recommends. */
     @Test
-    void recordsThatAreGoneForGoodAreLetGoByNamingBothOnce() throws IOException {
-        Files.move(old, dir.resolve("broken"));
-        isRefused(other);
-        starts(false, old, other);
-        starts(false, other);
+    void listingOldAndNewDirectoriesOnceAcceptsTheLossOfTheRecords() throws IOException {
+        Files.move(oldDir, dir.resolve("broken"));
+        assertStartFails(otherDir);
+        assertStarts(false, oldDir, otherDir);
+        assertStarts(false, otherDir);
     }
 
     @Test
-    void whoRemembersNothingStartsAsBefore() {
+    void theCheckIsSkippedIfNoDirectoriesWereRecorded() {
         store.alterConfigs("node", "1", java.util.Collections.singletonMap("log.dirs", null));
-        starts(false, other);
+        assertStarts(false, otherDir);
     }
 
     @Test
-    void aNodeWithoutPartitionsGoesWhereItIsTold() {
+    void aBrokerWithoutPartitionsMayChangeItsDirectories() {
         InMemoryMetadataStore empty = new InMemoryMetadataStore();
         start(empty, dir.resolve("first")).close();
         start(empty, dir.resolve("second")).close();

@@ -14,15 +14,15 @@ import org.junit.jupiter.api.Test;
 
 class LogReplayTest {
 
-    /** Looks, with each record, whether the one before is still in memory. */
-    private static final class Forgetful implements CoordinatorShard {
+    /** A shard that asserts, for each record that it loads, that the previous record can be garbage-collected. */
+    private static final class GcCheckingShard implements CoordinatorShard {
 
         private final List<Integer> sizes = new ArrayList<>();
         private WeakReference<byte[]> previous = new WeakReference<>(null);
 
         @Override
         public void replay(CoordinatorRecord record) {
-            throw new AssertionError("nobody writes");
+            throw new AssertionError("replay is not expected");
         }
 
         @Override
@@ -30,7 +30,7 @@ class LogReplayTest {
             for (int i = 0; i < 100 && previous.get() != null; i++) {
                 System.gc();
             }
-            assertThat(previous.get() == null).as("the record before is forgotten").isTrue();
+            assertThat(previous.get() == null).as("the previous record was garbage-collected").isTrue();
             previous = new WeakReference<>(record.value().array());
             sizes.add(record.valueSize());
         }
@@ -55,7 +55,7 @@ class LogReplayTest {
         for (int i = 0; i < records.length; i++) {
             records[i] = new SimpleRecord(0, new byte[] {1}, new byte[1000 + i]);
         }
-        Forgetful shard = new Forgetful();
+        GcCheckingShard shard = new GcCheckingShard();
         LogReplay replay = new LogReplay(shard, "__consumer_offsets-0");
         replay.accept(MemoryRecords.withRecords(Compression.gzip().build(), records).buffer());
         assertThat(shard.sizes).containsExactly(1000, 1001, 1002);

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
 
-/** The history of a group sees skipped records, lost commits and partitions with two owners. */
+/** Tests that {@link GroupHistory} detects skipped records, lost commits and partitions with two owners. */
 class GroupHistoryTest {
 
     @Test
-    void whatIsWrongIsSeen() {
+    void detectsEachKindOfViolation() {
         Acknowledged sent = new Acknowledged();
         sent.put(0, 0);
         sent.put(1, 1);

@@ -17,7 +17,7 @@ import org.milena.broker.history.Read;
 import org.milena.testing.LongRun;
 import org.milena.testing.Seeds;
 
-/** What runs in a cluster while faults strike: each goes on when a broker stops, finds all in order, and sees what is wrong. */
+/** Tests the workloads of the fault tests: each survives the stop of a broker and passes its verification, and a partial transaction is detected. */
 @LongRun
 class LoadsTest {
 
@@ -43,7 +43,7 @@ class LoadsTest {
     }
 
     @Test
-    void theyGoOnWhenABrokerStopsAndFindAllInOrder() throws Exception {
+    void workloadsSurviveTheStopOfABrokerAndPassVerification() throws Exception {
         List<String> topics = List.of("left", "right", "classic", "consumer", "queue");
         for (String topic : topics) {
             brokers.create(topic);
@@ -71,19 +71,19 @@ class LoadsTest {
             transactions.verify();
             classic.verify();
             consumer.verify();
-            tear(transactions.history());
+            assertDetectsPartialTransactions(transactions.history());
         }
         brokers.start(2);
         assertThat(replicas().verify(topics)).isPositive();
         assertThat(replicas().verify(INTERNAL)).isPositive();
     }
 
-    /** One partition's part of each transaction is gone. */
-    private static void tear(History whole) {
-        Map<Integer, List<Read>> log = new HashMap<>(whole.log());
+    /** Removes one partition's records from the history, and asserts that the verification fails. */
+    private static void assertDetectsPartialTransactions(History complete) {
+        Map<Integer, List<Read>> log = new HashMap<>(complete.log());
         log.put(5, List.of());
-        History torn = new History(whole.transactions(), whole.acknowledged(), whole.sessions(), log, whole.groupOffsets());
-        assertThatThrownBy(() -> TransactionalLoad.verify(torn)).isInstanceOf(AssertionError.class);
+        History partial = new History(complete.transactions(), complete.acknowledged(), complete.sessions(), log, complete.groupOffsets());
+        assertThatThrownBy(() -> TransactionalLoad.verify(partial)).isInstanceOf(AssertionError.class);
     }
 
     private Replicas replicas() {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Replicas are compared by their batches, whatever segments these are in; a difference is named with partition, offset and nodes. */
+/** Tests that replicas are compared batch by batch regardless of segment boundaries, and that a mismatch names partition, offset and brokers. */
 class ReplicasTest {
 
     private static final TopicPartition PARTITION = new TopicPartition("orders", 1);
@@ -29,14 +29,14 @@ class ReplicasTest {
     private Replicas replicas;
 
     @BeforeEach
-    void threeNodes() throws IOException {
+    void createLogDirs() throws IOException {
         replicas = new Replicas("nobody:1", Map.of(1, dir.resolve("1"), 2, dir.resolve("2"), 3, dir.resolve("3")));
         for (int node : NODES) {
             Files.createDirectories(dir.resolve(node + "/" + PARTITION));
         }
     }
 
-    /** Appends a batch of one record to the segment. A key is that before the equals sign, with an empty value for a tombstone. */
+    /** Appends a batch of one record to the segment. {@code keyAndValue} has the form "key=value"; an empty value is a tombstone. */
     private void write(int node, long segment, long offset, String keyAndValue) throws IOException {
         String[] parts = keyAndValue.split("=", 2);
         SimpleRecord record = new SimpleRecord(7, parts[0].getBytes(), parts[1].isEmpty() ? null : parts[1].getBytes());
@@ -54,7 +54,7 @@ class ReplicasTest {
     }
 
     @Test
-    void otherSegmentsAreNoDifference() throws Exception {
+    void differentSegmentBoundariesAreNoMismatch() throws Exception {
         writeToAll(0, "a=1");
         write(1, 0, 1, "b=1");
         write(2, 1, 1, "b=1");
@@ -66,7 +66,7 @@ class ReplicasTest {
     }
 
     @Test
-    void anotherBatch() throws Exception {
+    void aDifferentBatchIsReported() throws Exception {
         writeToAll(0, "a=1");
         write(1, 0, 1, "b=1");
         write(2, 0, 1, "b=1");
@@ -78,7 +78,7 @@ class ReplicasTest {
     }
 
     @Test
-    void aBatchThatIsMissing() throws Exception {
+    void aMissingBatchIsReported() throws Exception {
         writeToAll(0, "a=1");
         write(1, 0, 1, "b=1");
         write(3, 0, 1, "b=1");
@@ -89,7 +89,7 @@ class ReplicasTest {
     }
 
     @Test
-    void whatCompactionRemovesMayBeMissing() throws Exception {
+    void recordsThatCompactionRemovesMayBeMissing() throws Exception {
         write(1, 0, 0, "a=1");
         write(2, 0, 0, "a=1");
         write(1, 0, 1, "b=");

@@ -8,13 +8,13 @@ import org.milena.broker.log.LogConfig;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 
-/** Begins to lead partitions in tests that have no controller. */
+/** Makes a broker the leader of partitions in tests that have no controller. */
 public final class Leaders {
 
     private Leaders() {
     }
 
-    /** Makes the log if it is not there. */
+    /** Creates the logs if they do not exist, and becomes their leader. */
     public static void lead(ReplicaManager replicas, TopicImage topic, List<PartitionImage> partitions, LogConfig config) {
         replicas.open(topic, partitions, config);
         replicas.lead(topic, partitions);

@@ -30,16 +30,16 @@ import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.protocol.PrivateApiKey;
 
-/** Markers for a partition that another broker leads. */
+/** Tests how transaction markers are sent to a partition that another broker leads. */
 class TransactionPartitionsTest {
 
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
     private static final int PARTITIONS = 10;
 
-    private record Sent(int broker, List<WritableTxnMarker> markers, CompletableFuture<ApiMessage> answer) {
+    private record Sent(int broker, List<WritableTxnMarker> markers, CompletableFuture<ApiMessage> response) {
 
-        /** With an error for each marker; the last one is that of the rest. */
-        void answer(Errors... errors) {
+        /** Completes the request with one error per marker. The last error also applies to all remaining markers. */
+        void respond(Errors... errors) {
             List<WritableTxnMarkerResult> results = new ArrayList<>();
             for (WritableTxnMarker marker : markers) {
                 Errors error = errors[Math.min(results.size(), errors.length - 1)];
@@ -47,7 +47,7 @@ class TransactionPartitionsTest {
                         List.of(new WritableTxnMarkerTopicResult().setName("orders").setPartitions(List.of(new WritableTxnMarkerPartitionResult()
                                 .setErrorCode(error.code()))))));
             }
-            answer.complete(new WriteTxnMarkersResponseData().setMarkers(results));
+            response.complete(new WriteTxnMarkersResponseData().setMarkers(results));
         }
 
         List<Long> producers() {
@@ -60,12 +60,12 @@ class TransactionPartitionsTest {
         @Override
         public CompletableFuture<ApiMessage> send(int broker, ApiKeys api, short version, ApiMessage request) {
             sent.add(new Sent(broker, ((WriteTxnMarkersRequestData) request).markers(), new CompletableFuture<>()));
-            return sent.get(sent.size() - 1).answer;
+            return sent.get(sent.size() - 1).response;
         }
 
         @Override
         public CompletableFuture<Struct> send(int broker, PrivateApiKey api, Struct request) {
-            throw new AssertionError("Nothing else is asked");
+            throw new AssertionError("No private request is expected");
         }
     };
     private final TopicImage topic =
@@ -77,83 +77,83 @@ class TransactionPartitionsTest {
             new TransactionPartitions(1, () -> image, new ReplicaManager(null, AppendGate.OPEN, () -> image), null, null,
             peers);
 
-    private CompletableFuture<Void> write(long producerId, boolean flushed) {
-        return write(ORDERS, producerId, flushed);
+    private CompletableFuture<Void> write(long producerId, boolean flush) {
+        return write(ORDERS, producerId, flush);
     }
 
-    private CompletableFuture<Void> write(TopicPartition partition, long producerId, boolean flushed) {
-        return partitions.write(partition, producerId, (short) 4, 5, true, (short) 2, flushed);
+    private CompletableFuture<Void> write(TopicPartition partition, long producerId, boolean flush) {
+        return partitions.write(partition, producerId, (short) 4, 5, true, (short) 2, flush);
     }
 
     @Test
-    void aMarkerGoesToTheLeaderAndComesBackAsItsAnswerSays() {
+    void aMarkerIsSentToTheLeaderAndCompletesWithItsResponse() {
         CompletableFuture<Void> written = write(7, true);
         assertThat(sent.get(0).broker).isEqualTo(2);
         assertThat(TransactionPartitions.isFlushed(sent.get(0).markers.get(0))).isTrue();
         assertThat(written).isNotDone();
-        sent.get(0).answer(Errors.NONE);
+        sent.get(0).respond(Errors.NONE);
         assertThat(written).isCompleted();
         CompletableFuture<Void> late = write(7, false);
         assertThat(TransactionPartitions.isFlushed(sent.get(1).markers.get(0))).isFalse();
-        sent.get(1).answer(Errors.INVALID_PRODUCER_EPOCH);
+        sent.get(1).respond(Errors.INVALID_PRODUCER_EPOCH);
         assertThat(late).isCompletedExceptionally().failsWithin(0, TimeUnit.SECONDS).withThrowableThat()
                 .withCauseInstanceOf(InvalidProducerEpochException.class);
     }
 
     @Test
-    void aLeaderThatHasNotHeardOfTheTopicYetDoesNotEndTheAttempts() {
+    void anUnknownTopicAtTheLeaderIsRetriable() {
         CompletableFuture<Void> written = write(7, false);
-        sent.get(0).answer(Errors.UNKNOWN_TOPIC_OR_PARTITION);
+        sent.get(0).respond(Errors.UNKNOWN_TOPIC_OR_PARTITION);
         assertThat(written).failsWithin(0, TimeUnit.SECONDS).withThrowableThat().withCauseInstanceOf(NotLeaderOrFollowerException.class);
     }
 
     @Test
-    void noMarkerOvertakesTheOneBeforeOfItsProducer() {
+    void aProducersMarkersAreSentInOrder() {
         write(7, false);
         CompletableFuture<Void> second = write(7, false);
         CompletableFuture<Void> other = write(8, false);
         assertThat(sent).hasSize(1);
-        sent.get(0).answer(Errors.NOT_LEADER_OR_FOLLOWER);
+        sent.get(0).respond(Errors.NOT_LEADER_OR_FOLLOWER);
         assertThat(sent).hasSize(2);
         assertThat(sent.get(1).producers()).containsExactly(7L, 8L);
-        sent.get(1).answer(Errors.NONE, Errors.INVALID_PRODUCER_EPOCH);
+        sent.get(1).respond(Errors.NONE, Errors.INVALID_PRODUCER_EPOCH);
         assertThat(second).isCompleted();
-        assertThat(other).as("each hears of its own marker").isCompletedExceptionally();
+        assertThat(other).as("each marker gets its own error").isCompletedExceptionally();
     }
 
     @Test
-    void markersThatComeWhileABrokerIsAskedGoInOneRequest() {
+    void markersQueuedBehindInFlightRequestsAreBatched() {
         List<CompletableFuture<Void>> written = new ArrayList<>();
         for (int producer = 0; producer < 100; producer++) {
             for (int partition = 0; partition < PARTITIONS; partition++) {
                 written.add(write(new TopicPartition("orders", partition), producer, false));
             }
         }
-        assertThat(sent).as("requests under way").hasSize(MarkerRequests.MOST_UNDER_WAY);
+        assertThat(sent).as("requests in flight").hasSize(MarkerRequests.MOST_UNDER_WAY);
         for (int next = 0; next < sent.size(); next++) {
-            sent.get(next).answer(Errors.NONE);
+            sent.get(next).respond(Errors.NONE);
         }
         assertThat(written).allSatisfy(each -> assertThat(each).isCompleted());
         assertThat(sent.size()).as("requests for 1000 markers").isLessThanOrEqualTo(2 * MarkerRequests.MOST_UNDER_WAY);
     }
 
     @Test
-    void aPartitionThatDoesNotAnswerHoldsUpNoOther() {
+    void anUnresponsivePartitionDoesNotBlockOthers() {
         CompletableFuture<Void> stuck = write(7, false);
         for (int producer = 0; producer < 20; producer++) {
             write(producer, false);
             CompletableFuture<Void> other = write(new TopicPartition("orders", 1), producer, false);
-            sent.get(sent.size() - 1).answer(Errors.NONE);
+            sent.get(sent.size() - 1).respond(Errors.NONE);
             assertThat(other).isCompleted();
         }
         assertThat(stuck).isNotDone();
     }
 
     @Test
-    void whereABrokerIsGoneEachMarkerFails() {
+    void allMarkersFailWhenTheBrokerDisconnects() {
         List<CompletableFuture<Void>> written = List.of(write(7, false), write(8, false), write(9, false));
         for (int next = 0; next < sent.size(); next++) {
-            sent.get(next).answer.completeExceptionally(new DisconnectException("gone"));
+            sent.get(next).response.completeExceptionally(new DisconnectException("gone"));
         }
         assertThat(written).allSatisfy(each -> assertThat(each).failsWithin(0, TimeUnit.SECONDS).withThrowableThat()
                 .withCauseInstanceOf(DisconnectException.class));

@@ -19,7 +19,7 @@ import org.milena.broker.testing.Logged;
 import org.milena.broker.transaction.TransactionFixture.FakeMarkers.Marker;
 import org.milena.broker.transaction.TransactionFixture.Producer;
 
-/** Rules 15: {@code kafka-transactions abort} for a transaction that its coordinator knows. */
+/** Tests {@code kafka-transactions abort} for a transaction that its coordinator knows (protocol rule 15). */
 class ClientMarkersTest {
 
     private static final TopicPartition C = new TopicPartition("c", 0);
@@ -31,18 +31,18 @@ class ClientMarkersTest {
         f.topicExists();
     }
 
-    private CompletableFuture<Map<TopicPartition, Errors>> later(Producer producer, int coordinatorEpoch, boolean commit,
+    private CompletableFuture<Map<TopicPartition, Errors>> writeMarkers(Producer producer, int coordinatorEpoch, boolean commit,
                                                                  TopicPartition... partitions) {
         return f.coordinator.writeMarkers(producer.id(), producer.epoch(), coordinatorEpoch, commit, V0, Set.of(partitions));
     }
 
     private Errors abort(Producer producer, int coordinatorEpoch) {
-        return f.world.get(later(producer, coordinatorEpoch, false, A)).get(A);
+        return f.world.get(writeMarkers(producer, coordinatorEpoch, false, A)).get(A);
     }
 
     @ParameterizedTest
     @ValueSource(shorts = {V0, V2})
-    void itsCoordinatorAbortsAllOfItAndItsProducerIsFenced(short version) {
+    void theCoordinatorAbortsTheWholeTransactionAndFencesItsProducer(short version) {
         f.add(p, version, A, B);
         try (Logged logged = new Logged(TransactionCoordinatorShard.class.getName())) {
             assertThat(abort(p, 0)).isEqualTo(Errors.NONE);
@@ -56,49 +56,49 @@ class ClientMarkersTest {
     }
 
     @Test
-    void theAnswerWaitsForTheMarkersButNotForEver() {
+    void theResponseWaitsForTheMarkersOnlyUntilATimeout() {
         f.add(p, V2, A);
         f.markers.stalled = true;
-        var first = later(p, 0, false, A);
-        var second = later(p, 0, false, A);
+        var first = writeMarkers(p, 0, false, A);
+        var second = writeMarkers(p, 0, false, A);
         f.world.run();
         assertThat(first).isNotDone();
         f.markers.resume();
         assertThat(f.world.get(first)).containsEntry(A, Errors.NONE);
-        assertThat(f.world.get(second).get(A)).as("who comes while that is decided").isIn(Errors.NONE, Errors.CONCURRENT_TRANSACTIONS);
+        assertThat(f.world.get(second).get(A)).as("a concurrent second request").isIn(Errors.NONE, Errors.CONCURRENT_TRANSACTIONS);
 
         f.add(p.plus(1), V2, A);
         f.markers.stalled = true;
-        var stuck = later(p.plus(1), f.epoch(), false, A);
+        var stuck = writeMarkers(p.plus(1), f.epoch(), false, A);
         f.world.advance(1_000);
-        assertThat(f.world.get(stuck)).as("it is decided").containsEntry(A, Errors.NONE);
-        var again = later(p.plus(1), f.epoch(), false, A);
+        assertThat(f.world.get(stuck)).as("the abort is decided").containsEntry(A, Errors.NONE);
+        var again = writeMarkers(p.plus(1), f.epoch(), false, A);
         f.world.advance(1_000);
-        assertThat(f.world.get(again)).as("and being aborted already").containsEntry(A, Errors.NONE);
+        assertThat(f.world.get(again)).as("the abort is already in progress").containsEntry(A, Errors.NONE);
     }
 
     @Test
-    void whatTheTransactionDoesNotHoldGetsItsMarker() {
+    void aPartitionOutsideTheTransactionGetsTheClientsOwnMarker() {
         f.add(p, V2, A);
-        assertThat(f.world.get(later(p, 3, false, A, C))).isEqualTo(Map.of(A, Errors.NONE, C, Errors.NONE));
+        assertThat(f.world.get(writeMarkers(p, 3, false, A, C))).isEqualTo(Map.of(A, Errors.NONE, C, Errors.NONE));
         assertThat(f.markers.written).containsExactlyInAnyOrder(new Marker(C, p.id(), p.epoch(), 3, false, V0),
                 new Marker(A, p.id(), (short) 1, f.epoch(), false, V2));
     }
 
-    /** The same request ends nothing at the coordinator's broker, which leads another partition of it. */
+    /** The same request must abort nothing on the coordinator's broker, which leads only another partition of the transaction. */
     @Test
-    void theLeaderOfAPartitionIsToBeAsked() {
+    void theRequestMustGoToThePartitionsLeader() {
         f.add(p, V2, A, B);
         f.markers.failing.put(A, new NotLeaderOrFollowerException("Broker 2 leads it"));
-        assertThat(f.world.get(later(p, 0, false, A))).isEqualTo(Map.of(A, Errors.NOT_LEADER_OR_FOLLOWER));
+        assertThat(f.world.get(writeMarkers(p, 0, false, A))).isEqualTo(Map.of(A, Errors.NOT_LEADER_OR_FOLLOWER));
         assertThat(f.stateName()).isEqualTo(TransactionState.ONGOING);
-        assertThat(f.world.get(later(p, 0, false, A, C))).isEqualTo(Map.of(A, Errors.NOT_LEADER_OR_FOLLOWER, C, Errors.NONE));
+        assertThat(f.world.get(writeMarkers(p, 0, false, A, C))).isEqualTo(Map.of(A, Errors.NOT_LEADER_OR_FOLLOWER, C, Errors.NONE));
     }
 
     @Test
-    void noClientCommitsInTheProducersPlace() {
+    void aClientCannotCommitOrOverrideTheProducersCommit() {
         f.add(p, V2, A);
-        assertThat(f.world.get(later(p, 0, true, A))).containsEntry(A, Errors.CONCURRENT_TRANSACTIONS);
+        assertThat(f.world.get(writeMarkers(p, 0, true, A))).containsEntry(A, Errors.CONCURRENT_TRANSACTIONS);
         f.markers.stalled = true;
         f.end(p, true, V2);
         assertThat(abort(p, 0)).as("it is being committed").isEqualTo(Errors.CONCURRENT_TRANSACTIONS);
@@ -108,7 +108,7 @@ class ClientMarkersTest {
     }
 
     @Test
-    void aPreparedBranchIsRefused() {
+    void aPreparedBranchCannotBeAborted() {
         f.add(p, V2, A);
         f.prepare(p, 1);
         assertThat(abort(p, 0)).isEqualTo(Errors.CONCURRENT_TRANSACTIONS);
@@ -116,12 +116,12 @@ class ClientMarkersTest {
     }
 
     @Test
-    void whoKnowsAnOlderEpochOrCoordinatorAbortsNothing() {
+    void aStaleProducerOrCoordinatorEpochAbortsNothing() {
         f.add(p, V2, A);
         f.end(p, true, V2);
         f.add(p.plus(1), V2, A);
         f.markers.written.clear();
-        assertThat(abort(p, f.epoch())).as("the producer went on").isEqualTo(Errors.INVALID_PRODUCER_EPOCH);
+        assertThat(abort(p, f.epoch())).as("the producer has a newer epoch").isEqualTo(Errors.INVALID_PRODUCER_EPOCH);
         f.markers.written.add(new Marker(A, p.id(), (short) 1, 5, true, V2));
         assertThat(abort(p.plus(1), 4)).as("the partition knows a newer coordinator").isEqualTo(Errors.TRANSACTION_COORDINATOR_FENCED);
         assertThat(f.stateName()).isEqualTo(TransactionState.ONGOING);
@@ -129,7 +129,7 @@ class ClientMarkersTest {
     }
 
     @Test
-    void theLastEpochIsFollowedByANewProducerId() {
+    void abortingAtTheMaximumEpochAllocatesANewProducerId() {
         f.given(f.idle(TransactionState.COMPLETE_COMMIT, 500, Short.MAX_VALUE - 1));
         Producer last = new Producer(Errors.NONE, 500, (short) (Short.MAX_VALUE - 1));
         f.add(last, V2, A);

@@ -21,7 +21,7 @@ import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.metadata.MetadataImages;
 
-/** Which partitions move when brokers come and go. */
+/** Tests the reassignments that {@link PartitionBalance} plans when brokers are added or removed. */
 class PartitionBalanceTest {
 
     private final List<TopicImage> topics = new ArrayList<>();
@@ -38,37 +38,37 @@ class PartitionBalanceTest {
                 .map(row -> new PartitionImage(row.index(), -1, 0, row.replicas(), row.replicas())).toList(), Map.of(), false));
     }
 
-    private Map<TopicPartition, List<Integer>> moves(Integer... leaving) {
+    private Map<TopicPartition, List<Integer>> plan(Integer... leaving) {
         return PartitionBalance.of(image(), topics, Set.of(leaving));
     }
 
-    /** Carries the moves out, and returns how many replicas are copied. */
+    /** Applies the planned reassignments, and returns the number of replicas that they add. */
     private int balance(Integer... leaving) {
-        Map<TopicPartition, List<Integer>> moves = moves(leaving);
-        int[] copies = {0};
+        Map<TopicPartition, List<Integer>> moves = plan(leaving);
+        int[] added = {0};
         topics.replaceAll(topic -> new TopicImage(topic.id(), topic.name(), false, topic.partitions().stream().map(partition -> {
-            List<Integer> to = moves.getOrDefault(new TopicPartition(topic.name(), partition.index()), partition.replicas());
-            assertThat(to).hasSameSizeAs(partition.replicas()).doesNotHaveDuplicates().noneMatch(Set.of(leaving)::contains);
-            copies[0] += (int) to.stream().filter(broker -> !partition.replicas().contains(broker)).count();
-            return new PartitionImage(partition.index(), -1, 0, to, to);
+            List<Integer> target = moves.getOrDefault(new TopicPartition(topic.name(), partition.index()), partition.replicas());
+            assertThat(target).hasSameSizeAs(partition.replicas()).doesNotHaveDuplicates().noneMatch(Set.of(leaving)::contains);
+            added[0] += (int) target.stream().filter(broker -> !partition.replicas().contains(broker)).count();
+            return new PartitionImage(partition.index(), -1, 0, target, target);
         }).toList(), Map.of(), false));
-        return copies[0];
+        return added[0];
     }
 
-    private List<List<Integer>> replicas(List<TopicImage> of) {
-        return of.stream().flatMap(topic -> topic.partitions().stream()).map(PartitionImage::replicas).toList();
+    private List<List<Integer>> replicas(List<TopicImage> selected) {
+        return selected.stream().flatMap(topic -> topic.partitions().stream()).map(PartitionImage::replicas).toList();
     }
 
-    private void assertEven(List<TopicImage> of, Set<Integer> leaving, long seed) {
-        Map<Integer, Integer> led = new HashMap<>();
-        replicas(of).forEach(replicas -> led.merge(replicas.get(0), 1, Integer::sum));
+    private void assertLeadersEven(List<TopicImage> selected, Set<Integer> leaving, long seed) {
+        Map<Integer, Integer> leaderCounts = new HashMap<>();
+        replicas(selected).forEach(replicas -> leaderCounts.merge(replicas.get(0), 1, Integer::sum));
         IntSummaryStatistics counts = IntStream.rangeClosed(1, brokers).filter(broker -> !leaving.contains(broker))
-                .map(broker -> led.getOrDefault(broker, 0)).summaryStatistics();
-        assertThat(counts.getMax() - counts.getMin()).as("seed " + seed + ": " + led).isLessThanOrEqualTo(1);
+                .map(broker -> leaderCounts.getOrDefault(broker, 0)).summaryStatistics();
+        assertThat(counts.getMax() - counts.getMin()).as("seed " + seed + ": " + leaderCounts).isLessThanOrEqualTo(1);
     }
 
     @Test
-    void fromThreeToFiveNothingIsCopiedButWhatTheNewBrokersGet() {
+    void growingFromThreeToFiveBrokersAddsReplicasOnlyOnTheNewBrokers() {
         brokers = 3;
         create(30, 3);
         create(15, 3);
@@ -76,11 +76,11 @@ class PartitionBalanceTest {
         assertThat(balance()).isEqualTo(2 * 45 * 3 / 5);
         assertThat(replicas(topics).stream().flatMap(List::stream).collect(Collectors.groupingBy(broker -> broker, Collectors.counting())))
                 .isEqualTo(Map.of(1, 27L, 2, 27L, 3, 27L, 4, 27L, 5, 27L));
-        assertThat(Set.copyOf(replicas(topics))).as("one group for each broker").hasSize(5);
+        assertThat(Set.copyOf(replicas(topics))).as("one replica list per broker").hasSize(5);
     }
 
     @Test
-    void replicasComeToLieInDifferentRacks() {
+    void replicasAreSpreadOverRacks() {
         brokers = 3;
         create(12, 3);
         brokers = 6;
@@ -90,41 +90,41 @@ class PartitionBalanceTest {
     }
 
     @Test
-    void whateverComesAndGoesOneRoundMakesAllEvenAndTheNextHasNothingToDo() {
+    void oneRoundBalancesAnyChangeOfBrokersAndASecondPlansNothing() {
         for (long seed = 0; seed < 300; seed++) {
             Random random = new Random(seed);
             topics.clear();
             brokers = 3 + random.nextInt(5);
             racks = 1 + random.nextInt(3);
-            for (int left = random.nextInt(12); left > 0; left--) {
+            for (int remaining = random.nextInt(12); remaining > 0; remaining--) {
                 create(1 + random.nextInt(random.nextBoolean() ? 2 : 20), 1 + random.nextInt(3));
             }
-            assertThat(moves()).as("seed " + seed + ": as they were made").isEmpty();
+            assertThat(plan()).as("seed " + seed + ": after creation").isEmpty();
             brokers += 1 + random.nextInt(4);
             Integer[] leaving = random.nextBoolean() ? new Integer[] {1 + random.nextInt(brokers)} : new Integer[0];
             balance(leaving);
-            assertEven(topics, Set.of(leaving), seed);
+            assertLeadersEven(topics, Set.of(leaving), seed);
             for (TopicImage topic : topics) {
-                assertEven(List.of(topic), Set.of(leaving), seed);
+                assertLeadersEven(List.of(topic), Set.of(leaving), seed);
             }
-            assertThat(moves(leaving)).as("seed " + seed + ": afterwards").isEmpty();
+            assertThat(plan(leaving)).as("seed " + seed + ": afterwards").isEmpty();
         }
     }
 
     @Test
-    void aBrokerThatIsAwayIsEmptiedOnlyWhenItIsNamed() {
+    void anOfflineBrokerIsDrainedOnlyOnRequest() {
         brokers = 4;
         create(8, 3);
         brokers = 3;
-        assertThatThrownBy(this::moves).hasMessage("Broker 4 has replicas but is offline. Start it, or reassign its replicas to other brokers");
+        assertThatThrownBy(this::plan).hasMessage("Broker 4 has replicas but is offline. Start it, or reassign its replicas to other brokers");
         assertThat(balance(4)).isEqualTo(6);
     }
 
     @Test
-    void noTopicLosesACopy() {
+    void aPlanThatWouldLowerAReplicationFactorIsRejected() {
         brokers = 3;
         create(1, 3);
-        assertThatThrownBy(() -> moves(3))
+        assertThatThrownBy(() -> plan(3))
                 .hasMessage("Topic t0 has replication factor 3, but only 2 broker(s) would remain. Add a broker first");
     }
 }

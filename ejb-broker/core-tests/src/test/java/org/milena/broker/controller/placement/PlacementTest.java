@@ -16,7 +16,7 @@ import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.metadata.MetadataImages;
 
-/** Topics of the first broker get replicas on five others in three racks. */
+/** Tests where replicas are added to a topic that is on broker 1, in a cluster of six brokers in three racks. */
 class PlacementTest {
 
     private static final List<String> RACKS = List.of("a", "a", "b", "b", "c", "c");
@@ -32,21 +32,22 @@ class PlacementTest {
     }
 
     @Test
-    void moreReplicasKeepWhatIsThereAndAreInOtherRacks() {
-        Map<Integer, List<Integer>> more = new MoreReplicas(image, List.of()).of(TOPIC, 3);
-        assertThat(more).hasSize(12);
-        assertThat(more.values()).allSatisfy(replicas -> {
+    void addedReplicasAreInOtherRacksAndExistingReplicasAreKept() {
+        Map<Integer, List<Integer>> assignments = new MoreReplicas(image, List.of()).of(TOPIC, 3);
+        assertThat(assignments).hasSize(12);
+        assertThat(assignments.values()).allSatisfy(replicas -> {
             assertThat(replicas).hasSize(3).doesNotHaveDuplicates().contains(1);
             assertThat(replicas.stream().map(PlacementTest::rack)).doesNotHaveDuplicates();
         });
-        Map<Integer, Integer> first = new HashMap<>();
-        more.values().forEach(replicas -> first.merge(replicas.get(0), 1, Integer::sum));
-        assertThat(first.values()).as("leaders are spread over the brokers that can be first: %s", first).containsExactly(4, 4, 4);
+        Map<Integer, Integer> preferredLeaders = new HashMap<>();
+        assignments.values().forEach(replicas -> preferredLeaders.merge(replicas.get(0), 1, Integer::sum));
+        assertThat(preferredLeaders.values()).as("partitions by preferred leader: %s", preferredLeaders).containsExactly(4, 4, 4);
     }
 
     @Test
-    void onlyTheLackingOnesAreAdded() {
-        PartitionImage partition = new PartitionImage(0, 2, 0, List.of(2, 1), List.of(2, 1)); // both in one rack: no new partition would be there
+    void onlyMissingReplicasAreAdded() {
+        // Both replicas are in one rack, which the placement of a new partition would avoid.
+        PartitionImage partition = new PartitionImage(0, 2, 0, List.of(2, 1), List.of(2, 1));
         TopicImage pairs = MetadataImages.withPartitions(TOPIC, List.of(partition, new PartitionImage(1, 1, 0, List.of(1, 3, 5), List.of(1, 3, 5))));
         assertThat(new MoreReplicas(image, List.of()).of(pairs, 3)).containsOnlyKeys(0).hasEntrySatisfying(0, replicas ->
                 assertThat(replicas).hasSize(3).startsWith(2, 1));

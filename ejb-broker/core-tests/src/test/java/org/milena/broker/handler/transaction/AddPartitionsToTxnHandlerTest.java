@@ -22,7 +22,7 @@ class AddPartitionsToTxnHandlerTest {
     private static final MetadataImage NO_TOPICS = new MetadataImage(1, "cluster", 1, List.of(), Map.of(), Map.of(), Map.of(), Map.of());
 
     private static AddPartitionsToTxnResponseData call(int version, AddPartitionsToTxnRequestData request) {
-        List<AddPartitionsToTxnResponseData> answers = new ArrayList<>();
+        List<AddPartitionsToTxnResponseData> responses = new ArrayList<>();
         RequestContext context = (RequestContext) Proxy.newProxyInstance(RequestContext.class.getClassLoader(), new Class<?>[] {RequestContext.class},
                 (proxy, method, args) -> {
                     if (method.getName().equals("apiVersion")) {
@@ -35,11 +35,11 @@ class AddPartitionsToTxnHandlerTest {
                         return TestAuthorizers.UNRESTRICTED;
                     }
                     assertThat(method.getName()).isEqualTo("reply");
-                    answers.add((AddPartitionsToTxnResponseData) args[0]);
+                    responses.add((AddPartitionsToTxnResponseData) args[0]);
                     return null;
                 });
         new AddPartitionsToTxnHandler(null, () -> NO_TOPICS).handle(context, request);
-        return answers.get(0);
+        return responses.get(0);
     }
 
     private static AddPartitionsToTxnTopicCollection topics() {
@@ -56,14 +56,14 @@ class AddPartitionsToTxnHandlerTest {
         return order;
     }
 
-    /** KafkaJS takes the answers by their places. */
+    /** KafkaJS matches the results to its request by position. */
     @Test
-    void theAnswerHasTheOrderOfTheRequest() {
-        String[] asked = {"z7", "z0", "z3", "a7", "a0", "a3", "m7", "m0", "m3", "b7", "b0", "b3"};
+    void theResponseKeepsTheOrderOfTheRequest() {
+        String[] requested = {"z7", "z0", "z3", "a7", "a0", "a3", "m7", "m0", "m3", "b7", "b0", "b3"};
         assertThat(order(call(3, new AddPartitionsToTxnRequestData().setV3AndBelowTransactionalId("id").setV3AndBelowTopics(topics()))
-                .resultsByTopicV3AndBelow())).containsExactly(asked);
+                .resultsByTopicV3AndBelow())).containsExactly(requested);
         AddPartitionsToTxnRequestData batched = new AddPartitionsToTxnRequestData();
         batched.transactions().add(new AddPartitionsToTxnTransaction().setTransactionalId("id").setTopics(topics()));
-        assertThat(order(call(5, batched).resultsByTransaction().find("id").topicResults())).containsExactly(asked);
+        assertThat(order(call(5, batched).resultsByTransaction().find("id").topicResults())).containsExactly(requested);
     }
 }

@@ -14,7 +14,10 @@ import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.protocol.schema.XaBranchSchemas.Action;
 import org.milena.testing.Wait;
 
-/** Servers that have the same node identifier would roll back each other's branches, each through the broker that it has inside. */
+/**
+ * Tests that a resource manager name is exclusive across brokers. Application servers with the same XA node name would otherwise roll back each
+ * other's branches, each through its own embedded broker.
+ */
 class NamesAcrossBrokersTest {
 
     @TempDir
@@ -26,34 +29,34 @@ class NamesAcrossBrokersTest {
         return EmbeddedBroker.startMember(dir.resolve("node-" + id), store.forAnother(), Map.of("node.id", String.valueOf(id)));
     }
 
-    private static int take(WireClient client, String process) throws IOException {
+    private static int acquireName(WireClient client, String process) throws IOException {
         return BranchWire.call(client, BranchMessages.request(Action.TAKE_NAME, "crm").set("process", process)).getInt("xa_code");
     }
 
-    private static void awaitTaken(WireClient client, String process) throws IOException {
-        Wait.until(process + " has the name", () -> take(client, process) == 0);
+    private static void awaitName(WireClient client, String process) throws IOException {
+        Wait.until(process + " has the name", () -> acquireName(client, process) == 0);
     }
 
     @Test
-    void oneProcessAtATimeHasAResourceManagersNameInTheWholeCluster() throws Exception {
+    void onlyOneProcessInTheClusterHoldsAResourceManagerName() throws Exception {
         try (EmbeddedBroker one = start(1); EmbeddedBroker two = start(2); WireClient second = new WireClient(two.port())) {
             Wait.until("both brokers are registered", () -> two.broker().metadata().image().brokers().size() >= 2);
             try (WireClient first = new WireClient(one.port())) {
-                awaitTaken(first, "p1");
-                assertThat(take(second, "p2")).isEqualTo(XAException.XAER_DUPID);
-                assertThat(take(second, "p1")).as("the same process may ask any broker").isZero();
-                assertThat(take(first, "p1")).isZero();
+                awaitName(first, "p1");
+                assertThat(acquireName(second, "p2")).isEqualTo(XAException.XAER_DUPID);
+                assertThat(acquireName(second, "p1")).as("the same process may use any broker").isZero();
+                assertThat(acquireName(first, "p1")).isZero();
             }
         }
     }
 
     @Test
-    void aNameIsFreeWhenItsProcessIsGoneFromItsBroker() throws Exception {
+    void aNameIsReleasedWhenItsProcessDisconnects() throws Exception {
         try (EmbeddedBroker one = start(1); EmbeddedBroker two = start(2); WireClient second = new WireClient(two.port())) {
             try (WireClient first = new WireClient(one.port())) {
-                awaitTaken(first, "p1");
+                awaitName(first, "p1");
             }
-            awaitTaken(second, "p2");
+            awaitName(second, "p2");
         }
     }
 }

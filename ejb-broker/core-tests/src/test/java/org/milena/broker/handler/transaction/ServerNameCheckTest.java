@@ -23,8 +23,8 @@ class ServerNameCheckTest {
 
     private final MetadataCache metadata = new MetadataCache(MetadataImages.empty("c"));
 
-    /** Other brokers, by the names of their servers; who is not here can't be reached. */
-    private record Servers(Map<Integer, String> names) implements Peers {
+    /** Fakes the other brokers, given the XA node names of their application servers. A broker that is not in the map is unreachable. */
+    private record FakePeers(Map<Integer, String> names) implements Peers {
 
         @Override
         public CompletableFuture<ApiMessage> send(int broker, ApiKeys api, short version, ApiMessage request) {
@@ -47,9 +47,9 @@ class ServerNameCheckTest {
 
     private List<String> warnings(String name, Map<Integer, String> others) {
         try (Logged log = new Logged(ServerNameCheck.class.getName())) {
-            metadata.addListener(new ServerNameCheck(4, name, new OtherNames(4, metadata::image, new Servers(others))));
+            metadata.addListener(new ServerNameCheck(4, name, new OtherNames(4, metadata::image, new FakePeers(others))));
             publish(1, 2, 3);
-            assertThat(log.messages()).as("it has not joined").isEmpty();
+            assertThat(log.messages()).as("broker 4 has not joined yet").isEmpty();
             publish(1, 2, 3, 4);
             publish(1, 2, 3, 4, 5);
             return List.copyOf(log.messages());
@@ -57,7 +57,7 @@ class ServerNameCheckTest {
     }
 
     @Test
-    void aServerThatJoinsUnderAnothersNameSaysSoOnce() {
+    void aDuplicateNodeNameIsLoggedOnceAfterJoining() {
         assertThat(warnings("1", Map.of(1, "1", 2, "two", 5, "1"))).containsExactly("This application server has the same XA node name, 1, as that "
                 + "of broker 1. Enterprise beans of one server cannot send records in transactions while the other runs, and after a crash each may "
                 + "roll back the other's prepared database transactions. Give each server a unique name: -Djboss.tx.node.id=NAME on WildFly, "
@@ -65,7 +65,7 @@ class ServerNameCheckTest {
     }
 
     @Test
-    void namesOfTheirOwnAreFine() {
+    void uniqueNodeNamesLogNoWarning() {
         assertThat(warnings("four", Map.of(1, "1", 2, "two"))).isEmpty();
     }
 }

@@ -9,31 +9,31 @@ import org.junit.jupiter.api.Test;
 
 class ConnectionFailureTest {
 
-    private static boolean mayPass(String state, String message, Throwable cause) {
-        SQLException ofAPool = new SQLException("of a server's pool", new SQLException(message, state, cause));
-        return ConnectionFailure.mayPass(new DatabaseException("can't be opened", ofAPool));
+    private static boolean isTransient(String sqlState, String message, Throwable cause) {
+        SQLException poolException = new SQLException("of a server's pool", new SQLException(message, sqlState, cause));
+        return ConnectionFailure.mayPass(new DatabaseException("can't be opened", poolException));
     }
 
     @Test
-    void whoIsNotThereYetMayCome() {
-        assertThat(mayPass("08001", "Connection to db:5432 refused", new ConnectException("refused"))).isTrue();
-        assertThat(mayPass("08006", "The connection attempt failed", null)).isTrue();
-        assertThat(mayPass("57P03", "FATAL: the database system is starting up", null)).isTrue();
+    void anUnreachableOrStartingDatabaseIsTransient() {
+        assertThat(isTransient("08001", "Connection to db:5432 refused", new ConnectException("refused"))).isTrue();
+        assertThat(isTransient("08006", "The connection attempt failed", null)).isTrue();
+        assertThat(isTransient("57P03", "FATAL: the database system is starting up", null)).isTrue();
     }
 
     @Test
-    void aPoolerTellsItInItsOwnWay() {
-        assertThat(mayPass("08P01", "FATAL: server login failed: FATAL the database system is starting up", null)).isTrue();
-        assertThat(mayPass("08P01", "FATAL: server login has been failing, try again later (server_login_retry)", null)).isTrue();
-        assertThat(mayPass("08P01", "FATAL: server login has been failing, cached error: connect failed (server_login_retry)", null)).isTrue();
+    void pgBouncersMessagesForAnUnavailableDatabaseAreTransient() {
+        assertThat(isTransient("08P01", "FATAL: server login failed: FATAL the database system is starting up", null)).isTrue();
+        assertThat(isTransient("08P01", "FATAL: server login has been failing, try again later (server_login_retry)", null)).isTrue();
+        assertThat(isTransient("08P01", "FATAL: server login has been failing, cached error: connect failed (server_login_retry)", null)).isTrue();
     }
 
     @Test
-    void anAnswerStands() {
-        assertThat(mayPass("28P01", "FATAL: password authentication failed for user \"milena\"", null)).isFalse();
-        assertThat(mayPass("3D000", "FATAL: database \"nowhere\" does not exist", null)).isFalse();
-        assertThat(mayPass("08P01", "FATAL: unsupported startup parameter: options", null)).isFalse();
-        assertThat(mayPass("08004", "The server requested SCRAM-based authentication, but no password was provided.", null)).isFalse();
-        assertThat(mayPass("08006", "SSL error: unable to find valid certification path", new SSLHandshakeException("PKIX"))).isFalse();
+    void aRejectionIsPermanent() {
+        assertThat(isTransient("28P01", "FATAL: password authentication failed for user \"milena\"", null)).isFalse();
+        assertThat(isTransient("3D000", "FATAL: database \"nowhere\" does not exist", null)).isFalse();
+        assertThat(isTransient("08P01", "FATAL: unsupported startup parameter: options", null)).isFalse();
+        assertThat(isTransient("08004", "The server requested SCRAM-based authentication, but no password was provided.", null)).isFalse();
+        assertThat(isTransient("08006", "SSL error: unable to find valid certification path", new SSLHandshakeException("PKIX"))).isFalse();
     }
 }

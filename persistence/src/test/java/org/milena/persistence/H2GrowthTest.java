@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.milena.testing.SecondTier;
 import org.milena.testing.Seeds;
 
-/** A burst of changes: what each costs must not grow with those before it, and space is used again only where that is safe. */
+/** Tests a burst of changes to an H2 file: the cost of a change must not grow with earlier ones, and space is reused only where that is safe. */
 @SecondTier
 class H2GrowthTest {
 
@@ -24,7 +24,7 @@ class H2GrowthTest {
     @TempDir
     Path dir;
 
-    private static void add(Database database, int number) {
+    private static void addTopic(Database database, int number) {
         database.callDurably(entities -> {
             new TopicRepository(entities).add(new Topic(UUID.randomUUID(), "t" + number, false, false));
             return null;
@@ -36,55 +36,55 @@ class H2GrowthTest {
     }
 
     @Test
-    void aBurstOfChangesOpensNoConnectionForEachAndFillsNoDisk() throws Exception {
+    void aBurstOfChangesReusesTheConnectionAndKeepsTheFileSmall() throws Exception {
         try (Database database = Database.open(DatabaseSettings.h2File(dir.resolve("m")))) {
-            add(database, 0);
+            addTopic(database, 0);
             int session = session(database);
             for (int i = 1; i < CHANGES; i++) {
-                add(database, i);
+                addTopic(database, i);
             }
-            assertThat(session(database)).as("sessions are numbered").isEqualTo(session);
+            assertThat(session(database)).as("a new connection would have a new session id").isEqualTo(session);
             assertThat(Files.size(dir.resolve("m.mv.db"))).as("bytes for %d topics", CHANGES).isLessThan(3 << 19);
         }
     }
 
-    /** The database as the disk holds it after a power cut in the middle of a change. */
+    /** A power cut during a change: the path for the resulting database file, and the number of topics committed before the cut. */
     private record Cut(Path file, int topics) {
     }
 
     @Test
-    void noPowerCutTakesAChangeThatWasMade() throws Exception {
+    void aPowerCutLosesNoCommittedChange() throws Exception {
         long seed = Seeds.one();
         Random random = new Random(seed);
-        powerCuts("seed " + seed, blocks -> random.nextInt(CHANGES / 8) == 0, () -> PowerCutFile.afterPowerCut(random));
+        assertSurvivesPowerCuts("seed " + seed, blocks -> random.nextInt(CHANGES / 8) == 0, () -> PowerCutFile.afterPowerCut(random));
     }
 
-    /** These two say to H2 that a change is whole. */
+    /** H2 checks only these two blocks to decide whether a write is complete. */
     @Test
-    void theFirstAndTheLastBlockAloneMakeNoChange() throws Exception {
-        powerCuts("ends", blocks -> blocks > 3, () -> PowerCutFile.afterPowerCut((block, last) -> block == 0 || block == last));
+    void aWriteWithOnlyItsFirstAndLastBlockOnDiskCorruptsNothing() throws Exception {
+        assertSurvivesPowerCuts("ends", blocks -> blocks > 3, () -> PowerCutFile.afterPowerCut((block, last) -> block == 0 || block == last));
     }
 
-    private void powerCuts(String name, IntPredicate now, Supplier<byte[]> disk) throws Exception {
-        int[] made = new int[1];
+    private void assertSurvivesPowerCuts(String name, IntPredicate shouldCut, Supplier<byte[]> diskImage) throws Exception {
+        int[] committed = new int[1];
         List<Cut> cuts = new ArrayList<>();
-        List<byte[]> disks = new ArrayList<>();
+        List<byte[]> diskImages = new ArrayList<>();
         PowerCutFile.register(blocks -> {
-            if (made[0] > 50 && (Seeds.isLongRun() || cuts.size() < 3) && now.test(blocks)) {
-                cuts.add(new Cut(dir.resolve("cut-" + cuts.size()), made[0]));
-                disks.add(disk.get());
+            if (committed[0] > 50 && (Seeds.isLongRun() || cuts.size() < 3) && shouldCut.test(blocks)) {
+                cuts.add(new Cut(dir.resolve("cut-" + cuts.size()), committed[0]));
+                diskImages.add(diskImage.get());
             }
         });
         try (Database database = Database.open(DatabaseSettings.url("jdbc:h2:file:powercut:" + dir.resolve("m"), "milena", ""))) {
             for (int i = 0; i < CHANGES; i++) {
-                add(database, i);
-                made[0]++;
+                addTopic(database, i);
+                committed[0]++;
             }
         }
         assertThat(cuts).isNotEmpty();
         for (int i = 0; i < cuts.size(); i++) {
             Cut cut = cuts.get(i);
-            Files.write(Path.of(cut.file + ".mv.db"), disks.get(i));
+            Files.write(Path.of(cut.file + ".mv.db"), diskImages.get(i));
             try (Database database = Database.open(DatabaseSettings.h2File(cut.file))) {
                 assertThat(database.<Integer>call(e -> new TopicRepository(e).topics().size())).as("cut %d, %s", i, name)
                     .isBetween(cut.topics, cut.topics + 1);

@@ -7,7 +7,7 @@ import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 
-/** What {@link Database} says while it waits for a database that is not there yet. */
+/** Captures the messages that {@link Database} logs while it waits for an unavailable database. */
 final class LoggedWaiting extends Handler implements AutoCloseable {
 
     private final Logger logger = Logger.getLogger(Database.class.getName());
@@ -34,7 +34,7 @@ final class LoggedWaiting extends Handler implements AutoCloseable {
 
     @Override
     public void flush() {
-        // nothing is held back
+        // nothing is buffered
     }
 
     @Override

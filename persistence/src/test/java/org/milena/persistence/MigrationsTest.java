@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class MigrationsTest {
 
-    /** Of an H2 file whose process was killed in the middle, once in some forty writes, the table was gone. */
+    /** If the process is killed during ALTER TABLE, H2 can lose the table. This was observed for about one in forty writes. */
     @Test
     void noTableIsAltered() throws Exception {
         for (String script : Migrations.SCRIPTS) {

@@ -15,7 +15,10 @@ import org.milena.persistence.testing.PgBouncer;
 import org.milena.persistence.testing.PostgreSql;
 import org.milena.testing.SecondTier;
 
-/** PostgreSQL behind a pooler that gives each transaction to whichever session is free, the first of a new database included. */
+/**
+ * Runs the database contract on PostgreSQL behind PgBouncer, which assigns each transaction to any free session. That includes the first transaction
+ * on a new database.
+ */
 @SecondTier
 class PgBouncerTest extends DatabaseContract {
 
@@ -45,16 +48,16 @@ class PgBouncerTest extends DatabaseContract {
 
     @ParameterizedTest
     @ValueSource(strings = {"session", "transaction"})
-    void whatMustBeOnDiskIsWhateverTheServersDefault(String poolMode) throws Exception {
+    void durableCommitsAreSynchronousRegardlessOfTheServerDefault(String poolMode) throws Exception {
         try (Database database = Database.open(DatabaseSettings.url(server.url(), server.user(), ""))) {
             database.call(e -> e.createNativeQuery("alter role milena set synchronous_commit = off").executeUpdate());
         }
         try (PgBouncer other = PgBouncer.startOrSkip(server.port(), poolMode);
              Database database = Database.open(DatabaseSettings.url(other.url(), server.user(), ""))) {
-            assertThat(PgBouncerTest.<String>ask(database, "show synchronous_commit")).isEqualTo("on");
-            assertThat(PgBouncerTest.<String>ask(database, "show idle_in_transaction_session_timeout")).as("others wait for its turn")
+            assertThat(PgBouncerTest.<String>queryValue(database, "show synchronous_commit")).isEqualTo("on");
+            assertThat(PgBouncerTest.<String>queryValue(database, "show idle_in_transaction_session_timeout")).as("others may wait for its locks")
                     .isEqualTo("5s");
-            // More often than a driver repeats a statement before it prepares it.
+            // Repeats a statement more often than the driver's threshold for server-side prepared statements.
             database.callDurably(e -> {
                 TopicRepository topics = new TopicRepository(e);
                 for (int i = 0; i < 20; i++) {
@@ -63,25 +66,25 @@ class PgBouncerTest extends DatabaseContract {
                 }
                 return null;
             });
-            assertThat(PgBouncerTest.<Long>ask(database, "select count(*) from pg_prepared_statements")).isZero();
+            assertThat(PgBouncerTest.<Long>queryValue(database, "select count(*) from pg_prepared_statements")).isZero();
         }
     }
 
     @SuppressWarnings("unchecked")
-    private static <T> T ask(Database database, String query) {
+    private static <T> T queryValue(Database database, String query) {
         return database.callDurably(e -> (T) e.createNativeQuery(query).getSingleResult());
     }
 
     @Test
-    void aPoolerThatAllowsNoTransactionIsRefusedAtOnceWithWhatToSet() throws Exception {
+    void statementPoolingIsRejectedImmediatelyWithTheRemedy() throws Exception {
         try (PgBouncer statements = PgBouncer.startOrSkip(server.port(), "statement")) {
             assertRefused(statements.url(), server.user(), "set PgBouncer's pool_mode to transaction or session");
         }
     }
 
-    /** Each of these is an answer: it would not be another one in half a minute. */
+    /** Each of these errors is a rejection by the server, so retrying for half a minute would not change the result. */
     @Test
-    void anAnswerEndsTheWaiting() throws Exception {
+    void aPermanentErrorIsNotRetried() throws Exception {
         assertRefused(server.url() + "?options=-c%20no_such_setting=1", server.user(), "no_such_setting");
         assertRefused(pooler.url() + "?options=-c%20work_mem=1MB", server.user(), "unsupported startup parameter");
         assertRefused(pooler.url(), "nobody", "authentication failed");
@@ -90,18 +93,18 @@ class PgBouncerTest extends DatabaseContract {
     }
 
     private static void assertRefused(String url, String user, String message) {
-        List<String> waited;
+        List<String> waitMessages;
         try (LoggedWaiting log = new LoggedWaiting()) {
             assertThatThrownBy(() -> Database.open(DatabaseSettings.url(url, user, "")))
                 .isInstanceOf(DatabaseException.class).hasMessageContaining(message);
-            waited = log.messages();
+            waitMessages = log.messages();
         }
-        assertThat(waited).isEmpty();
+        assertThat(waitMessages).isEmpty();
     }
 
-    /** A host that boots starts the pooler side by side with the server, and the pooler answers first. */
+    /** When a host boots, it starts the pooler and PostgreSQL in parallel, and the pooler accepts connections first. */
     @Test
-    void aDatabaseThatIsNotThereYetIsWaitedForBehindAPoolerToo() throws Exception {
+    void anUnavailableDatabaseIsAwaitedBehindAPooler() throws Exception {
         try (PgBouncer early = PgBouncer.startOrSkip(server.port(), "session")) {
             server.stop();
             var opening = CompletableFuture.supplyAsync(() -> Database.open(DatabaseSettings.url(early.url(), server.user(), "")));

@@ -13,8 +13,8 @@ import org.h2.store.fs.FilePath;
 import org.h2.store.fs.FilePathWrapper;
 
 /**
- * An H2 file on a disk that may lose power: {@code jdbc:h2:powercut:/path}. What was written since the last fsync is then there or not,
- * each block by itself. One such file at a time.
+ * An H2 file on a disk that can lose power: {@code jdbc:h2:powercut:/path}. After a power cut, each block written since the last fsync is either
+ * present or lost, independently of the others. The state is static, so only one such file may be open at a time.
  */
 public class PowerCutFile extends FilePathWrapper {
 
@@ -23,48 +23,49 @@ public class PowerCutFile extends FilePathWrapper {
     private record Write(long position, byte[] bytes) {
     }
 
-    /** What the disk would hold after a power cut that the test decided on. */
-    interface Cutter {
+    /** Lets a test choose the writes at which to simulate a power cut. */
+    interface WriteListener {
         /** Called after each write, before it is synced. */
         void written(int blocks);
     }
 
     private static byte[] synced = new byte[0];
     private static final List<Write> UNSYNCED = new ArrayList<>();
-    private static Cutter cutter = blocks -> { };
+    private static WriteListener listener = blocks -> { };
 
-    static void register(Cutter after) {
+    static void register(WriteListener writeListener) {
         FilePath.register(new PowerCutFile());
         synced = new byte[0];
         UNSYNCED.clear();
-        cutter = after;
+        listener = writeListener;
     }
 
-    /** Which blocks of a write the disk has kept. */
-    interface Kept {
-        boolean test(int block, int last);
+    /** Decides which blocks of an unsynced write survive a power cut. */
+    interface BlockFilter {
+        boolean test(int block, int lastBlock);
     }
 
-    /** The file after a power cut now. */
+    /** Returns the content that the file would have after a power cut at this moment. */
     static byte[] afterPowerCut(Random random) {
-        return afterPowerCut((block, last) -> random.nextBoolean());
+        return afterPowerCut((block, lastBlock) -> random.nextBoolean());
     }
 
-    static synchronized byte[] afterPowerCut(Kept kept) {
+    static synchronized byte[] afterPowerCut(BlockFilter survives) {
         byte[] disk = synced.clone();
         for (Write write : UNSYNCED) {
-            int last = (write.bytes.length - 1) / BLOCK;
-            for (int block = 0; block <= last; block++) {
-                if (kept.test(block, last)) {
+            int lastBlock = (write.bytes.length - 1) / BLOCK;
+            for (int block = 0; block <= lastBlock; block++) {
+                if (survives.test(block, lastBlock)) {
                     int from = block * BLOCK;
-                    disk = with(disk, write.position + from, Arrays.copyOfRange(write.bytes, from, Math.min(from + BLOCK, write.bytes.length)));
+                    disk = applyWrite(disk, write.position + from,
+                            Arrays.copyOfRange(write.bytes, from, Math.min(from + BLOCK, write.bytes.length)));
                 }
             }
         }
         return disk;
     }
 
-    private static byte[] with(byte[] disk, long position, byte[] bytes) {
+    private static byte[] applyWrite(byte[] disk, long position, byte[] bytes) {
         byte[] result = disk.length >= position + bytes.length ? disk : Arrays.copyOf(disk, (int) position + bytes.length);
         System.arraycopy(bytes, 0, result, (int) position, bytes.length);
         return result;
@@ -77,14 +78,14 @@ public class PowerCutFile extends FilePathWrapper {
 
     @Override
     public FileChannel open(String mode) throws IOException {
-        return new Recorded(super.open(mode));
+        return new RecordingChannel(super.open(mode));
     }
 
-    private static final class Recorded extends FileBaseDefault {
+    private static final class RecordingChannel extends FileBaseDefault {
 
         private final FileChannel file;
 
-        private Recorded(FileChannel file) {
+        private RecordingChannel(FileChannel file) {
             this.file = file;
         }
 
@@ -118,13 +119,13 @@ public class PowerCutFile extends FilePathWrapper {
             synchronized (PowerCutFile.class) {
                 UNSYNCED.add(new Write(position, Arrays.copyOf(bytes, written)));
             }
-            cutter.written((written + BLOCK - 1) / BLOCK);
+            listener.written((written + BLOCK - 1) / BLOCK);
             return written;
         }
 
         @Override
         protected void implTruncate(long size) throws IOException {
-            file.truncate(size); // it may come back after a power cut, as it was
+            file.truncate(size); // not recorded, because a power cut may undo an unsynced truncation
         }
 
         @Override

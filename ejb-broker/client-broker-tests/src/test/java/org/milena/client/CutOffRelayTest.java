@@ -14,7 +14,7 @@ import org.milena.broker.cluster.Brokers;
 import org.milena.protocol.PrivateApiKey;
 import org.milena.testing.SecondTier;
 
-/** The broker that a client has connected to first tells metadata, but can't ask the others which branches are in doubt. */
+/** Tests XA recovery when the bootstrap broker serves metadata, but cannot collect the in-doubt branches from the other brokers. */
 @SecondTier
 class CutOffRelayTest {
 
@@ -36,7 +36,7 @@ class CutOffRelayTest {
     }
 
     @Test
-    void theNextRecoveryAsksTheController() throws Exception {
+    void theNextRecoveryIsSentToTheController() throws Exception {
         try (Brokers brokers = Brokers.withoutSegmentCache(dir);
              SocketIo sockets = new SocketIo(Endpoint.parse(brokers.broker(3).bootstrap()), task -> new Thread(task).start());
              Cluster cluster = new Cluster(withSilentBootstrap(sockets), ClientConfig.DEFAULT)) {

@@ -23,16 +23,19 @@ import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.testing.Wait;
 
-/** An Apache Kafka fills its answer in the order in which it is asked, and only the first batch in it may be larger than the limits. */
+/**
+ * Tests that the consumer rotates the partitions in its fetch requests. Apache Kafka fills a response in request order, and only the first batch in
+ * the response may exceed the size limits.
+ */
 @Timeout(120)
 class FetchOrderTest {
 
-    /** Remembers the partitions of the last fetch, in their order. */
-    private static final class Listening extends Tampering {
+    /** Records the order of the partitions in the last fetch request. */
+    private static final class FetchRecorder extends Tampering {
 
         private volatile List<String> last = List.of();
 
-        private Listening(Dialer dialer) {
+        private FetchRecorder(Dialer dialer) {
             super(dialer);
         }
 
@@ -51,7 +54,7 @@ class FetchOrderTest {
     }
 
     @Test
-    void aPartitionThatBroughtRecordsIsAskedForLast(@TempDir Path dir) throws Exception {
+    void aPartitionThatReturnedRecordsMovesToTheEndOfTheNextFetch(@TempDir Path dir) throws Exception {
         try (EmbeddedBroker broker = EmbeddedBroker.start(dir, new InMemoryMetadataStore(),
                 Map.of("group.consumer.heartbeat.interval.ms", "200", "group.consumer.min.heartbeat.interval.ms", "100"));
              Admin admin = Admin.create(broker.properties());
@@ -59,18 +62,18 @@ class FetchOrderTest {
             var created = admin.createTopics(List.of(new NewTopic("a", 2, (short) 1), new NewTopic("b", 1, (short) 1)));
             Uuid a = created.topicId("a").get();
             Uuid b = created.topicId("b").get();
-            Listening listening = new Listening(Way.SOCKET.to(broker));
-            try (Member member = new Member(listening, ConsumerConfig.of("g", List.of("a", "b")))) {
+            FetchRecorder recorder = new FetchRecorder(Way.SOCKET.to(broker));
+            try (Member member = new Member(recorder, ConsumerConfig.of("g", List.of("a", "b")))) {
                 member.awaitPartitions(3);
-                String[] busy = {"a-0", "b-0", "a-1", "a-0", "b-0"};
-                for (String partition : busy) {
-                    int at = partition.indexOf('-');
-                    producer.send(new ProducerRecord<>(partition.substring(0, at), Integer.valueOf(partition.substring(at + 1)), "k", "v")).get();
+                String[] writeOrder = {"a-0", "b-0", "a-1", "a-0", "b-0"};
+                for (String partition : writeOrder) {
+                    int dash = partition.indexOf('-');
+                    producer.send(new ProducerRecord<>(partition.substring(0, dash), Integer.valueOf(partition.substring(dash + 1)), "k", "v")).get();
                     member.take(partition, 1);
-                    String last = (partition.startsWith("a") ? a : b) + partition.substring(at);
-                    Wait.until("a fetch with " + last + " last", () -> listening.last.size() == 3 && listening.last.get(2).equals(last));
+                    String last = (partition.startsWith("a") ? a : b) + partition.substring(dash);
+                    Wait.until("a fetch with " + last + " last", () -> recorder.last.size() == 3 && recorder.last.get(2).equals(last));
                 }
-                Wait.until("the rotated fetch order", () -> listening.last.equals(List.of(a + "-1", a + "-0", b + "-0")));
+                Wait.until("the rotated fetch order", () -> recorder.last.equals(List.of(a + "-1", a + "-0", b + "-0")));
             }
         }
     }

@@ -19,13 +19,13 @@ import org.milena.broker.operation.Operations;
 import org.milena.broker.testing.EmbeddedBroker;
 
 /**
- * What a page of the topics' overview costs the broker in CPU, with few and with many topics and groups; without the web page around it. No test.
- * Arguments: topics, groups, and how often a page is asked for in a second.
+ * A benchmark, not a test. Measures the CPU time that the broker needs for one page of the topic overview, excluding the rendering of the web page.
+ * The arguments are the number of topics, the number of groups, and the number of page requests per second.
  */
 final class OverviewCost {
 
     private static final Caller CALLER = new Caller("cost", Caller.Origin.APPLICATION, null);
-    private static final int TOPICS_OF_A_GROUP = 10;
+    private static final int TOPICS_PER_GROUP = 10;
     private static final int WARM_UP_SECONDS = 10;
     private static final int SECONDS = 20;
 
@@ -44,23 +44,23 @@ final class OverviewCost {
             }
             for (int i = 0; i < groups; i++) {
                 List<NewOffset> offsets = new ArrayList<>();
-                for (int j = 0; j < Math.min(topics, TOPICS_OF_A_GROUP); j++) {
-                    offsets.add(new NewOffset("topic-" + (i * TOPICS_OF_A_GROUP + j) % topics, 0, 0));
+                for (int j = 0; j < Math.min(topics, TOPICS_PER_GROUP); j++) {
+                    offsets.add(new NewOffset("topic-" + (i * TOPICS_PER_GROUP + j) % topics, 0, 0));
                 }
                 operations.groups().setOffsets(CALLER, "group-" + i, offsets, Members.NEW_GROUP).toCompletableFuture().get(60, TimeUnit.SECONDS);
             }
-            System.out.println(topics + " topics, " + groups + " groups: CPU of the whole process in microseconds a page, idle time taken off");
+            System.out.println(topics + " topics, " + groups + " groups: process CPU time in microseconds per page, minus idle usage");
             for (TopicQuery.Order order : List.of(TopicQuery.Order.NAME, TopicQuery.Order.LAG, TopicQuery.Order.BYTES)) {
-                run(operations, order, perSecond, WARM_UP_SECONDS);
-                long idle = run(operations, null, perSecond, SECONDS);
-                long used = run(operations, order, perSecond, SECONDS);
+                measureCpuNanos(operations, order, perSecond, WARM_UP_SECONDS);
+                long idle = measureCpuNanos(operations, null, perSecond, SECONDS);
+                long used = measureCpuNanos(operations, order, perSecond, SECONDS);
                 System.out.println("  by " + order + ": " + (used - idle) / 1000 / ((long) perSecond * SECONDS));
             }
         }
     }
 
-    /** @param order null to ask for nothing */
-    private static long run(Operations operations, TopicQuery.Order order, int perSecond, int seconds) throws Exception {
+    /** @param order the sort order, or null to send no requests and measure idle usage */
+    private static long measureCpuNanos(Operations operations, TopicQuery.Order order, int perSecond, int seconds) throws Exception {
         var process = (com.sun.management.OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
         long before = process.getProcessCpuTime();
         for (int i = 0; i < perSecond * seconds; i++) {

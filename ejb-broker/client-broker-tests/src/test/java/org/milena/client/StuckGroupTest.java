@@ -39,7 +39,10 @@ import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.connector.OutboundRecord;
 import org.milena.testing.Wait;
 
-/** A consumer fails at a record again and again, so its group is active. An operator moves it on in one step, and nobody restarts it. */
+/**
+ * Tests resetting the offsets of an active group whose consumer keeps failing on one record. An operator skips the record in one step, without
+ * restarting the consumer.
+ */
 @Timeout(120)
 class StuckGroupTest {
 
@@ -75,8 +78,8 @@ class StuckGroupTest {
         }
     }
 
-    /** As the console's dialog does it. */
-    private static void moveBehindThePoison(String topic) throws Exception {
+    /** Shifts the group's offset by one, with the same operations as the console's dialog. */
+    private static void skipPoisonRecord(String topic) throws Exception {
         List<PlannedOffset> plan = groups().planOffsets(ANNA, "g-" + topic, List.of(new PartitionName(topic, 0)), new OffsetTarget.ShiftedBy(1))
                 .toCompletableFuture().get(30, TimeUnit.SECONDS);
         assertThat(plan).containsExactly(new PlannedOffset(topic, 0, 2, 3, Remark.NONE));
@@ -85,11 +88,11 @@ class StuckGroupTest {
                 Members.REJOIN).toCompletableFuture().get(30, TimeUnit.SECONDS)).isEqualTo(1);
     }
 
-    private static long committed(String topic) throws Exception {
+    private static long committedOffset(String topic) throws Exception {
         return groups().progress(ANNA, "g-" + topic).toCompletableFuture().get(30, TimeUnit.SECONDS).get(0).offset();
     }
 
-    private static Properties consumer(String topic, String protocol, String instance) {
+    private static Properties consumerConfig(String topic, String protocol, String instance) {
         Map<String, String> properties = new HashMap<>(Map.of("group.id", "g-" + topic, "group.protocol", protocol, "auto.offset.reset", "earliest",
                 "enable.auto.commit", "false"));
         if (instance != null) {
@@ -104,23 +107,23 @@ class StuckGroupTest {
 
     @ParameterizedTest
     @CsvSource({"classic,", "classic,till", "consumer,", "consumer,till"})
-    void aConsumerGoesOnByItself(String protocol, String instance) throws Exception {
+    void aKafkaConsumerResumesWithoutARestart(String protocol, String instance) throws Exception {
         String topic = "stuck-" + protocol + "-" + instance;
         produce(topic);
         TopicPartition partition = new TopicPartition(topic, 0);
-        List<String> done = new ArrayList<>();
+        List<String> processed = new ArrayList<>();
         int failures = 0;
-        try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(consumer(topic, protocol, instance), new StringDeserializer(),
+        try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(consumerConfig(topic, protocol, instance), new StringDeserializer(),
                 new StringDeserializer())) {
             consumer.subscribe(List.of(topic));
-            while (done.size() < 4) {
+            while (processed.size() < 4) {
                 for (ConsumerRecord<String, String> record : poll(consumer)) {
                     if (record.value().equals(POISON)) {
                         failures++;
-                        again(consumer, partition, record.offset());
+                        seekBack(consumer, partition, record.offset());
                         break;
                     }
-                    done.add(record.value());
+                    processed.add(record.value());
                 }
                 if (failures != 3) {
                     commit(consumer);
@@ -128,14 +131,14 @@ class StuckGroupTest {
                 }
                 failures++;
                 consumer.commitSync();
-                moveBehindThePoison(topic);
+                skipPoisonRecord(topic);
                 commit(consumer);
-                assertThat(committed(topic)).as("whatever it commits of its work so far").isEqualTo(3);
+                assertThat(committedOffset(topic)).as("the consumer cannot overwrite the reset offset").isEqualTo(3);
             }
             consumer.commitSync();
         }
-        assertThat(done).containsExactly("v0", "v1", "v3", "v4");
-        assertThat(committed(topic)).isEqualTo(5);
+        assertThat(processed).containsExactly("v0", "v1", "v3", "v4");
+        assertThat(committedOffset(topic)).isEqualTo(5);
     }
 
     /** Kafka's new consumer throws if its background thread drops a partition while the application thread collects that partition's records. */
@@ -148,8 +151,8 @@ class StuckGroupTest {
         }
     }
 
-    /** Kafka's new consumer may lose a partition between the poll that gave its record and the seek; it then begins at what was committed. */
-    private static void again(KafkaConsumer<String, String> consumer, TopicPartition partition, long offset) {
+    /** Kafka's new consumer may lose the partition between the poll and the seek. It then resumes from the committed offset. */
+    private static void seekBack(KafkaConsumer<String, String> consumer, TopicPartition partition, long offset) {
         try {
             consumer.seek(partition, offset);
         } catch (IllegalStateException e) {
@@ -157,7 +160,7 @@ class StuckGroupTest {
         }
     }
 
-    /** As applications do: whose partitions are gone goes on with those that it gets. */
+    /** Tolerates a failed commit, as applications do: a consumer that has lost its partitions continues with its next assignment. */
     private static void commit(KafkaConsumer<String, String> consumer) {
         try {
             consumer.commitSync();
@@ -166,21 +169,21 @@ class StuckGroupTest {
         }
     }
 
-    /** Inbound beans are fed by it. */
+    /** The connector uses this client to deliver records to message-driven beans. */
     @Test
-    void aMemberOfTheConnectorsClientGoesOnByItself() throws Exception {
+    void theConnectorsConsumerResumesWithoutARestart() throws Exception {
         produce("beans");
         try (Member member = new Member(broker, Way.IN_VM, ConsumerConfig.of("g-beans", List.of("beans")))) {
             PartitionFeed stuck = member.feed("beans-0");
             member.take("beans-0", 2);
             stuck.commit(GroupOffset.at(2), 5_000);
-            moveBehindThePoison("beans");
+            skipPoisonRecord("beans");
             assertThatThrownBy(() -> stuck.commit(GroupOffset.at(2), 5_000)).isInstanceOf(ClientException.class);
             Wait.until("the partition has a new feed", () -> member.feeds.containsKey("beans-0") && member.feeds.get("beans-0") != stuck);
             assertThat(member.feed("beans-0").start().offset()).isEqualTo(3);
             assertThat(member.take("beans-0", 2)).extracting(ConsumedRecord::offset).containsExactly(3L, 4L);
             member.feed("beans-0").commit(GroupOffset.at(5), 5_000);
-            assertThat(committed("beans")).isEqualTo(5);
+            assertThat(committedOffset("beans")).isEqualTo(5);
         }
     }
 }

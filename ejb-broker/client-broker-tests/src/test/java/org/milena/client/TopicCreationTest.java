@@ -20,11 +20,11 @@ import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.connector.OutboundRecord;
 
-/** Topics that are made as somebody defines them, and never changed afterwards; Kafka's own client tells what became of them. */
+/** Tests that topics are created from their definitions and never altered afterwards. Kafka's admin client verifies the results. */
 @Timeout(120)
 class TopicCreationTest {
 
-    private static final int PATIENCE_MS = 30_000;
+    private static final int TIMEOUT_MS = 30_000;
 
     @TempDir
     static Path dir;
@@ -61,14 +61,14 @@ class TopicCreationTest {
 
     @ParameterizedTest
     @EnumSource
-    void aMissingTopicIsMadeAsDefined(Way way) throws Exception {
+    void aMissingTopicIsCreatedAsDefined(Way way) throws Exception {
         String topic = "defined-" + way;
         try (Cluster cluster = new Cluster(way.to(broker), ClientConfig.DEFAULT)) {
             Map<String, String> configs = Map.of("cleanup.policy", "compact,delete", "retention.ms", "4711");
-            assertThat(cluster.define(definition(topic, 5, configs), PATIENCE_MS).isEmpty()).isTrue();
-            assertThat(cluster.define(definition(topic, 5, Map.of("cleanup.policy", "delete, compact")), PATIENCE_MS).isEmpty())
-                    .as("it is there, and alike").isTrue();
-            assertThat(cluster.define(definition("default-" + way, TopicDefinition.BROKERS_DEFAULT, Map.of()), PATIENCE_MS).isEmpty()).isTrue();
+            assertThat(cluster.define(definition(topic, 5, configs), TIMEOUT_MS).isEmpty()).isTrue();
+            assertThat(cluster.define(definition(topic, 5, Map.of("cleanup.policy", "delete, compact")), TIMEOUT_MS).isEmpty())
+                    .as("the topic exists and matches").isTrue();
+            assertThat(cluster.define(definition("default-" + way, TopicDefinition.BROKERS_DEFAULT, Map.of()), TIMEOUT_MS).isEmpty()).isTrue();
         }
         assertThat(partitions(topic)).isEqualTo(5);
         assertThat(config(topic, "retention.ms")).isEqualTo("4711");
@@ -78,12 +78,12 @@ class TopicCreationTest {
 
     @ParameterizedTest
     @EnumSource
-    void aTopicThatIsThereStaysAsItIsAndItsDifferencesAreToldWithWhatWouldChangeIt(Way way) throws Exception {
+    void anExistingTopicIsUnchangedAndItsDifferencesAreReportedWithCommands(Way way) throws Exception {
         String topic = "there-" + way;
         try (Cluster cluster = new Cluster(way.to(broker), ClientConfig.DEFAULT)) {
-            cluster.define(definition(topic, 3, Map.of("retention.ms", "4711")), PATIENCE_MS);
+            cluster.define(definition(topic, 3, Map.of("retention.ms", "4711")), TIMEOUT_MS);
             TopicDifferences differences = cluster.define(new TopicDefinition(topic, 6, (short) 2,
-                    Map.of("retention.ms", "5000", "cleanup.policy", "compact,delete", "retention", "1")), PATIENCE_MS);
+                    Map.of("retention.ms", "5000", "cleanup.policy", "compact,delete", "retention", "1")), TIMEOUT_MS);
             String tool = ".sh --bootstrap-server " + broker.bootstrap() + " --alter ";
             assertThat(differences.descriptions()).containsExactly("it has 3 partitions, not 6",
                     "its replication factor is 1, not 2 (kafka-reassign-partitions.sh can change it)", "cleanup.policy is delete, not compact,delete",
@@ -91,7 +91,7 @@ class TopicCreationTest {
             assertThat(differences.commands()).containsExactly("kafka-topics" + tool + "--topic " + topic + " --partitions 6",
                     "kafka-configs" + tool + "--entity-type topics --entity-name " + topic
                             + " --add-config cleanup.policy=[compact,delete],retention.ms=5000");
-            TopicDifferences fewer = cluster.define(definition(topic, 1, Map.of()), PATIENCE_MS);
+            TopicDifferences fewer = cluster.define(definition(topic, 1, Map.of()), TIMEOUT_MS);
             assertThat(fewer.descriptions()).containsExactly("it has 3 partitions, not 1, and the partition count cannot be reduced");
             assertThat(fewer.commands()).isEmpty();
         }
@@ -101,15 +101,15 @@ class TopicCreationTest {
 
     @ParameterizedTest
     @EnumSource
-    void whatTheBrokerRefusesIsToldWithItsReason(Way way) throws Exception {
+    void aRejectedDefinitionFailsWithTheBrokersReason(Way way) throws Exception {
         try (Cluster cluster = new Cluster(way.to(broker), ClientConfig.DEFAULT)) {
-            assertThatThrownBy(() -> cluster.define(definition("refused", 1, Map.of("retention", "1")), PATIENCE_MS))
+            assertThatThrownBy(() -> cluster.define(definition("refused", 1, Map.of("retention", "1")), TIMEOUT_MS))
                     .isInstanceOfSatisfying(ClientException.class, e -> assertThat(e.isTemporary()).isFalse())
                     .hasMessageStartingWith("Topic refused cannot be created as declared: ").hasMessageContaining("retention")
                     .hasMessageEndingWith("(INVALID_CONFIG)");
-            assertThatThrownBy(() -> cluster.define(new TopicDefinition("refused", 1, (short) 3, Map.of()), PATIENCE_MS))
+            assertThatThrownBy(() -> cluster.define(new TopicDefinition("refused", 1, (short) 3, Map.of()), TIMEOUT_MS))
                     .isInstanceOfSatisfying(ClientException.class, e -> assertThat(e.error()).isEqualTo(Errors.INVALID_REPLICATION_FACTOR));
-            assertThatThrownBy(() -> cluster.define(definition("no name", 1, Map.of()), PATIENCE_MS))
+            assertThatThrownBy(() -> cluster.define(definition("no name", 1, Map.of()), TIMEOUT_MS))
                     .isInstanceOfSatisfying(ClientException.class, e -> assertThat(e.error()).isEqualTo(Errors.INVALID_TOPIC_EXCEPTION))
                     .hasMessageStartingWith("Topic no name cannot be created as declared: ");
         }
@@ -117,7 +117,7 @@ class TopicCreationTest {
 
     @ParameterizedTest
     @EnumSource
-    void whoSendsToAMissingTopicMakesItAsDefined(Way way) throws Exception {
+    void producingToAMissingTopicCreatesItAsDefined(Way way) throws Exception {
         String topic = "sent-" + way;
         Map<String, TopicDefinition> definitions = Map.of(topic, definition(topic, 7, Map.of("retention.ms", "4711")),
                 "refused-" + way, definition("refused-" + way, 1, Map.of("retention", "1")));
@@ -130,6 +130,6 @@ class TopicCreationTest {
         }
         assertThat(partitions(topic)).isEqualTo(7);
         assertThat(config(topic, "retention.ms")).isEqualTo("4711");
-        assertThat(partitions("undefined-" + way)).as("made by the broker").isEqualTo(2);
+        assertThat(partitions("undefined-" + way)).as("auto-created by the broker").isEqualTo(2);
     }
 }

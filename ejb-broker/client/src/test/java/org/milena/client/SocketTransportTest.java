@@ -25,7 +25,7 @@ class SocketTransportTest {
                 .mapToLong(BufferPoolMXBean::getMemoryUsed).sum();
     }
 
-    /** Answers with the bytes of the request. */
+    /** Responds with the bytes of the request. */
     private static void echo(ServerSocket server) {
         try (Socket client = server.accept()) {
             DataInputStream in = new DataInputStream(client.getInputStream());
@@ -33,28 +33,28 @@ class SocketTransportTest {
             DataOutputStream out = new DataOutputStream(client.getOutputStream());
             out.writeInt(frame.length);
             out.write(frame);
-            in.read(); // until the other side has closed it
+            in.read(); // blocks until the client closes the connection
         } catch (java.io.IOException e) {
             throw new java.io.UncheckedIOException(e);
         }
     }
 
-    /** One thread moves all sockets for as long as the client lives, and what it takes of direct memory it keeps. */
+    /** One thread serves all sockets for the lifetime of the client, and it never releases the direct memory that it has allocated. */
     @Test
-    void aLargeRequestAndItsAnswerTakeNextToNoDirectMemory() throws Exception {
+    void aLargeRequestAndResponseUseLittleDirectMemory() throws Exception {
         byte[] content = new byte[BYTES];
         new Random(7).nextBytes(content);
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            CompletableFuture<Void> answering = CompletableFuture.runAsync(() -> echo(server), task -> new Thread(task).start());
+            CompletableFuture<Void> echoing = CompletableFuture.runAsync(() -> echo(server), task -> new Thread(task).start());
             Endpoint endpoint = new Endpoint(Endpoint.UNKNOWN, "127.0.0.1", server.getLocalPort());
             try (SocketIo io = new SocketIo(List.of(endpoint), task -> new Thread(task).start())) {
                 long before = directMemory();
                 Transport transport = io.open(endpoint);
-                ByteBuffer answer = transport.send(ByteBuffer.wrap(content)).toCompletableFuture().get(60, TimeUnit.SECONDS);
-                assertThat(answer).isEqualTo(ByteBuffer.wrap(content));
+                ByteBuffer response = transport.send(ByteBuffer.wrap(content)).toCompletableFuture().get(60, TimeUnit.SECONDS);
+                assertThat(response).isEqualTo(ByteBuffer.wrap(content));
                 assertThat(directMemory() - before).isLessThan(BYTES / 8);
                 transport.close();
-                answering.get(60, TimeUnit.SECONDS);
+                echoing.get(60, TimeUnit.SECONDS);
             }
         }
     }

@@ -14,21 +14,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What zstd itself has written, in every size of window. */
+/** Tests decompression of frames that the native zstd library has written with various window sizes. */
 class ZstdFramesTest {
 
     private static final int MIB = 1024 * 1024;
-    /** What is before the data in a batch. */
-    private static final int FROM = 61;
+    private static final int BATCH_HEADER_BYTES = 61;
 
     private static byte[] decompress(byte[] frames) throws IOException {
-        byte[] batch = new byte[FROM + frames.length];
-        System.arraycopy(frames, 0, batch, FROM, frames.length);
-        return Decompression.open(CompressionType.ZSTD, batch, FROM).readAllBytes();
+        byte[] batch = new byte[BATCH_HEADER_BYTES + frames.length];
+        System.arraycopy(frames, 0, batch, BATCH_HEADER_BYTES, frames.length);
+        return Decompression.open(CompressionType.ZSTD, batch, BATCH_HEADER_BYTES).readAllBytes();
     }
 
-    /** Without knowing how much it will be, as producers do. */
-    private static byte[] stream(int windowLog, boolean checksum, byte[]... parts) throws IOException {
+    /** Compresses without declaring the content size, as producers do. */
+    private static byte[] compressAsStream(int windowLog, boolean checksum, byte[]... parts) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try (ZstdOutputStreamNoFinalizer zstd = new ZstdOutputStreamNoFinalizer(out, 1)) {
             zstd.setLong(windowLog);
@@ -57,45 +56,47 @@ class ZstdFramesTest {
     /** Levels 20 to 22 have windows of 2^25 to 2^27 bytes. */
     @ParameterizedTest
     @ValueSource(ints = {10, 23, 25, 27, 30})
-    void aWindowMayBeLargerThanWhatIsInIt(int windowLog) throws IOException {
-        byte[] some = random(1_000);
+    void theWindowMayBeLargerThanTheContent(int windowLog) throws IOException {
+        byte[] data = random(1_000);
         for (boolean checksum : new boolean[] {false, true}) {
-            assertThat(decompress(stream(windowLog, checksum, some, some, new byte[300_000]))).isEqualTo(join(some, some, new byte[300_000]));
+            assertThat(decompress(compressAsStream(windowLog, checksum, data, data, new byte[300_000])))
+                    .isEqualTo(join(data, data, new byte[300_000]));
         }
     }
 
     @Test
-    void whatIsRepeatedFromFarBackIsThere() throws IOException {
-        byte[] some = random(MIB);
-        byte[] compressed = stream(25, true, some, new byte[9 * MIB], some);
-        assertThat(compressed).as("the second time refers to the first").hasSizeLessThan(MIB * 3 / 2);
-        assertThat(decompress(compressed)).isEqualTo(join(some, new byte[9 * MIB], some));
+    void longDistanceMatchesAreDecoded() throws IOException {
+        byte[] data = random(MIB);
+        byte[] compressed = compressAsStream(25, true, data, new byte[9 * MIB], data);
+        assertThat(compressed).as("the second occurrence refers to the first").hasSizeLessThan(MIB * 3 / 2);
+        assertThat(decompress(compressed)).isEqualTo(join(data, new byte[9 * MIB], data));
     }
 
-    /** In one call it writes how much there is, and no window: that is the whole. */
+    /** One-shot compression writes the content size instead of a window size, and the whole content is then the window. */
     @Test
-    void framesThatTellTheirSizeAndSeveralInARowAreRead() throws IOException {
+    void framesWithAContentSizeAndConcatenatedFramesAreDecoded() throws IOException {
         byte[] large = join(random(1_000), new byte[9 * MIB], random(1_000));
-        byte[] frames = join(Zstd.compress(large, 1), stream(27, false, random(10)), Zstd.compress(random(300), 3), Zstd.compress(new byte[0]));
+        byte[] frames = join(Zstd.compress(large, 1), compressAsStream(27, false, random(10)), Zstd.compress(random(300), 3),
+                Zstd.compress(new byte[0]));
         assertThat(decompress(frames)).isEqualTo(join(large, random(10), random(300)));
     }
 
     @Test
-    void whatWantsTooMuchMemoryIsToldSo() throws IOException {
+    void dataThatNeedsTooMuchMemoryIsRejected() throws IOException {
         byte[][] parts = new byte[130][];
         Arrays.fill(parts, new byte[MIB]);
-        byte[] compressed = stream(27, false, parts);
+        byte[] compressed = compressAsStream(27, false, parts);
         assertThatThrownBy(() -> decompress(compressed)).isInstanceOf(IOException.class)
                 .hasMessageStartingWith("the zstd data has a window of 134217728 bytes and appears to exceed the decompression limit of 134217728");
-        assertThat(decompress(stream(20, false, parts))).as("as it is read").hasSize(130 * MIB);
+        assertThat(decompress(compressAsStream(20, false, parts))).as("a small window is decoded incrementally").hasSize(130 * MIB);
     }
 
     @Test
-    void whatIsCutOffIsToldSo() throws IOException {
-        byte[] compressed = stream(25, true, random(1_000));
+    void truncatedDataIsRejected() throws IOException {
+        byte[] compressed = compressAsStream(25, true, random(1_000));
         for (int length = 1; length < compressed.length; length += 7) {
-            byte[] cut = Arrays.copyOf(compressed, length);
-            assertThatThrownBy(() -> decompress(cut)).isInstanceOf(IOException.class).hasMessage("the zstd data ends within a frame");
+            byte[] truncated = Arrays.copyOf(compressed, length);
+            assertThatThrownBy(() -> decompress(truncated)).isInstanceOf(IOException.class).hasMessage("the zstd data ends within a frame");
         }
     }
 }

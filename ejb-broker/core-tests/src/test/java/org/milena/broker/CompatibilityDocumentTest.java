@@ -17,13 +17,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.network.WireClient;
 import org.milena.broker.testing.EmbeddedBroker;
 
-/** The tables of APIs in {@code docs/reference/compatibility.md} list what ApiVersions does. */
+/** Tests that the API tables in {@code docs/reference/compatibility.md} match the broker's ApiVersions response. */
 class CompatibilityDocumentTest {
 
     private static final Pattern ROW = Pattern.compile("(?m)^\\| ([A-Z][A-Za-z]+) \\| (\\d+(?:–\\d+)?) \\|");
 
     @Test
-    void theDocumentListsWhatIsServed(@TempDir Path directory) throws Exception {
+    void theDocumentListsTheSupportedApiVersions(@TempDir Path directory) throws Exception {
         Map<String, String> served = new TreeMap<>();
         try (EmbeddedBroker broker = EmbeddedBroker.start(directory); WireClient client = new WireClient(broker.port())) {
             ApiVersionsRequestData request = new ApiVersionsRequestData().setClientSoftwareName("test").setClientSoftwareVersion("1");

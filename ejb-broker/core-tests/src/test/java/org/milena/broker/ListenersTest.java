@@ -16,14 +16,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
 
-/** Several listeners, as where a broker is reached by other names from inside of a network than from outside. */
+/** Tests a broker with several listeners, as used when it has different host names inside and outside a network. */
 class ListenersTest {
 
     @TempDir
     Path directory;
 
     @Test
-    void clientsAreToldTheAddressOfTheListenerTheyCameThrough() throws Exception {
+    void clientsGetTheAdvertisedAddressOfTheListenerTheyUse() throws Exception {
         Map<String, String> settings = Map.of("listeners", "INTERNAL://127.0.0.1:0,EXTERNAL://127.0.0.1:0",
                 "advertised.listeners", "EXTERNAL://localhost:0", "listener.security.protocol.map", "INTERNAL:PLAINTEXT,EXTERNAL:PLAINTEXT");
         try (EmbeddedBroker broker = EmbeddedBroker.start(directory, new InMemoryMetadataStore(), settings)) {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Assumptions;
 import org.milena.testing.Ports;
 import org.milena.testing.Wait;
 
-/** Debian's PgBouncer before a {@link PostgreSql}, as its own user where the tests run as root. */
+/** Runs Debian's PgBouncer in front of a {@link PostgreSql} server. If the tests run as root, it runs as the user {@code postgres}. */
 public final class PgBouncer implements AutoCloseable {
 
     private static final Path INSTALLED = Path.of("/usr/sbin/pgbouncer");
@@ -19,11 +19,11 @@ public final class PgBouncer implements AutoCloseable {
     private final int port;
     private final Process process;
 
-    private PgBouncer(int database, String poolMode) throws IOException, InterruptedException {
+    private PgBouncer(int databasePort, String poolMode) throws IOException, InterruptedException {
         dir = Files.createTempDirectory("milena-pgbouncer");
         port = Ports.reserve();
         Path users = Files.writeString(dir.resolve("users"), "\"milena\" \"\"\n");
-        Path settings = Files.writeString(dir.resolve("pgbouncer.ini"), String.join("\n", "[databases]", "* = host=127.0.0.1 port=" + database,
+        Path settings = Files.writeString(dir.resolve("pgbouncer.ini"), String.join("\n", "[databases]", "* = host=127.0.0.1 port=" + databasePort,
             "[pgbouncer]", "listen_addr = 127.0.0.1", "listen_port = " + port, "unix_socket_dir =", "auth_type = trust", "auth_file = " + users,
             "pool_mode = " + poolMode, "server_login_retry = 1", ""));
         List<String> command = new ArrayList<>();
@@ -37,18 +37,18 @@ public final class PgBouncer implements AutoCloseable {
     }
 
     /**
-     * Where PgBouncer is not installed, the test that asks is skipped, aloud.
+     * Starts PgBouncer. If it is not installed, prints a notice and skips the calling test.
      *
-     * @param database the port of PostgreSQL
+     * @param databasePort the port of PostgreSQL
      * @param poolMode session, transaction or statement
      */
-    public static PgBouncer startOrSkip(int database, String poolMode) throws IOException, InterruptedException {
+    public static PgBouncer startOrSkip(int databasePort, String poolMode) throws IOException, InterruptedException {
         if (!Files.isExecutable(INSTALLED)) {
             String skipped = "SKIPPED: PgBouncer is not installed (Debian: apt-get install pgbouncer)";
             System.out.println(skipped);
             Assumptions.abort(skipped);
         }
-        return new PgBouncer(database, poolMode);
+        return new PgBouncer(databasePort, poolMode);
     }
 
     private void awaitPort() throws IOException {
@@ -66,7 +66,7 @@ public final class PgBouncer implements AutoCloseable {
         }
     }
 
-    /** Returns when it has written this. */
+    /** Waits until PgBouncer has logged the text or has exited. */
     public void awaitInLog(String text) throws IOException, InterruptedException {
         Wait.until("PgBouncer logs " + text, () -> !process.isAlive() || Files.readString(dir.resolve("log")).contains(text));
     }

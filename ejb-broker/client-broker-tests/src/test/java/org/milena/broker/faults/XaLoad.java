@@ -38,13 +38,14 @@ import org.milena.connector.OutboundRecord;
 import org.milena.testing.Wait;
 
 /**
- * An application and its transaction manager: writes each number to a table and to two partitions of a topic in one distributed transaction, as the
- * connector does with a remote broker. It is cut off at random moments, and then recovers by what it had decided before.
+ * Simulates an application and its transaction manager. It writes each number to a table and to two partitions of a topic in one distributed
+ * transaction, as the connector does with a remote broker. The application crashes at random times, and then recovers its in-doubt branches from the
+ * commit decisions that it logged before the crash.
  */
 public final class XaLoad implements AutoCloseable {
 
     private static final int FORMAT_ID = 0x4c6f6164;
-    private static final int LONGEST_LIFE_MS = 4_000;
+    private static final int MAX_CRASH_DELAY_MS = 4_000;
     private static final int BRANCH_TIMEOUT_MS = 60_000;
 
     private record Id(String application, int number) implements Xid {
@@ -64,7 +65,7 @@ public final class XaLoad implements AutoCloseable {
             return new byte[] {1};
         }
 
-        /** Null: another application's. */
+        /** Returns null if the Xid belongs to another application. */
         static Id of(Xid xid, String application) {
             String[] parts = new String(xid.getGlobalTransactionId(), StandardCharsets.UTF_8).split(":");
             boolean ours = xid.getFormatId() == FORMAT_ID && parts[0].equals(application);
@@ -79,7 +80,7 @@ public final class XaLoad implements AutoCloseable {
     private final Random random;
     private final Thread thread;
     private final AtomicReference<Throwable> error = new AtomicReference<>();
-    /** The transaction manager's log: what is not here is to be rolled back. */
+    /** The transaction manager's log of commit decisions. Any transaction that is not listed here must be rolled back. */
     private final Set<Integer> decided = new ConcurrentSkipListSet<>();
     private final AtomicLong committed = new AtomicLong();
     private final AtomicLong lives = new AtomicLong();
@@ -87,8 +88,8 @@ public final class XaLoad implements AutoCloseable {
     private volatile boolean stopping;
 
     /**
-     * @param topic    exists and is empty; its name is also that of the table, which is made, and of the application
-     * @param database allows prepared transactions
+     * @param topic    an existing, empty topic. Its name is also used for the application and for the table, which this class creates
+     * @param database a database that allows prepared transactions
      */
     public XaLoad(String bootstrap, String topic, int partitions, XADataSource database, long seed) {
         this.bootstrap = bootstrap;
@@ -96,26 +97,27 @@ public final class XaLoad implements AutoCloseable {
         this.partitions = partitions;
         this.database = database;
         this.random = new Random(seed);
-        this.thread = new Thread(this::liveAgainAndAgain, topic + "-application");
+        this.thread = new Thread(this::runIncarnations, topic + "-application");
         thread.start();
     }
 
-    private void liveAgainAndAgain() {
+    private void runIncarnations() {
         try {
             execute("create table " + topic + " (number integer)");
-            for (boolean over = false; !over && error.get() == null; lives.incrementAndGet()) {
-                over = stopping; // the last life only recovers
-                try (Life life = new Life(new ServerProcess(topic, String.valueOf(lives)))) {
-                    boolean recovers = random.nextInt(4) > 0; // else it may be cut off before: on a slow machine each time
-                    if (!over && !recovers) {
-                        cutSoon(life);
+            for (boolean isLast = false; !isLast && error.get() == null; lives.incrementAndGet()) {
+                isLast = stopping; // the last incarnation only recovers
+                try (Incarnation incarnation = new Incarnation(new ServerProcess(topic, String.valueOf(lives)))) {
+                    // Most crashes are scheduled after recovery, or on a slow machine no incarnation would get past it.
+                    boolean recoversFirst = random.nextInt(4) > 0;
+                    if (!isLast && !recoversFirst) {
+                        scheduleCrash(incarnation);
                     }
-                    life.recover();
-                    if (!over && recovers) {
-                        cutSoon(life);
+                    incarnation.recover();
+                    if (!isLast && recoversFirst) {
+                        scheduleCrash(incarnation);
                     }
-                    while (!life.cut && !stopping) {
-                        life.transaction(number++);
+                    while (!incarnation.crashed && !stopping) {
+                        incarnation.transaction(number++);
                     }
                 }
             }
@@ -124,8 +126,8 @@ public final class XaLoad implements AutoCloseable {
         }
     }
 
-    private void cutSoon(Life life) {
-        CompletableFuture.delayedExecutor(random.nextInt(LONGEST_LIFE_MS), TimeUnit.MILLISECONDS).execute(life::cut);
+    private void scheduleCrash(Incarnation incarnation) {
+        CompletableFuture.delayedExecutor(random.nextInt(MAX_CRASH_DELAY_MS), TimeUnit.MILLISECONDS).execute(incarnation::crash);
     }
 
     private void execute(String sql) throws SQLException {
@@ -137,20 +139,20 @@ public final class XaLoad implements AutoCloseable {
         }
     }
 
-    /** One run of the application, from its recovery until it is cut off. */
-    private final class Life implements AutoCloseable {
+    /** One run of the application, from its recovery until it crashes. */
+    private final class Incarnation implements AutoCloseable {
 
-        private final SocketIo sockets = new SocketIo(Endpoint.parse(bootstrap), inThread());
+        private final SocketIo sockets = new SocketIo(Endpoint.parse(bootstrap), daemonThreadExecutor());
         private final Cluster cluster = new Cluster(sockets, ClientConfig.DEFAULT);
         private final ResourceManager topics;
         private XAConnection connection;
-        private volatile boolean cut;
+        private volatile boolean crashed;
 
-        Life(ServerProcess process) {
+        Incarnation(ServerProcess process) {
             topics = new ResourceManager(process, "i");
         }
 
-        private static Executor inThread() {
+        private static Executor daemonThreadExecutor() {
             return task -> {
                 Thread io = new Thread(task, "xa-load-sockets");
                 io.setDaemon(true);
@@ -158,9 +160,9 @@ public final class XaLoad implements AutoCloseable {
             };
         }
 
-        /** The process dies: what it was asking of the broker has no answer. */
-        void cut() {
-            cut = true;
+        /** Simulates the death of the process: its in-flight requests to the broker get no response. */
+        void crash() {
+            crashed = true;
             cluster.close();
         }
 
@@ -174,19 +176,19 @@ public final class XaLoad implements AutoCloseable {
                 rollback(xid);
                 return;
             }
-            if (cut) {
+            if (crashed) {
                 return;
             }
             decided.add(number);
-            if (!isCommitted(xid)) {
-                recover(); // it goes on until it is committed
+            if (!tryCommit(xid)) {
+                recover(); // retries until the transaction is committed
             }
-            if (!cut) {
+            if (!crashed) {
                 committed.incrementAndGet();
             }
         }
 
-        private boolean isCommitted(Id xid) throws XAException {
+        private boolean tryCommit(Id xid) throws XAException {
             try {
                 topics.commit(cluster, xid, false);
             } catch (XAException e) {
@@ -197,11 +199,11 @@ public final class XaLoad implements AutoCloseable {
                 connection.getXAResource().commit(xid, false);
                 return true;
             } catch (SQLException | XAException e) {
-                return false; // the database is away
+                return false; // the database is unavailable
             }
         }
 
-        /** Anything else would be a decision that the broker has not carried out. */
+        /** Rethrows all but temporary errors, because any other error means that the broker has not carried out a decision. */
         private void checkTemporary(XAException e) throws XAException {
             if (e.errorCode != XAException.XAER_RMFAIL && e.errorCode != XAException.XAER_NOTA) {
                 throw e;
@@ -223,25 +225,25 @@ public final class XaLoad implements AutoCloseable {
         }
 
         private void rollback(Id xid) throws InterruptedException, XAException {
-            if (cut) {
+            if (crashed) {
                 return;
             }
             try {
                 topics.rollback(cluster, xid);
             } catch (XAException e) {
-                checkTemporary(e); // prepared, and recovery rolls it back; or never begun
+                checkTemporary(e); // either the branch is prepared and recovery rolls it back, or it was never started
             }
             recover();
         }
 
-        /** Until nothing is in doubt any more, or it is cut off. */
+        /** Retries recovery until no branch is in doubt or this incarnation crashes. */
         void recover() throws InterruptedException, XAException {
-            while (!cut && !(topicsRecovered() && tableRecovered())) {
+            while (!crashed && !(tryRecoverTopics() && tryRecoverTable())) {
                 TimeUnit.MILLISECONDS.sleep(100);
             }
         }
 
-        private boolean topicsRecovered() throws XAException {
+        private boolean tryRecoverTopics() throws XAException {
             try {
                 for (Xid xid : topics.recover(cluster)) {
                     if (isDecided(xid)) {
@@ -257,13 +259,13 @@ public final class XaLoad implements AutoCloseable {
             }
         }
 
-        private boolean tableRecovered() {
+        private boolean tryRecoverTable() {
             try {
-                connect();
+                reconnect();
                 XAResource table = connection.getXAResource();
                 for (Xid xid : table.recover(XAResource.TMSTARTRSCAN | XAResource.TMENDRSCAN)) {
                     if (Id.of(xid, topic) == null) {
-                        continue; // another application's
+                        continue; // the branch belongs to another application
                     }
                     if (isDecided(xid)) {
                         table.commit(xid, false);
@@ -273,7 +275,7 @@ public final class XaLoad implements AutoCloseable {
                 }
                 return true;
             } catch (SQLException | XAException e) {
-                return false; // the database is away
+                return false; // the database is unavailable
             }
         }
 
@@ -281,8 +283,8 @@ public final class XaLoad implements AutoCloseable {
             return decided.contains(Id.of(xid, topic).number);
         }
 
-        /** Anew, whereby the database rolls back what the connection before has not prepared. */
-        private void connect() throws SQLException {
+        /** Replaces the connection, which makes the database roll back any work that the previous connection had not prepared. */
+        private void reconnect() throws SQLException {
             disconnect();
             connection = database.getXAConnection();
         }
@@ -302,22 +304,22 @@ public final class XaLoad implements AutoCloseable {
         }
     }
 
-    /** Distributed transactions that are committed, in the table and in the topic. */
+    /** Returns the number of distributed transactions that were committed in both the table and the topic. */
     public long committed() {
         return committed.get();
     }
 
-    /** How often the application began, and recovered. */
+    /** Returns how many runs of the application have ended. Each run begins with recovery. */
     public long lives() {
         return lives.get();
     }
 
-    /** Waits until transactions have been committed since now. */
+    /** Waits until five more transactions have been committed. */
     public void awaitProgress() throws Exception {
-        long enough = committed() + 5;
+        long target = committed() + 5;
         Wait.until("new distributed transactions", () -> {
             check();
-            return committed() >= enough;
+            return committed() >= target;
         });
     }
 
@@ -327,15 +329,15 @@ public final class XaLoad implements AutoCloseable {
         }
     }
 
-    /** Stops it, and leaves nothing in doubt. */
+    /** Stops the application after a final recovery, so that no branch stays in doubt. */
     public void finish() throws InterruptedException {
         stopping = true;
         thread.join(TimeUnit.SECONDS.toMillis(2 * Scene.PATIENCE_S));
-        assertThat(thread.isAlive()).as(thread.getName() + " still waits").isFalse();
+        assertThat(thread.isAlive()).as(thread.getName() + " is still running").isFalse();
         check();
     }
 
-    /** The table and the topic hold what was decided, once, and nothing else. */
+    /** Asserts that the table and the topic contain each committed number exactly once, and nothing else. */
     public void verify() throws SQLException {
         List<Integer> table = new ArrayList<>();
         XAConnection connection = database.getXAConnection();
@@ -357,12 +359,12 @@ public final class XaLoad implements AutoCloseable {
         }
     }
 
-    static void verify(String where, Collection<Integer> decided, List<Integer> found) {
-        Set<Integer> once = new HashSet<>();
-        assertThat(found.stream().filter(each -> !once.add(each)).toList()).as("twice in " + where).isEmpty();
-        assertThat(decided.stream().filter(each -> !once.contains(each)).toList()).as("committed, and not in " + where).isEmpty();
-        once.removeAll(Set.copyOf(decided));
-        assertThat(once).as("not committed, and in " + where).isEmpty();
+    static void verify(String location, Collection<Integer> decided, List<Integer> found) {
+        Set<Integer> seen = new HashSet<>();
+        assertThat(found.stream().filter(each -> !seen.add(each)).toList()).as("twice in " + location).isEmpty();
+        assertThat(decided.stream().filter(each -> !seen.contains(each)).toList()).as("committed, and not in " + location).isEmpty();
+        seen.removeAll(Set.copyOf(decided));
+        assertThat(seen).as("not committed, and in " + location).isEmpty();
     }
 
     @Override

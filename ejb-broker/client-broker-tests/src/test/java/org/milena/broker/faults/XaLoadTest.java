@@ -13,7 +13,7 @@ import org.milena.testing.Seeds;
 import org.milena.testing.Wait;
 import org.postgresql.xa.PGXADataSource;
 
-/** Distributed transactions over PostgreSQL and a cluster: they go on when a broker stops, and what is wrong is seen. */
+/** Tests that distributed transactions over PostgreSQL and a cluster survive failures, and that {@link XaLoad} detects inconsistencies. */
 class XaLoadTest {
 
     @TempDir
@@ -21,7 +21,7 @@ class XaLoadTest {
 
     @Test
     @SecondTier
-    void tableAndTopicAgree() throws Exception {
+    void tableAndTopicStayConsistentThroughFailures() throws Exception {
         try (PostgreSql server = PostgreSql.startOrSkip(); Brokers brokers = Brokers.withoutSegmentCache(dir)) {
             PGXADataSource database = new PGXADataSource();
             database.setUrl(server.url());
@@ -34,7 +34,7 @@ class XaLoadTest {
                 load.awaitProgress();
                 server.restart();
                 load.awaitProgress();
-                Wait.until("it was cut off", () -> load.lives() > 1);
+                Wait.until("the application has crashed", () -> load.lives() > 1);
                 load.finish();
                 load.verify();
                 System.out.println("XaLoadTest: " + load.committed() + " transactions, begun " + load.lives() + " times");
@@ -43,7 +43,7 @@ class XaLoadTest {
     }
 
     @Test
-    void whatIsWrongIsSeen() {
+    void verifyDetectsMissingDuplicateAndUncommittedNumbers() {
         XaLoad.verify("a table", List.of(1, 2), List.of(2, 1));
         assertThatThrownBy(() -> XaLoad.verify("a table", List.of(1, 2), List.of(1))).hasMessageContaining("committed, and not in a table");
         assertThatThrownBy(() -> XaLoad.verify("a table", List.of(1), List.of(1, 1))).hasMessageContaining("twice in a table");

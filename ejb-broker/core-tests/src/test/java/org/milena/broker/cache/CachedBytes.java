@@ -11,13 +11,16 @@ import java.nio.channels.WritableByteChannel;
 import org.milena.broker.log.LogRead;
 import org.milena.broker.log.PartitionLog;
 
-/** Reads a whole log both ways: into memory, which asks the cache, and to a socket, which asks the file while the page cache is warm. */
+/**
+ * Compares the segment cache with the segment files by reading a whole log in two ways. A read into memory uses the cache, and a transfer to a socket
+ * uses the file while the page cache is warm.
+ */
 public final class CachedBytes {
 
     private CachedBytes() {
     }
 
-    /** Returns how many bytes there are. */
+    /** Returns the number of bytes compared. */
     public static long assertEqualToFiles(PartitionLog log) {
         long bytes = 0;
         long end = log.logEndOffset();
@@ -26,7 +29,7 @@ public final class CachedBytes {
             try {
                 ByteBuffer copied = ByteBuffer.allocate(read.sizeInBytes());
                 read.read(copied, 0);
-                assertThat(copied.flip().mismatch(ByteBuffer.wrap(sent(read))))
+                assertThat(copied.flip().mismatch(ByteBuffer.wrap(readViaTransferTo(read))))
                         .as("the first byte in which cache and file of %s differ, from offset %d", log.topicPartition(), next).isEqualTo(-1);
                 bytes += read.sizeInBytes();
                 next = read.sizeInBytes() == 0 ? end : read.endOffset(end);
@@ -39,7 +42,7 @@ public final class CachedBytes {
         return bytes;
     }
 
-    private static byte[] sent(LogRead read) throws IOException {
+    private static byte[] readViaTransferTo(LogRead read) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         WritableByteChannel socket = Channels.newChannel(out);
         while (out.size() < read.sizeInBytes()) {

@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A store on the heap, for one thread, that a test can empty and fill behind the cache's back. */
+/** A chunk store on the heap that a test can clear and fill without notifying the cache. Not thread-safe. */
 public final class MapStore implements ChunkStore {
 
     private final Map<ChunkKey, byte[]> chunks = new LinkedHashMap<>();

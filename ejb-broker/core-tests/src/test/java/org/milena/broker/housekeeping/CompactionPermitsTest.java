@@ -7,14 +7,14 @@ import org.junit.jupiter.api.Test;
 class CompactionPermitsTest {
 
     @Test
-    void theirNumberChangesWhileSomeAreTaken() {
+    void permitsCanBeResizedWhileSomeAreHeld() {
         CompactionPermits permits = new CompactionPermits();
         assertThat(permits.tryAcquire()).isFalse();
         permits.change(3);
         assertThat(permits.tryAcquire(3)).isTrue();
         permits.change(1);
         permits.release(2);
-        assertThat(permits.tryAcquire()).as("one is still taken, and there is one").isFalse();
+        assertThat(permits.tryAcquire()).as("the only permit is still held").isFalse();
         permits.release();
         assertThat(permits.tryAcquire()).isTrue();
         permits.change(2);

@@ -8,15 +8,15 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a member of a cluster can tell of its last stop. */
+/** Tests how a broker in a cluster determines whether its last shutdown may have lost data. */
 class BootMarkTest {
 
     private static final Path LOGS = Path.of("/logs");
 
     private final SimulatedDisk disk = new SimulatedDisk();
 
-    private BootMark start(String boot) {
-        return BootMark.read(disk, List.of(LOGS), boot);
+    private BootMark start(String bootId) {
+        return BootMark.read(disk, List.of(LOGS), bootId);
     }
 
     private void stopCleanly() throws IOException {
@@ -24,20 +24,20 @@ class BootMarkTest {
     }
 
     @BeforeEach
-    void beAMember() throws IOException {
+    void joinCluster() throws IOException {
         disk.createDirectories(LOGS.resolve("orders-0"));
         start("first").reckonedWith();
     }
 
     @Test
-    void nothingIsLostWithTheProcessAloneOrAfterACleanStop() throws IOException {
+    void logsAreIntactAfterAProcessCrashOrACleanShutdown() throws IOException {
         assertThat(start("first").isIntact()).isTrue();
         stopCleanly();
         assertThat(start("second").isIntact()).isTrue();
     }
 
     @Test
-    void aPowerCutIsRememberedThroughACleanStopUntilAControllerHasHeardOfIt() throws IOException {
+    void aPowerFailureIsRememberedAcrossACleanShutdownUntilItIsReported() throws IOException {
         assertThat(start("second").isIntact()).isFalse();
         stopCleanly();
         assertThat(start("second").isIntact()).isFalse();

@@ -10,7 +10,7 @@ import java.util.Queue;
 import org.milena.broker.cache.MapStore;
 import org.milena.broker.cache.SegmentCache;
 
-/** One log with a segment cache whose worker runs when the test says so, on a disk that counts what is read from segments. */
+/** A log with a segment cache, on a disk that counts reads of segment files. The cache's worker runs only when the test triggers it. */
 final class CachedReplica {
 
     final MapStore store = new MapStore();
@@ -20,11 +20,11 @@ final class CachedReplica {
     boolean always;
     long deviceBytes;
     long fileReads;
-    /** No thread can be started for the worker. */
+    /** If true, submitting a task to the worker fails as if no thread could be started. */
     boolean lacksThread;
-    private final Queue<Runnable> work = new ArrayDeque<>();
+    private final Queue<Runnable> pendingTasks = new ArrayDeque<>();
 
-    /** One of a cluster, whose readers always use the cache. */
+    /** Creates a replica in a cluster, whose readers always use the cache. */
     CachedReplica(int segmentBytes) {
         this(segmentBytes, true);
     }
@@ -38,7 +38,7 @@ final class CachedReplica {
         fixture = new LogFixture(new DelegatingDisk(new SimulatedDisk()) {
             @Override
             public Handle open(Path file, Mode mode) throws IOException {
-                return file.toString().endsWith(LogSegment.LOG) ? counted(super.open(file, mode)) : super.open(file, mode);
+                return file.toString().endsWith(LogSegment.LOG) ? countingReads(super.open(file, mode)) : super.open(file, mode);
             }
         }, Path.of("/logs"));
         fixture.config = LogFixture.config(segmentBytes);
@@ -50,10 +50,10 @@ final class CachedReplica {
         if (lacksThread) {
             throw new OutOfMemoryError("unable to create native thread");
         }
-        work.add(task);
+        pendingTasks.add(task);
     }
 
-    private Disk.Handle counted(Disk.Handle handle) {
+    private Disk.Handle countingReads(Disk.Handle handle) {
         return new DelegatingDisk.DelegatingHandle(handle) {
             @Override
             public int read(ByteBuffer into, long position) throws IOException {
@@ -73,7 +73,7 @@ final class CachedReplica {
         return fixture.log();
     }
 
-    /** So many batches of one record of about a kilobyte, each a millisecond later than the one before. */
+    /** Appends batches that each hold one record of about a kilobyte, with timestamps one millisecond apart. */
     void append(int batches, String word, int epoch) {
         for (int i = 0; i < batches; i++) {
             fixture.now.incrementAndGet();
@@ -81,7 +81,7 @@ final class CachedReplica {
         }
     }
 
-    /** Copies batch by batch, so that segments are filled. */
+    /** Replicates from the leader one batch at a time, so that segments are filled completely. */
     void follow(CachedReplica leader, long end) {
         while (log().logEndOffset() < end) {
             log().append(LogFixture.fetch(leader.log(), log().logEndOffset(), 1, end).buffer(), AppendOrigin.REPLICATION,
@@ -89,14 +89,14 @@ final class CachedReplica {
         }
     }
 
-    /** Two seconds pass: all that was appended is in the store. */
+    /** Simulates two seconds of cache ticks, after which all cached appends are in the store. */
     void settle() {
         cache.tick();
         cache.tick();
         work();
     }
 
-    /** As Infinispan does for a member that has joined. */
+    /** Replaces this replica's chunks with those of the other, like Infinispan's state transfer to a broker that has joined. */
     void receiveFrom(CachedReplica other) {
         settle();
         other.settle();
@@ -111,15 +111,15 @@ final class CachedReplica {
     }
 
     void work() {
-        while (!work.isEmpty()) {
-            work.poll().run();
+        while (!pendingTasks.isEmpty()) {
+            pendingTasks.poll().run();
         }
     }
 
-    /** How often a segment file is read for this. */
-    long fileReads(Runnable reading) {
+    /** Runs the action and returns how many reads of segment files it caused. */
+    long fileReads(Runnable action) {
         long before = fileReads;
-        reading.run();
+        action.run();
         return fileReads - before;
     }
 }

@@ -32,11 +32,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.milena.broker.log.clean.CleanerSettings;
 
-/** Batches of a few kilobytes whose records take many megabytes: what the log takes to look into them, and to write them again. */
+/** Tests how much memory the log needs to search and compact batches of a few kilobytes that decompress to many megabytes. */
 class DecompressionTest {
 
     private static final int RECORDS = 24;
-    private static final int VALUE = 1 << 20;
+    private static final int VALUE_BYTES = 1 << 20;
 
     @TempDir
     private Path directory;
@@ -57,7 +57,7 @@ class DecompressionTest {
         fixture.close();
     }
 
-    /** Zstd as its levels 20 to 22 write it, which take a gigabyte to do so: a decoder has to remember 128 MiB. */
+    /** Writes zstd with the 128 MiB window that a decoder needs for the highest levels (20 to 22), which take a gigabyte to compress. */
     private static final class LargeWindow implements Compression {
 
         private final Compression zstd = Compression.zstd().build();
@@ -112,7 +112,7 @@ class DecompressionTest {
                 batch.ensureValid();
                 try (CloseableIterator<Record> records = batch.streamingIterator(BufferSupplier.NO_CACHING)) {
                     records.forEachRemaining(record -> {
-                        assertThat(record.valueSize()).isEqualTo(VALUE);
+                        assertThat(record.valueSize()).isEqualTo(VALUE_BYTES);
                         offsets.add(record.offset());
                     });
                 }
@@ -125,7 +125,7 @@ class DecompressionTest {
     @ParameterizedTest
     @MethodSource("codecs")
     void noRecordIsHeldInMemory(Compression codec) throws Exception {
-        byte[] value = new byte[VALUE];
+        byte[] value = new byte[VALUE_BYTES];
         append(codec, value, 0, RECORDS);
         append(codec, value, 1, RECORDS - 1);
         fixture.log().roll(fixture.log().logEndOffset(), fixture.now.get());
@@ -135,7 +135,7 @@ class DecompressionTest {
         assertThat(fixture.log().offsetForTimestamp(LogFixture.START_MS + RECORDS - 1, end).orElseThrow().offset()).isEqualTo(RECORDS - 1);
         assertThat(fixture.log().offsetOfMaxTimestamp(end - 1).orElseThrow().offset()).isEqualTo(RECORDS - 1);
         assertThat(fixture.manager.cleanOnce(fixture.manager.directories().get(0))).isTrue();
-        assertThat(allocated() - before).as("allocated for %s of records", 2L * RECORDS * VALUE).isLessThan((long) RECORDS * VALUE / 2);
+        assertThat(allocated() - before).as("allocated for %s of records", 2L * RECORDS * VALUE_BYTES).isLessThan((long) RECORDS * VALUE_BYTES / 2);
 
         List<Long> expected = new ArrayList<>(List.of(0L, RECORDS - 1L));
         for (long offset = RECORDS; offset < end; offset++) {
@@ -144,19 +144,19 @@ class DecompressionTest {
         assertThat(offsets()).isEqualTo(expected);
     }
 
-    /** The last record repeats the first, from further back than 8 MiB. */
+    /** The last record has the same value as the first, which lies more than 8 MiB before it. */
     @Test
-    void whatNeedsALargeWindowIsAcceptedFoundCompactedAndCompressedAnew() throws Exception {
-        byte[] noise = new byte[VALUE];
+    void aBatchWithALargeWindowCanBeAppendedSearchedAndCompacted() throws Exception {
+        byte[] noise = new byte[VALUE_BYTES];
         new Random(7).nextBytes(noise);
         SimpleRecord[] records = new SimpleRecord[12];
         for (int i = 0; i < records.length; i++) {
-            records[i] = new SimpleRecord(LogFixture.START_MS + i, ("k" + i).getBytes(), i == 0 || i == 11 ? noise : new byte[VALUE]);
+            records[i] = new SimpleRecord(LogFixture.START_MS + i, ("k" + i).getBytes(), i == 0 || i == 11 ? noise : new byte[VALUE_BYTES]);
         }
         ByteBuffer batch = MemoryRecords.withRecords(new LargeWindow(), records).buffer();
-        assertThat(batch.remaining()).as("the last is stored as a reference to the first").isLessThan(VALUE * 3 / 2);
+        assertThat(batch.remaining()).as("the last is stored as a reference to the first").isLessThan(VALUE_BYTES * 3 / 2);
         fixture.log().append(batch, AppendOrigin.CLIENT, 0);
-        append(Compression.NONE, new byte[VALUE], 1, 2);
+        append(Compression.NONE, new byte[VALUE_BYTES], 1, 2);
         fixture.log().roll(fixture.log().logEndOffset(), fixture.now.get());
 
         assertThat(fixture.log().offsetForTimestamp(LogFixture.START_MS + 11, 12).orElseThrow().offset()).isEqualTo(11);

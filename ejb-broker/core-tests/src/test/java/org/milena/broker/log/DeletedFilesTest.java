@@ -7,7 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The files of what was deleted go when {@code file.delete.delay.ms} is over, long before the next round of retention. */
+/** Tests that files of deleted topics and segments are removed after {@code file.delete.delay.ms}, without waiting for the next retention check. */
 class DeletedFilesTest {
 
     private static final Path DIR = Path.of("/logs");
@@ -24,51 +24,51 @@ class DeletedFilesTest {
         }
     }
 
-    private void everySecond() {
-        everySecond(false);
+    private void runHousekeeping() {
+        runHousekeeping(false);
     }
 
-    private void everySecond(boolean isScarce) {
-        fixture.manager.directories().forEach(directory -> fixture.manager.keepSpace(directory, isScarce));
+    private void runHousekeeping(boolean isSpaceScarce) {
+        fixture.manager.directories().forEach(directory -> fixture.manager.keepSpace(directory, isSpaceScarce));
     }
 
-    private List<Path> deleted() {
+    private List<Path> filesPendingDeletion() {
         return disk.image().keySet().stream().filter(file -> file.toString().matches(".*(-delete/|\\.deleted).*")).toList();
     }
 
     @Test
-    void aTopicsAfterTheDelay() {
+    void aDeletedTopicsFilesAreRemovedAfterTheDelay() {
         fixture.manager.delete(LogFixture.TP, LogFixture.TOPIC_ID);
         fixture.now.addAndGet(fixture.config.fileDeleteDelayMs() - 1);
-        everySecond();
-        assertThat(deleted()).isNotEmpty();
+        runHousekeeping();
+        assertThat(filesPendingDeletion()).isNotEmpty();
         fixture.now.incrementAndGet();
-        everySecond();
-        assertThat(deleted()).isEmpty();
+        runHousekeeping();
+        assertThat(filesPendingDeletion()).isEmpty();
         assertThat(disk.list(DIR)).noneMatch(path -> path.toString().endsWith(LogNames.DELETE_DIRECTORY));
     }
 
     @Test
-    void aSegmentsAfterTheDelay() {
+    void aDeletedSegmentsFilesAreRemovedAfterTheDelay() {
         fixture.manager.enforceRetention();
-        everySecond();
-        assertThat(deleted()).isNotEmpty();
+        runHousekeeping();
+        assertThat(filesPendingDeletion()).isNotEmpty();
         fixture.now.addAndGet(fixture.config.fileDeleteDelayMs());
-        everySecond();
-        assertThat(deleted()).isEmpty();
+        runHousekeeping();
+        assertThat(filesPendingDeletion()).isEmpty();
     }
 
-    /** Where nobody can write, an operator who has set a shorter retention, or deleted records, waits for the space. */
+    /** While clients cannot write, an operator who has shortened the retention or deleted records needs the space immediately. */
     @Test
-    void atOnceWhereSpaceIsScarce() {
-        everySecond(true);
-        assertThat(deleted()).isEmpty();
+    void filesAreRemovedImmediatelyWhenSpaceIsScarce() {
+        runHousekeeping(true);
+        assertThat(filesPendingDeletion()).isEmpty();
         assertThat(fixture.log().size()).isLessThanOrEqualTo(fixture.config.retentionBytes() + fixture.config.segmentBytes());
     }
 
-    /** The newest segment, too, as nothing in it is left to be read. */
+    /** This includes the active segment, because it has no readable records left. */
     @Test
-    void allOfALogWithoutRecords() {
+    void allSegmentsOfALogWithoutRecordsAreDeleted() {
         long end = fixture.log().logEndOffset();
         fixture.log().advanceLogStart(end);
         fixture.manager.enforceRetention();
@@ -76,18 +76,18 @@ class DeletedFilesTest {
         assertThat(fixture.append("next").lastOffset()).isEqualTo(end);
     }
 
-    /** Nobody reads them any more. */
+    /** No read of these files can be in progress after a restart. */
     @Test
-    void atOnceAfterARestart() {
+    void filesAreRemovedImmediatelyAfterARestart() {
         fixture.manager.enforceRetention();
         disk.kill();
         fixture.open();
-        everySecond();
-        assertThat(deleted()).as("of segments").isEmpty();
+        runHousekeeping();
+        assertThat(filesPendingDeletion()).as("of segments").isEmpty();
         fixture.manager.delete(LogFixture.TP, LogFixture.TOPIC_ID);
         disk.kill();
         fixture.open();
-        everySecond();
-        assertThat(deleted()).as("of topics").isEmpty();
+        runHousekeeping();
+        assertThat(filesPendingDeletion()).as("of topics").isEmpty();
     }
 }

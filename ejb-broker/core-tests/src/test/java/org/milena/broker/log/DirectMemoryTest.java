@@ -11,7 +11,7 @@ import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What reading and writing leaves behind of direct memory, which nobody gives back before the thread ends. */
+/** Tests how much direct memory file I/O leaves allocated. The JDK does not release that memory until the thread ends. */
 class DirectMemoryTest {
 
     private static final int BYTES = 48 << 20;
@@ -19,18 +19,18 @@ class DirectMemoryTest {
     @TempDir
     private Path directory;
 
-    private static long used() {
+    private static long directMemoryUsed() {
         return ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream().filter(pool -> pool.getName().equals("direct"))
                 .mapToLong(BufferPoolMXBean::getMemoryUsed).sum();
     }
 
-    /** As a batch that was compressed anew is written, and a large one read for compaction. */
+    /** The log uses large heap buffers to write a recompressed batch and to read a large batch for compaction. */
     @Test
-    void aLargeHeapBufferTakesNextToNoneOfTheThread() throws Exception {
+    void ioWithALargeHeapBufferUsesLittleDirectMemory() throws Exception {
         byte[] content = new byte[BYTES];
         new Random(7).nextBytes(content);
         FutureTask<Long> growth = new FutureTask<>(() -> {
-            long before = used();
+            long before = directMemoryUsed();
             try (Disk.Handle file = new NioDisk().open(directory.resolve("large"), Disk.Mode.CREATE)) {
                 ByteBuffer written = ByteBuffer.wrap(content, 100, BYTES - 200);
                 file.write(written, 5);
@@ -41,7 +41,7 @@ class DirectMemoryTest {
                 assertThat(read.limit()).isEqualTo(BYTES);
                 assertThat(read.flip().position(100)).isEqualTo(ByteBuffer.wrap(content, 100, BYTES - 200));
             }
-            return used() - before;
+            return directMemoryUsed() - before;
         });
         Thread thread = new Thread(growth);
         thread.start();

@@ -1,16 +1,16 @@
 package org.milena.broker.log;
 
-/** Flushes for simulations, which have no thread to give to the flushers. */
+/** Runs flushes on the calling thread, for simulations, which have no flusher threads. */
 public final class Flushes {
 
     private Flushes() {
     }
 
-    /** Serves all who wait for a flush now. */
+    /** Completes all pending flush requests. */
     public static void serve(LogManager logs) {
         logs.directories().forEach(directory -> {
             while (((FileLogDirectory) directory).groupCommit().serveWaiting()) {
-                // one log after the other
+                // each call flushes one log
             }
         });
     }

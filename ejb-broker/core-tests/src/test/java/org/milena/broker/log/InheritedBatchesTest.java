@@ -8,7 +8,7 @@ import org.apache.kafka.common.errors.OutOfOrderSequenceException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Which of a producer's batches a log still knows as duplicates when leaders have changed. Each batch has one record. */
+/** Tests which of a producer's batches the log still detects as duplicates after leader changes. Each batch has one record. */
 class InheritedBatchesTest {
 
     private final LogFixture fixture = new LogFixture(new SimulatedDisk(), Path.of("/logs"));
@@ -22,37 +22,37 @@ class InheritedBatchesTest {
         return fixture.log().append(fixture.idempotent(1, producerEpoch, sequence, "order"), AppendOrigin.CLIENT, leaderEpoch);
     }
 
-    /** Ten batches under each leader. */
-    private void appendUnder(int leaders) {
-        for (int sequence = 0; sequence < 10 * leaders; sequence++) {
+    /** Appends ten batches in each leader epoch. */
+    private void appendInLeaderEpochs(int epochs) {
+        for (int sequence = 0; sequence < 10 * epochs; sequence++) {
             append(0, sequence, sequence / 10);
         }
     }
 
     @Test
-    void theLastFiveOfEachOfThreeEarlierLeadersAreKnown() {
-        appendUnder(5);
+    void theLastFiveBatchesOfThreeEarlierLeaderEpochsAreDuplicates() {
+        appendInLeaderEpochs(5);
         for (int sequence = 0; sequence < 50; sequence++) {
-            int again = sequence;
+            int retried = sequence;
             if (sequence >= 10 && sequence % 10 >= 5) {
-                assertThat(append(0, again, 4)).matches(LogAppendInfo::duplicate).extracting(LogAppendInfo::firstOffset).isEqualTo((long) again);
+                assertThat(append(0, retried, 4)).matches(LogAppendInfo::duplicate).extracting(LogAppendInfo::firstOffset).isEqualTo((long) retried);
             } else {
-                assertThatThrownBy(() -> append(0, again, 4)).as("batch %d", again).isInstanceOf(OutOfOrderSequenceException.class);
+                assertThatThrownBy(() -> append(0, retried, 4)).as("batch %d", retried).isInstanceOf(OutOfOrderSequenceException.class);
             }
         }
         assertThat(fixture.log().logEndOffset()).isEqualTo(50);
     }
 
     @Test
-    void aNewEpochOfTheProducerMeetsNoneOfThem() {
-        appendUnder(2);
+    void batchesOfANewProducerEpochAreNotDuplicates() {
+        appendInLeaderEpochs(2);
         for (int sequence = 0; sequence < 10; sequence++) {
             assertThat(append(1, sequence, 1).duplicate()).isFalse();
         }
     }
 
     @Test
-    void sequenceNumbersThatComeRoundAgainMeetNoneOfThem() {
+    void wrappedSequenceNumbersAreNotDuplicates() {
         ProducerEntry entry = new ProducerEntry(1);
         entry.enterEpoch((short) 0);
         entry.addBatch(7, 7, 0, 0);
@@ -66,8 +66,8 @@ class InheritedBatchesTest {
     }
 
     @Test
-    void whatWasTruncatedIsNoDuplicate() {
-        appendUnder(2);
+    void aTruncatedBatchIsNotADuplicate() {
+        appendInLeaderEpochs(2);
         fixture.log().truncateTo(7);
         assertThat(append(0, 7, 2)).matches(appended -> !appended.duplicate());
         assertThat(fixture.log().logEndOffset()).isEqualTo(8);

@@ -17,7 +17,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.log.PartitionLog.TimestampedOffset;
 import org.milena.broker.log.clean.CleanerSettings;
 
-/** Compaction took the record with the largest timestamp, and left its batch because of its producer's sequence number. */
+/**
+ * Tests a log in which compaction has removed the record with the largest timestamp, but has retained its empty batch to preserve the producer's
+ * sequence number.
+ */
 class LargestTimestampTest {
 
     private static final long T = LogFixture.START_MS;
@@ -55,7 +58,7 @@ class LargestTimestampTest {
         fixture.log().append(batch, AppendOrigin.CLIENT, 0);
     }
 
-    private void theLargestIsThatOfARecord() {
+    private void assertEmptyBatchIsIgnored() {
         long end = fixture.log().logEndOffset();
         assertThat(fixture.log().read(0, 1, end, true).startOffset()).as("the batch without its record").isZero();
         assertThat(fixture.log().offsetOfMaxTimestamp(end)).contains(new TimestampedOffset(T + 10_000, 1, 0));
@@ -68,32 +71,32 @@ class LargestTimestampTest {
     }
 
     @Test
-    void aLookUpFindsTheLargestOfTheRecordsThatAreLeft() {
-        theLargestIsThatOfARecord();
+    void theMaxTimestampComesFromTheRemainingRecords() {
+        assertEmptyBatchIsIgnored();
         fixture.close();
         fixture.open();
-        theLargestIsThatOfARecord();
+        assertEmptyBatchIsIgnored();
     }
 
     @Test
-    void alsoWhenTheIndexesAreMadeAnew() throws Exception {
+    void theEmptyBatchIsIgnoredAfterTheIndexesAreRebuilt() throws Exception {
         fixture.close();
         Files.delete(timeIndex());
         fixture.open();
-        theLargestIsThatOfARecord();
+        assertEmptyBatchIsIgnored();
     }
 
-    /** Kafka's compaction writes such ones. */
+    /** Kafka's log cleaner writes such time indexes. */
     @Test
-    void alsoWhenTheTimeIndexTellsOfTheOtherOne() throws Exception {
+    void theEmptyBatchIsIgnoredEvenIfTheTimeIndexHasItsTimestamp() throws Exception {
         fixture.close();
         Files.write(timeIndex(), ByteBuffer.allocate(12).putLong(AHEAD).putInt(0).array());
         fixture.open();
-        theLargestIsThatOfARecord();
+        assertEmptyBatchIsIgnored();
     }
 
     @Test
-    void retentionCountsFromTheRecordsThatAreLeft() throws Exception {
+    void retentionUsesTheTimestampsOfTheRemainingRecords() throws Exception {
         fixture.now.set(T + 10_000 + 30_001);
         assertThat(fixture.log().enforceRetention(fixture.now.get(), fixture.log().logEndOffset())).isPositive();
         try (Stream<Path> files = Files.list(LogNames.directory(directory, LogFixture.TP))) {

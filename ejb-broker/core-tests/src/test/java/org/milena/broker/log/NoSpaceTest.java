@@ -16,27 +16,27 @@ import org.apache.kafka.common.errors.NotEnoughReplicasException;
 import org.junit.jupiter.api.Test;
 import org.milena.testing.Seeds;
 
-/** Whatever finds the disk full leaves everything as it was, keeps the directory online, and works once there is space. */
+/** Tests that an operation that fails on a full disk changes nothing, leaves the log directory online, and succeeds once space is freed. */
 class NoSpaceTest {
 
-    /** Where the same operations repeat for each append, only a long run fills the disk at every one. */
+    /** Each append repeats the same disk operations, so only a long run lets the disk fill up at every one of them. */
     private static final int STRIDE = Seeds.isLongRun() ? 1 : 5;
     private static final Path DIR = Path.of("/logs");
     private static final Map<String, Map<String, Map<String, String>>> SETTINGS = Map.of("broker", Map.of("", Map.of("retention.ms", "1")));
 
     private SimulatedDisk disk;
-    private TightDisk tight;
+    private TightDisk fillable;
     private LogFixture fixture;
     private final List<String> expected = new ArrayList<>();
 
     private void start() {
         disk = new SimulatedDisk();
-        tight = new TightDisk(disk);
-        start(tight);
+        fillable = new TightDisk(disk);
+        start(fillable);
     }
 
-    private void start(Disk with) {
-        fixture = new LogFixture(with, DIR);
+    private void start(Disk logDisk) {
+        fixture = new LogFixture(logDisk, DIR);
         fixture.config = LogFixture.config(600);
         fixture.open();
         expected.clear();
@@ -55,27 +55,27 @@ class NoSpaceTest {
         return fixture.manager.directories().get(0);
     }
 
-    private void isOnline(String when) {
-        assertThat(directory().failure()).as(when).isEmpty();
+    private void assertOnline(String scenario) {
+        assertThat(directory().failure()).as(scenario).isEmpty();
     }
 
-    /** The broker's own work in the background. */
+    /** Runs the broker's periodic background tasks. */
     private void housekeeping() {
         fixture.manager.keepSpace(directory(), false);
         fixture.manager.checkpoint();
         fixture.manager.flushDirty();
     }
 
-    private void append(int sequence, String when) {
+    private void append(int sequence, String scenario) {
         String value = "value " + sequence;
         ByteBuffer batch = fixture.idempotent(9, 0, sequence, value);
         try {
             expected.add(fixture.log().append(batch, AppendOrigin.CLIENT, 0).firstOffset() + "=" + value);
         } catch (NotEnoughReplicasException e) {
             assertThat(e).hasMessage("Log directory /logs is full: an append to orders-0 must wait until space is freed; nothing was appended");
-            assertThat(LogFixture.contents(fixture.log())).as(when + ": readable").isEqualTo(expected);
-            isOnline(when);
-            tight.free();
+            assertThat(LogFixture.contents(fixture.log())).as(scenario + ": readable").isEqualTo(expected);
+            assertOnline(scenario);
+            fillable.free();
             housekeeping();
             expected.add(fixture.log().append(fixture.idempotent(9, 0, sequence, value), AppendOrigin.CLIENT, 0).firstOffset() + "=" + value);
         }
@@ -88,7 +88,7 @@ class NoSpaceTest {
             LogFixture.admitted(fixture.log(), fixture.transactional(producer, epoch, 0, "aborted"));
             fixture.abort(producer, epoch, 0);
         } catch (NotEnoughReplicasException e) {
-            tight.free();
+            fillable.free();
             housekeeping();
             if (fixture.log().logEndOffset() == before) {
                 LogFixture.admitted(fixture.log(), fixture.transactional(producer, epoch, 0, "aborted"));
@@ -99,50 +99,50 @@ class NoSpaceTest {
 
     private boolean appendAll(long fullAfter, boolean cleanly) {
         start();
-        String when = "full after " + fullAfter + " operations, " + (cleanly ? "stopped" : "killed");
-        append(0, when);
-        tight.fullAfter(fullAfter);
+        String scenario = "full after " + fullAfter + " operations, " + (cleanly ? "stopped" : "killed");
+        append(0, scenario);
+        fillable.fullAfter(fullAfter);
         for (int i = 1; i < 24; i++) {
-            append(i, when);
+            append(i, scenario);
             if (i % 6 == 0) {
                 housekeeping();
-                isOnline(when);
+                assertOnline(scenario);
             }
         }
         if (cleanly) {
             fixture.manager.close();
         }
-        boolean refused = tight.free();
+        boolean ranOutOfSpace = fillable.free();
         restart(false);
-        assertThat(LogFixture.contents(fixture.log())).as(when).isEqualTo(expected);
-        assertThat(fixture.log().append(fixture.idempotent(9, 0, 23, "value 23"), AppendOrigin.CLIENT, 0).duplicate()).as(when).isTrue();
-        return refused;
+        assertThat(LogFixture.contents(fixture.log())).as(scenario).isEqualTo(expected);
+        assertThat(fixture.log().append(fixture.idempotent(9, 0, 23, "value 23"), AppendOrigin.CLIENT, 0).duplicate()).as(scenario).isTrue();
+        return ranOutOfSpace;
     }
 
     @Test
-    void appendsRollsAndCheckpoints() {
-        boolean refused = true;
-        for (long step = 0; refused; step += STRIDE) {
-            refused = appendAll(step, step % 2 == 0);
+    void appendsRollsAndCheckpointsSurviveAFullDisk() {
+        boolean ranOutOfSpace = true;
+        for (long step = 0; ranOutOfSpace; step += STRIDE) {
+            ranOutOfSpace = appendAll(step, step % 2 == 0);
         }
     }
 
     @Test
-    void abortedTransactions() {
-        boolean refused = true;
-        for (long step = 0; refused; step += STRIDE) {
+    void abortedTransactionsSurviveAFullDisk() {
+        boolean ranOutOfSpace = true;
+        for (long step = 0; ranOutOfSpace; step += STRIDE) {
             start();
             fixture.append("first");
-            tight.fullAfter(step);
+            fillable.fullAfter(step);
             for (int producer = 1; producer < 9; producer++) {
                 abort(producer);
                 housekeeping();
             }
-            refused = tight.free();
-            String when = "full after " + step + " operations";
-            isOnline(when);
+            ranOutOfSpace = fillable.free();
+            String scenario = "full after " + step + " operations";
+            assertOnline(scenario);
             for (boolean cleanly : new boolean[] {false, true, true}) {
-                assertThat(fixture.log().abortedTransactions(0, fixture.log().logEndOffset())).as(when).extracting(t -> t.producerId())
+                assertThat(fixture.log().abortedTransactions(0, fixture.log().logEndOffset())).as(scenario).extracting(t -> t.producerId())
                         .containsExactly(1L, 2L, 3L, 4L, 5L, 6L, 7L, 8L);
                 restart(cleanly);
             }
@@ -150,26 +150,26 @@ class NoSpaceTest {
     }
 
     @Test
-    void newLogs() {
+    void logCreationCanBeRetriedAfterAFullDisk() {
         TopicPartition other = new TopicPartition("other", 0);
         Uuid id = new Uuid(1, 1);
-        boolean refused = true;
-        for (long step = 0; refused; step++) {
+        boolean ranOutOfSpace = true;
+        for (long step = 0; ranOutOfSpace; step++) {
             start();
             fixture.append("first");
-            tight.fullAfter(step);
-            refused = false;
+            fillable.fullAfter(step);
+            ranOutOfSpace = false;
             try {
                 fixture.manager.getOrCreate(other, id, fixture.config, true);
             } catch (NoSpaceException e) {
-                refused = true;
+                ranOutOfSpace = true;
                 assertThat(e).hasMessage("Log directory /logs is full: creating the log of other-0 must wait until space is freed");
-                assertThat(disk.list(DIR)).as("nothing half-made").doesNotContain(DIR.resolve("other-0"));
+                assertThat(disk.list(DIR)).as("no partially created log").doesNotContain(DIR.resolve("other-0"));
                 assertThatThrownBy(() -> fixture.manager.getOrCreate(other, id, fixture.config, true))
                         .hasMessage("Log directory /logs is full: the log of other-0 can't be created until there is space");
             }
-            isOnline("full after " + step + " operations");
-            tight.free();
+            assertOnline("full after " + step + " operations");
+            fillable.free();
             housekeeping();
             fixture.manager.getOrCreate(other, id, fixture.config, true);
             restart(false);
@@ -177,18 +177,18 @@ class NoSpaceTest {
         }
     }
 
-    /** What can't be written now is written by the broker itself, without a second request. */
+    /** The broker retries the failed writes itself, without a second request. */
     @Test
-    void settingsBesideTheLogs() {
+    void configFilesAreWrittenOnceSpaceIsFreed() {
         for (long step = 0; step < 3; step++) {
             start();
             fixture.append("first");
-            tight.fullAfter(step);
+            fillable.fullAfter(step);
             assertThatThrownBy(() -> fixture.manager.saveTopicConfigs(LogFixture.TOPIC_ID, Map.of("retention.ms", "1")))
                     .isInstanceOf(NoSpaceException.class);
-            tight.fullAfter(step);
+            fillable.fullAfter(step);
             assertThatThrownBy(() -> fixture.manager.saveSettings(directory(), SETTINGS)).isInstanceOf(NoSpaceException.class);
-            tight.free();
+            fillable.free();
             fixture.manager.keepSpace(directory(), false);
             restart(false);
             assertThat(fixture.manager.savedSettings()).isEqualTo(SETTINGS);
@@ -198,30 +198,30 @@ class NoSpaceTest {
     }
 
     @Test
-    void deletionOfATopic() {
-        boolean refused = true;
-        for (long step = 0; refused; step++) {
+    void topicDeletionCompletesOnceSpaceIsFreed() {
+        boolean ranOutOfSpace = true;
+        for (long step = 0; ranOutOfSpace; step++) {
             start();
             fixture.append("old");
-            tight.fullAfter(step);
-            refused = false;
+            fillable.fullAfter(step);
+            ranOutOfSpace = false;
             try {
                 fixture.manager.delete(LogFixture.TP, LogFixture.TOPIC_ID);
             } catch (KafkaStorageException e) {
-                refused = true;
+                ranOutOfSpace = true;
                 assertThat(e).hasMessage("Log directory /logs is full: deleting the log of orders-0 must wait until space is freed");
             }
-            isOnline("full after " + step + " operations");
-            tight.free();
+            assertOnline("full after " + step + " operations");
+            fillable.free();
             fixture.manager.keepSpace(directory(), false);
             fixture.append("new");
             assertThat(LogFixture.contents(fixture.log())).containsExactly("0=new");
         }
     }
 
-    /** With no byte left: the reserve has the space that deleting needs. */
+    /** Deletion needs some space itself, which the reserve provides when the disk is completely full. */
     @Test
-    void theReserveIsGivenUpToDeleteAndMadeAgain() throws IOException {
+    void theReserveIsReleasedForDeletionAndRecreated() throws IOException {
         disk = new SimulatedDisk();
         start(disk);
         for (int i = 0; i < 20; i++) {
@@ -236,9 +236,9 @@ class NoSpaceTest {
         assertThat(disk.exists(DIR.resolve(SpaceReserve.NAME))).isFalse();
         assertThat(fixture.manager.log(LogFixture.TP).orElseThrow().enforceRetention(fixture.now.get(), Long.MAX_VALUE)).isPositive();
         fixture.manager.keepSpace(directory(), false);
-        assertThat(directory().full()).as("what was given up is no new space").isTrue();
+        assertThat(directory().full()).as("the released reserve does not count as free space").isTrue();
         fixture.manager.delete(LogFixture.TP, LogFixture.TOPIC_ID);
-        isOnline("after the deletions");
+        assertOnline("after the deletions");
         disk.capacity(disk.used() + SpaceReserve.ENOUGH);
         fixture.manager.keepSpace(directory(), false);
         assertThat(directory().full()).isFalse();
@@ -246,7 +246,7 @@ class NoSpaceTest {
     }
 
     @Test
-    void noReserveIsTakenFromADiskThatIsNearlyFull() {
+    void noReserveIsCreatedOnANearlyFullDisk() {
         start();
         disk.capacity(disk.used() + SpaceReserve.ENOUGH - 1);
         fixture.manager.keepSpace(directory(), false);
@@ -254,7 +254,7 @@ class NoSpaceTest {
         assertThat(directory().full()).isFalse();
     }
 
-    /** A failed fsync is no matter of space, whatever it says: nobody knows what it has lost. */
+    /** A failed fsync is never treated as a full disk, regardless of its message, because it may have lost an unknown amount of data. */
     @Test
     void afterAFailedFsyncTheDirectoryIsOffline() {
         start();

@@ -14,51 +14,51 @@ class OthersFilesTest {
     @TempDir
     Path dir;
 
-    private List<String> others() throws IOException {
+    private List<String> foreignFiles() throws IOException {
         return OthersFiles.in(new NioDisk(), dir);
     }
 
-    private void file(String name) throws IOException {
+    private void createFile(String name) throws IOException {
         Path file = dir.resolve(name);
         Files.createDirectories(file.getParent());
         Files.writeString(file, "");
     }
 
     @Test
-    void aNewOrEmptyDirectoryHasNone() throws IOException {
+    void aMissingOrEmptyDirectoryHasNoForeignFiles() throws IOException {
         assertThat(OthersFiles.in(new NioDisk(), dir.resolve("missing"))).isEmpty();
         Files.createDirectory(dir.resolve("lost+found"));
-        file(".snapshot");
-        assertThat(others()).isEmpty();
+        createFile(".snapshot");
+        assertThat(foreignFiles()).isEmpty();
     }
 
     @Test
-    void anotherProgramsFilesAreNamed() throws IOException {
-        file("server.log");
-        file("app.log");
-        file("archive-2025/app.log.gz");
-        assertThat(others()).containsExactly("app.log", "archive-2025", "server.log");
+    void anotherProgramsFilesAreListed() throws IOException {
+        createFile("server.log");
+        createFile("app.log");
+        createFile("archive-2025/app.log.gz");
+        assertThat(foreignFiles()).containsExactly("app.log", "archive-2025", "server.log");
     }
 
     @Test
-    void whereABrokerHasBeenAllIsWell() throws IOException {
-        file("app.log");
-        file("meta.properties");
-        assertThat(others()).isEmpty();
+    void aDirectoryWithMetaPropertiesIsAccepted() throws IOException {
+        createFile("app.log");
+        createFile("meta.properties");
+        assertThat(foreignFiles()).isEmpty();
     }
 
     @Test
-    void whereAPartitionIsAllIsWell() throws IOException {
-        file("app.log");
-        file("orders-0/00000000000000000000.log");
-        assertThat(others()).isEmpty();
+    void aDirectoryWithAPartitionIsAccepted() throws IOException {
+        createFile("app.log");
+        createFile("orders-0/00000000000000000000.log");
+        assertThat(foreignFiles()).isEmpty();
     }
 
     @Test
-    void whatABrokerKeepsBesideThePartitionsIsNoOthers() throws IOException {
-        file("milena-reserve");
-        file("milena-settings.properties");
-        file("cleaner-offset-checkpoint");
-        assertThat(others()).isEmpty();
+    void theBrokersOwnFilesAreNotForeign() throws IOException {
+        createFile("milena-reserve");
+        createFile("milena-settings.properties");
+        createFile("cleaner-offset-checkpoint");
+        assertThat(foreignFiles()).isEmpty();
     }
 }

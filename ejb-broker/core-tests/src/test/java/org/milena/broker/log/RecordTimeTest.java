@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Since when the next record has waited for a reader. */
+/** Tests {@link PartitionLog#timestampFrom}, which shows how long the next record has been waiting for a consumer. */
 class RecordTimeTest {
 
     private static final long T = LogFixture.START_MS;
@@ -45,47 +45,47 @@ class RecordTimeTest {
         fixture.log().append(batch, AppendOrigin.CLIENT, 0);
     }
 
-    private long at(long offset) {
+    private long timestampAt(long offset) {
         return fixture.log().timestampFrom(offset, fixture.log().logEndOffset()).orElse(0);
     }
 
     @Test
-    void itIsThatOfTheVeryRecord() {
+    void theTimestampOfTheRecordAtTheOffsetIsReturned() {
         append(Compression.NONE, 10, T, T + 7, T + 5);
         append(Compression.gzip().build(), 10, T + 20, T + 30);
-        assertThat(LongStream.range(0, 5).map(this::at).boxed()).containsExactly(T, T + 7, T + 5, T + 20, T + 30);
-        assertThat(at(5)).as("nothing there").isZero();
+        assertThat(LongStream.range(0, 5).map(this::timestampAt).boxed()).containsExactly(T, T + 7, T + 5, T + 20, T + 30);
+        assertThat(timestampAt(5)).as("no record at the log end offset").isZero();
         assertThat(fixture.log().timestampFrom(2, 2)).as("nothing below the bound").isEmpty();
     }
 
     @Test
-    void itIsFoundInAnySegmentAndNotBeforeTheLogStart() {
+    void theLookupCoversAllSegmentsFromTheLogStartOffset() {
         for (int i = 0; i < 20; i++) {
             append(Compression.NONE, 400, T + i);
         }
-        assertThat(LongStream.range(0, 20).map(this::at).boxed()).containsExactlyElementsOf(LongStream.range(T, T + 20).boxed().toList());
+        assertThat(LongStream.range(0, 20).map(this::timestampAt).boxed()).containsExactlyElementsOf(LongStream.range(T, T + 20).boxed().toList());
         fixture.log().advanceLogStart(12);
-        assertThat(at(3)).as("what is deleted can't be read").isEqualTo(T + 12);
+        assertThat(timestampAt(3)).as("deleted records are skipped").isEqualTo(T + 12);
     }
 
-    /** Nobody unpacks a megabyte for a number on a page. */
+    /** The timestamp is only displayed, which does not justify decoding a large batch. */
     @Test
-    void insideALargeBatchTheFirstRecordSpeaksForAll() {
+    void aLargeBatchReportsTheTimestampOfItsFirstRecord() {
         fixture.close();
         open(1 << 20);
         append(Compression.NONE, 70_000, T, T + 7);
-        assertThat(at(1)).isEqualTo(T);
+        assertThat(timestampAt(1)).isEqualTo(T);
     }
 
     @Test
-    void aMarkerIsNoRecord() {
+    void transactionMarkersAreSkipped() {
         ByteBuffer batch = MemoryRecords.withTransactionalRecords(Compression.NONE, 1, (short) 0, 0, new SimpleRecord(T, null, new byte[1])).buffer();
         LogFixture.admitted(fixture.log(), batch);
         fixture.log().endTransaction(new TransactionEnd(1, (short) 0, 0, true, (short) 0), 0);
         assertThat(fixture.log().logEndOffset()).isEqualTo(2);
-        assertThat(at(0)).isEqualTo(T);
+        assertThat(timestampAt(0)).isEqualTo(T);
         assertThat(fixture.log().timestampFrom(1, 2)).isEmpty();
         append(Compression.NONE, 10, T + 9);
-        assertThat(at(1)).isEqualTo(T + 9);
+        assertThat(timestampAt(1)).isEqualTo(T + 9);
     }
 }

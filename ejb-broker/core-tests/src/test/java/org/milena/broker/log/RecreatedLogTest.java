@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Idempotent producers whose topic is deleted and made again: none tells them. */
+/** Tests idempotent producers whose topic is deleted and re-created, which they are not notified of. */
 class RecreatedLogTest {
 
     @TempDir
@@ -50,13 +50,13 @@ class RecreatedLogTest {
         log = fixture.manager.getOrCreate(LogFixture.TP, topicId, fixture.config, true);
     }
 
-    private void refused(long producer, int sequence) {
+    private void assertOutOfOrder(long producer, int sequence) {
         assertThatThrownBy(() -> append(producer, sequence, "overtook")).isInstanceOf(OutOfOrderSequenceException.class)
                 .hasMessage("Producer " + producer + " starts with sequence number " + sequence + " in the empty partition orders-0; 0 is expected");
     }
 
     @Test
-    void theProducerGoesOnWithItsNumbers() {
+    void aProducerContinuesWithItsSequenceNumbers() {
         recreate();
         append(1, 20, "a");
         append(1, 21, "b");
@@ -64,9 +64,9 @@ class RecreatedLogTest {
         assertThat(LogFixture.contents(log)).containsExactly("0=a", "1=b");
     }
 
-    /** Its answer was lost with the topic. */
+    /** The response to that batch was lost when the topic was deleted. */
     @Test
-    void soDoesOneThatSendsItsLastBatchAgain() {
+    void aProducerMayRetryItsLastBatchInTheNewLog() {
         recreate();
         append(1, 18, "again", "again");
         append(1, 20, "a");
@@ -74,17 +74,17 @@ class RecreatedLogTest {
     }
 
     @Test
-    void aBatchThatOvertookAnotherIsRefusedAsInAnyNewLog() {
+    void anOutOfOrderBatchIsRejectedAsInAnyNewLog() {
         recreate();
-        refused(1, 21);
-        refused(2, 1);
+        assertOutOfOrder(1, 21);
+        assertOutOfOrder(2, 1);
         append(1, 20, "a");
         append(1, 21, "b");
         assertThat(LogFixture.contents(log)).containsExactly("0=a", "1=b");
     }
 
     @Test
-    void aNewEpochBeginsAnew() {
+    void aNewProducerEpochMustStartAtSequenceZero() {
         recreate();
         assertThatThrownBy(() -> log.append(fixture.idempotent(1, 1, 20, "x"), AppendOrigin.CLIENT, 0))
                 .isInstanceOf(OutOfOrderSequenceException.class);
@@ -92,7 +92,7 @@ class RecreatedLogTest {
     }
 
     @Test
-    void alsoWhenTheTopicIsMadeAgainAndAgain() {
+    void sequenceNumbersSurviveRepeatedRecreation() {
         recreate();
         append(2, 0, "another's");
         recreate();
@@ -103,9 +103,12 @@ class RecreatedLogTest {
         assertThat(LogFixture.contents(log)).containsExactly("0=b");
     }
 
-    /** A power cut took its records, or an operator began it anew: nobody knows its producers, and librdkafka's would end at the other error. */
+    /**
+     * The partition predates this start of the broker, so a power failure or an operator may have removed its records along with the producer state.
+     * The error is UNKNOWN_PRODUCER_ID, because OUT_OF_ORDER_SEQUENCE_NUMBER would be fatal for a librdkafka producer.
+     */
     @Test
-    void whatAnEarlierStartMadeMayHaveHeldRecords() {
+    void anEmptyLogThatMayHaveLostRecordsReportsAnUnknownProducer() {
         fixture.manager.delete(LogFixture.TP, topicId);
         fixture.close();
         fixture.open();
@@ -115,9 +118,9 @@ class RecreatedLogTest {
         log.append(fixture.idempotent(1, 1, 0, "x"), AppendOrigin.CLIENT, 3);
     }
 
-    /** None of these begins at offset 0. */
+    /** Unlike a new log, a log that DeleteRecords or retention has emptied does not start at offset 0. */
     @Test
-    void aLogThatWasEmptiedTakesAnyNumber() {
+    void anEmptiedLogAcceptsAnySequenceNumber() {
         log.advanceLogStart(20);
         fixture.now.addAndGet(86_400_001);
         log.expireProducers(fixture.now.get());
@@ -138,7 +141,7 @@ class RecreatedLogTest {
     }
 
     @Test
-    void theOldestDeletionsAreForgotten() {
+    void theSequencesOfTheOldestDeletedLogsAreEvicted() {
         DeletedLogSequences sequences = new DeletedLogSequences();
         ProducerEntry[] entries = new ProducerEntry[DeletedLogSequences.MAX_PRODUCERS / 2];
         for (int i = 0; i < entries.length; i++) {

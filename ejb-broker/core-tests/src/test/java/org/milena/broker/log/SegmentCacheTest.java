@@ -23,23 +23,26 @@ import org.milena.broker.config.LogConfigs;
 import org.milena.broker.log.LogCache.Use;
 import org.milena.testing.Seeds;
 
-/** The segment cache under a real log: whom it spares the file, and rules 5 and 6. */
+/**
+ * Tests the segment cache with a real log: which reads avoid the segment files, and rules 5 (the cache never delays an append) and 6 (cached records
+ * are checked like records from the log) of {@code docs/internals/rules-replication.md}.
+ */
 class SegmentCacheTest {
 
     private static final int LARGE_SEGMENTS = 64 << 20;
 
     private final CachedReplica replica = new CachedReplica(LARGE_SEGMENTS);
 
-    private static long readAll(CachedReplica replica) {
+    private static long fileReadsForFullScan(CachedReplica replica) {
         return replica.fileReads(() -> assertThat(LogFixture.contents(replica.log())).isNotEmpty());
     }
 
     @Test
-    void whatWasAppendedIsReadAndFoundByTimeWithoutTheFile() {
+    void fetchesAndTimestampLookupsDoNotReadTheFile() {
         replica.append(500, "order", 0);
-        assertThat(readAll(replica)).as("at once").isZero();
+        assertThat(fileReadsForFullScan(replica)).as("immediately after the append").isZero();
         replica.settle();
-        assertThat(readAll(replica)).as("from the store").isZero();
+        assertThat(fileReadsForFullScan(replica)).as("from the store").isZero();
         assertThat(replica.fileReads(() -> assertThat(replica.log().offsetForTimestamp(LogFixture.START_MS + 100, 500).orElseThrow().offset())
                 .isEqualTo(99))).isZero();
         assertThat(replica.cache.storedBytes()).isBetween(replica.log().size(), replica.log().size() * 9 / 8);
@@ -56,12 +59,12 @@ class SegmentCacheTest {
         replica.always = false;
         replica.settle();
         assertThat(replica.store.chunks()).isEmpty();
-        assertThat(readAll(replica)).isPositive();
-        assertThat(replica.cache.counters().missedBytes(Use.COPY)).as("the file was the choice, not a miss").isZero();
+        assertThat(fileReadsForFullScan(replica)).isPositive();
+        assertThat(replica.cache.counters().missedBytes(Use.COPY)).as("bypassing the cache is not a miss").isZero();
     }
 
     @Test
-    void aClusterCopiesNoAppendWhileThePageCacheIsWarm() {
+    void aClusteredBrokerCachesNothingWhileThePageCacheIsWarm() {
         replica.always = false;
         replica.settle();
         replica.append(1_500, "order", 0);
@@ -71,42 +74,42 @@ class SegmentCacheTest {
     }
 
     @Test
-    void aStandaloneBrokerCanBeToldToCacheAlways() {
-        CachedReplica alone = new CachedReplica(LARGE_SEGMENTS, false);
-        alone.always = true;
-        alone.settle();
-        alone.append(500, "order", 0);
-        alone.settle();
-        assertThat(readAll(alone)).isZero();
-        CachedBytes.assertEqualToFiles(alone.log());
+    void aStandaloneBrokerCanBeConfiguredToAlwaysCache() {
+        CachedReplica standalone = new CachedReplica(LARGE_SEGMENTS, false);
+        standalone.always = true;
+        standalone.settle();
+        standalone.append(500, "order", 0);
+        standalone.settle();
+        assertThat(fileReadsForFullScan(standalone)).isZero();
+        CachedBytes.assertEqualToFiles(standalone.log());
     }
 
     @Test
-    void aConsumerThatIsSentTheFileCostsTheCacheNothing() throws IOException {
+    void zeroCopyFetchesDoNotUseTheCache() throws IOException {
         replica.append(2_000, "order", 0);
         replica.settle();
-        send(0);
+        sendToSocket(0);
         long hits = replica.cache.counters().hitBytes(Use.LOOKUP);
-        send(500);
-        send(1_000);
+        sendToSocket(500);
+        sendToSocket(1_000);
         assertThat(replica.cache.counters().hitBytes(Use.LOOKUP)).isEqualTo(hits);
         assertThat(replica.cache.counters().missedBytes(Use.LOOKUP)).isZero();
 
         LogFixture.fetch(replica.log(), 0, 100_000, 2_000);
-        assertThat(readAll(replica)).as("a bean after it").isZero();
+        assertThat(fileReadsForFullScan(replica)).as("a later in-VM consumer uses the cache").isZero();
     }
 
     @Test
-    void aLookUpByTimeIsServedBesideAConsumerThatIsSentTheFile() throws IOException {
+    void aTimestampLookupUsesTheCacheAfterAZeroCopyFetch() throws IOException {
         replica.append(2_000, "order", 0);
         replica.settle();
-        send(0);
+        sendToSocket(0);
         long hits = replica.cache.counters().hitBytes(Use.LOOKUP);
         assertThat(replica.fileReads(() -> assertThat(replica.log().offsetForTimestamp(LogFixture.START_MS + 100, 500)).isPresent())).isZero();
         assertThat(replica.cache.counters().hitBytes(Use.LOOKUP)).isGreaterThan(hits);
     }
 
-    private void send(long offset) throws IOException {
+    private void sendToSocket(long offset) throws IOException {
         LogRead read = replica.log().read(offset, 100_000, 2_000, true);
         assertThat(read.startOffset()).isEqualTo(offset);
         assertThat(read.transferTo(0, read.sizeInBytes(), Channels.newChannel(OutputStream.nullOutputStream()))).isPositive();
@@ -114,7 +117,7 @@ class SegmentCacheTest {
     }
 
     @Test
-    void theOldestGoFirstHoweverOftenTheyAreRead() {
+    void theOldestChunksAreEvictedFirstEvenIfReadOften() {
         replica.limit = 512 << 10;
         for (int round = 0; round < 20; round++) {
             replica.settle();
@@ -166,7 +169,7 @@ class SegmentCacheTest {
 
     /** Rule 6. */
     @Test
-    void whatWasTruncatedIsNeverServed() {
+    void truncatedRecordsAreNeverServed() {
         replica.append(200, "order", 0);
         replica.settle();
         replica.log().truncateTo(90);
@@ -189,7 +192,7 @@ class SegmentCacheTest {
 
     /** Rule 6. */
     @Test
-    void aTopicThatIsMadeAgainMeetsNoOldChunks() {
+    void aRecreatedTopicIsNotServedOldChunks() {
         replica.append(100, "order", 0);
         replica.settle();
         replica.fixture.manager.delete(LogFixture.TP, LogFixture.TOPIC_ID);
@@ -200,26 +203,26 @@ class SegmentCacheTest {
     }
 
     @Test
-    void aReplicaThatHasLostItsCacheTakesAnothersWithFewReadsOfItsDisk() {
+    void aReplicaAdoptsAnotherReplicasChunksWithFewFileReads() {
         replica.append(3_000, "order", 0);
-        CachedReplica follower = new CachedReplica(1 << 20); // its files end elsewhere
+        CachedReplica follower = new CachedReplica(1 << 20); // its segments roll at different offsets
         follower.limit = 0;
         follower.settle();
         follower.follow(replica, 3_000);
         follower.limit = replica.limit;
 
-        assertThat(follower.fileReads(() -> follower.receiveFrom(replica))).as("headers").isLessThan(150);
-        assertThat(follower.cache.counters().adoptedBytes()).as("all but a chunk for each end of a file")
+        assertThat(follower.fileReads(() -> follower.receiveFrom(replica))).as("only batch headers are read").isLessThan(150);
+        assertThat(follower.cache.counters().adoptedBytes()).as("all but one chunk per segment boundary")
                 .isBetween(follower.log().size() - 3 * (256 << 10), follower.log().size());
-        assertThat(follower.fileReads(() -> LogFixture.contents(follower.log(), 1_100).size())).isLessThan(readAllUncached(follower) / 4);
+        assertThat(follower.fileReads(() -> LogFixture.contents(follower.log(), 1_100).size())).isLessThan(fileReadsWithoutCache(follower) / 4);
         CachedBytes.assertEqualToFiles(follower.log());
     }
 
-    private static long readAllUncached(CachedReplica replica) {
+    private static long fileReadsWithoutCache(CachedReplica replica) {
         replica.limit = 0;
         replica.settle();
         assertThat(replica.store.chunks()).isEmpty();
-        return readAll(replica);
+        return fileReadsForFullScan(replica);
     }
 
     /** Rule 6. The two logs have batches of the same sizes at the same offsets. */
@@ -278,101 +281,101 @@ class SegmentCacheTest {
         replica.cache.rearrange();
         replica.work();
         assertThat(replica.store.chunks()).isEmpty();
-        assertThat(readAll(replica)).isZero();
+        assertThat(fileReadsForFullScan(replica)).isZero();
     }
 
     @Test
-    void aBrokerThatIsAloneCachesNothingUntilItsReadersWaitForTheDisk() {
-        CachedReplica alone = new CachedReplica(LARGE_SEGMENTS, false);
-        alone.append(1_500, "order", 0);
-        readAll(alone);
-        alone.settle();
-        alone.deviceBytes += 1 << 20; // as classes are loaded
-        alone.settle();
-        alone.append(1, "order", 0);
-        alone.settle();
-        assertThat(alone.cache.storedBytes()).isZero();
+    void aStandaloneBrokerCachesNothingUntilReadsMissThePageCache() {
+        CachedReplica standalone = new CachedReplica(LARGE_SEGMENTS, false);
+        standalone.append(1_500, "order", 0);
+        fileReadsForFullScan(standalone);
+        standalone.settle();
+        standalone.deviceBytes += 1 << 20; // unrelated disk reads, such as class loading
+        standalone.settle();
+        standalone.append(1, "order", 0);
+        standalone.settle();
+        assertThat(standalone.cache.storedBytes()).isZero();
 
-        readAll(alone);
-        alone.deviceBytes += 64 << 20;
-        alone.settle();
-        alone.append(500, "offer", 0);
-        alone.log().advanceLogStart(1_600);
-        assertThat(alone.fileReads(() -> CachedBytes.assertEqualToFiles(alone.log()))).as("sockets are served from memory too").isZero();
-        assertThat(alone.cache.counters().hitBytes(Use.SEND)).isPositive();
+        fileReadsForFullScan(standalone);
+        standalone.deviceBytes += 64 << 20;
+        standalone.settle();
+        standalone.append(500, "offer", 0);
+        standalone.log().advanceLogStart(1_600);
+        assertThat(standalone.fileReads(() -> CachedBytes.assertEqualToFiles(standalone.log()))).as("sockets are served from memory too").isZero();
+        assertThat(standalone.cache.counters().hitBytes(Use.SEND)).isPositive();
     }
 
     @Test
     void aConsumerThatLagsBeyondTheCachesSizeDoesNotSwitchItOn() {
-        CachedReplica alone = new CachedReplica(LARGE_SEGMENTS, false);
-        alone.limit = 4 << 20;
-        alone.settle();
+        CachedReplica standalone = new CachedReplica(LARGE_SEGMENTS, false);
+        standalone.limit = 4 << 20;
+        standalone.settle();
         for (int i = 0; i < 3_500; i++) { // each log alone would fit
-            alone.append(1, "order", 0);
-            alone.fixture.log(new TopicPartition("offers", 0)).append(alone.fixture.batch("x".repeat(1_000)), AppendOrigin.CLIENT, 0);
+            standalone.append(1, "order", 0);
+            standalone.fixture.log(new TopicPartition("offers", 0)).append(standalone.fixture.batch("x".repeat(1_000)), AppendOrigin.CLIENT, 0);
         }
-        alone.deviceBytes += LogFixture.fetch(alone.log(), 0, 1_500_000, 3_500).sizeInBytes();
-        LogFixture.fetch(alone.log(), 2_000, 1_500_000, 3_500);
-        alone.settle();
-        assertThat(alone.cache.takesAppends()).as("only old records came from the disk").isFalse();
+        standalone.deviceBytes += LogFixture.fetch(standalone.log(), 0, 1_500_000, 3_500).sizeInBytes();
+        LogFixture.fetch(standalone.log(), 2_000, 1_500_000, 3_500);
+        standalone.settle();
+        assertThat(standalone.cache.takesAppends()).as("only old records came from the disk").isFalse();
 
-        alone.deviceBytes += LogFixture.fetch(alone.log(), 2_000, 1_500_000, 3_500).sizeInBytes();
-        alone.settle();
-        assertThat(alone.cache.takesAppends()).as("recent records came from the disk").isTrue();
+        standalone.deviceBytes += LogFixture.fetch(standalone.log(), 2_000, 1_500_000, 3_500).sizeInBytes();
+        standalone.settle();
+        assertThat(standalone.cache.takesAppends()).as("recent records came from the disk").isTrue();
     }
 
     @Test
     void aStandaloneBrokerStopsFillingACacheThatServesNoReader() {
-        CachedReplica alone = new CachedReplica(LARGE_SEGMENTS, false);
-        alone.limit = 1 << 20;
-        alone.append(1_500, "order", 0);
-        readAll(alone);
-        alone.deviceBytes += 64 << 20;
-        alone.settle();
+        CachedReplica standalone = new CachedReplica(LARGE_SEGMENTS, false);
+        standalone.limit = 1 << 20;
+        standalone.append(1_500, "order", 0);
+        fileReadsForFullScan(standalone);
+        standalone.deviceBytes += 64 << 20;
+        standalone.settle();
         for (int round = 0; round < 6; round++) {
-            alone.append(300, "read", 0);
-            alone.settle();
-            readAll(alone);
+            standalone.append(300, "read", 0);
+            standalone.settle();
+            fileReadsForFullScan(standalone);
         }
-        assertThat(alone.cache.takesAppends()).as("while readers are served").isTrue();
+        assertThat(standalone.cache.takesAppends()).as("while readers are served").isTrue();
 
         for (int round = 0; round < 6; round++) {
-            alone.append(300, "unread", 0);
-            alone.settle();
+            standalone.append(300, "unread", 0);
+            standalone.settle();
         }
-        assertThat(alone.cache.takesAppends()).isFalse();
+        assertThat(standalone.cache.takesAppends()).isFalse();
     }
 
     @Test
-    void cacheAndFilesAgreeWhateverHappens() {
-        Seeds.forEach(10, 200, SegmentCacheTest::history);
+    void theCacheMatchesTheFilesUnderRandomOperations() {
+        Seeds.forEach(10, 200, SegmentCacheTest::runRandomOperations);
     }
 
-    private static void history(Random random) {
+    private static void runRandomOperations(Random random) {
         List<CachedReplica> both = List.of(new CachedReplica(300_000), new CachedReplica(200_000 + random.nextInt(400_000)));
         CachedReplica leader = both.get(0);
         CachedReplica follower = both.get(1);
         int epoch = 0;
         for (int step = 0; step < 100; step++) {
-            CachedReplica any = both.get(random.nextInt(2));
+            CachedReplica chosen = both.get(random.nextInt(2));
             switch (random.nextInt(12)) {
-                case 0 -> any.settle();
-                case 1 -> any.limit = random.nextInt(4) == 0 ? 0 : random.nextInt(1 << 20);
-                case 2 -> any.store.chunks().clear();
-                case 3 -> any.receiveFrom(any == leader ? follower : leader);
-                case 4 -> { // the follower is elected; the old leader's chunks may reach it before that one has truncated
-                    CachedReplica former = leader;
+                case 0 -> chosen.settle();
+                case 1 -> chosen.limit = random.nextInt(4) == 0 ? 0 : random.nextInt(1 << 20);
+                case 2 -> chosen.store.chunks().clear();
+                case 3 -> chosen.receiveFrom(chosen == leader ? follower : leader);
+                case 4 -> { // The follower is elected, and may receive the old leader's chunks before the old leader has truncated its log.
+                    CachedReplica oldLeader = leader;
                     leader = follower;
-                    follower = former;
+                    follower = oldLeader;
                     long common = leader.log().logEndOffset();
                     leader.log().append(batch(random), AppendOrigin.CLIENT, ++epoch);
-                    leader.receiveFrom(former);
-                    former.log().truncateTo(common);
+                    leader.receiveFrom(oldLeader);
+                    oldLeader.log().truncateTo(common);
                 }
                 case 5, 6 -> follower.follow(leader, leader.log().logEndOffset());
                 default -> leader.log().append(batch(random), AppendOrigin.CLIENT, epoch);
             }
-            CachedBytes.assertEqualToFiles(any.log());
+            CachedBytes.assertEqualToFiles(chosen.log());
         }
     }
 

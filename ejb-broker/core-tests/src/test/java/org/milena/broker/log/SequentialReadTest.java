@@ -12,17 +12,17 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A consumer that catches up reads each file from front to back: only then does the kernel read ahead. */
+/** Tests that a consumer that is catching up reads each segment file sequentially, because only then does the kernel read ahead. */
 class SequentialReadTest {
 
     private static final int BATCHES = 80;
     private static final int MAX_BYTES = 100_000;
-    /** Headers are looked at from the indexed batch before the range on, so many bytes at a time. */
-    private static final int LOOK = 2 * 10_100;
+    /** How far beyond the start of a fetched range a read may begin. Batch headers are scanned from the preceding indexed batch. */
+    private static final int HEADER_SCAN_BYTES = 2 * 10_100;
 
     private final List<Long> positions = new ArrayList<>();
 
-    /** Remembers where segments are read. */
+    /** Records the positions at which segment files are read. */
     private final Disk disk = new DelegatingDisk(new NioDisk()) {
         @Override
         public Handle open(Path file, Mode mode) throws IOException {
@@ -38,14 +38,14 @@ class SequentialReadTest {
     };
 
     @Test
-    void nothingAheadOfALargeRangeIsLookedAt(@TempDir Path dir) {
+    void aLargeFetchDoesNotSeekAheadOfItsStart(@TempDir Path dir) {
         try (LogFixture fixture = new LogFixture(disk, dir)) {
             fixture.open();
             for (int i = 0; i < BATCHES; i++) {
                 fixture.append(String.valueOf(i % 10).repeat(10_000));
             }
             fixture.close();
-            fixture.open(); // positions of what was just appended would be in memory
+            fixture.open(); // discards the in-memory positions of the batches just appended
             PartitionLog log = fixture.log();
 
             long offset = 0;
@@ -54,7 +54,7 @@ class SequentialReadTest {
             while (size - from > 2 * MAX_BYTES) {
                 positions.clear();
                 MemoryRecords records = LogFixture.fetch(log, offset, MAX_BYTES, log.logEndOffset());
-                assertThat(positions).allSatisfy(position -> assertThat(position).isLessThan(start(records, size) + LOOK));
+                assertThat(positions).allSatisfy(position -> assertThat(position).isLessThan(startPosition(records, size) + HEADER_SCAN_BYTES));
                 assertThat(records.sizeInBytes()).isBetween(MAX_BYTES * 7 / 8, MAX_BYTES);
                 for (RecordBatch batch : records.batches()) {
                     assertThat(batch.baseOffset()).isEqualTo(offset);
@@ -66,7 +66,7 @@ class SequentialReadTest {
         }
     }
 
-    private static long start(MemoryRecords records, long size) {
+    private static long startPosition(MemoryRecords records, long size) {
         return records.batches().iterator().next().baseOffset() * size / BATCHES;
     }
 }

@@ -11,11 +11,11 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A start opens ten thousand logs that hold a few records each, and must not take a large buffer for every one. */
+/** Tests heap allocation at startup. A broker may open ten thousand small logs, so it must not allocate a large buffer for each. */
 class StartGarbageTest {
 
     private static final int LOGS = 40;
-    private static final int ENOUGH = 300_000;
+    private static final int MAX_BYTES_PER_LOG = 300_000;
 
     @TempDir
     Path dir;
@@ -28,10 +28,10 @@ class StartGarbageTest {
             fixture.log(new TopicPartition("t", i)).append(fixture.batch("value"), AppendOrigin.CLIENT, 0);
         }
         fixture.close();
-        assertThat(allocatedByOpening(fixture) / LOGS).as("bytes for each log after a clean stop").isLessThan(ENOUGH);
+        assertThat(allocatedByOpening(fixture) / LOGS).as("bytes for each log after a clean stop").isLessThan(MAX_BYTES_PER_LOG);
         fixture.close();
         Files.delete(dir.resolve(LogNames.CLEAN_SHUTDOWN));
-        assertThat(allocatedByOpening(fixture) / LOGS).as("bytes for each log after a crash").isLessThan(ENOUGH);
+        assertThat(allocatedByOpening(fixture) / LOGS).as("bytes for each log after a crash").isLessThan(MAX_BYTES_PER_LOG);
         fixture.close();
     }
 

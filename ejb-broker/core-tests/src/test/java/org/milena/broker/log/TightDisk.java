@@ -5,39 +5,39 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
 /**
- * A disk that may run full at any operation that takes space, and of a write takes the first half then. The bytes of the {@link SpaceReserve} are
- * not kept: a test has thousands.
+ * A disk that can become full at any operation that needs space. A write that fails in this way still writes its first half. The content of the
+ * {@link SpaceReserve} file is discarded, because a test creates thousands of them.
  */
 final class TightDisk extends DelegatingDisk {
 
-    private long taken;
+    private long operationCount;
     private long fullFrom = Long.MAX_VALUE;
-    private boolean refused;
+    private boolean hasRejected;
 
     TightDisk(Disk disk) {
         super(disk);
     }
 
-    /** Lets so many operations through, and none behind them until {@link #free}. */
+    /** Lets the given number of operations succeed, and fails all later ones until {@link #free} is called. */
     void fullAfter(long operations) {
-        fullFrom = taken + operations;
-        refused = false;
+        fullFrom = operationCount + operations;
+        hasRejected = false;
     }
 
-    /** @return whether anything was refused since {@link #fullAfter} */
+    /** Frees space, and returns whether any operation has failed since {@link #fullAfter}. */
     boolean free() {
         fullFrom = Long.MAX_VALUE;
-        return refused;
+        return hasRejected;
     }
 
-    private boolean take() {
-        boolean fits = taken++ < fullFrom;
-        refused |= !fits;
+    private boolean tryUseSpace() {
+        boolean fits = operationCount++ < fullFrom;
+        hasRejected |= !fits;
         return fits;
     }
 
-    private void need() throws FullException {
-        if (!take()) {
+    private void requireSpace() throws FullException {
+        if (!tryUseSpace()) {
             throw new FullException("No space left on device", null);
         }
     }
@@ -45,14 +45,14 @@ final class TightDisk extends DelegatingDisk {
     @Override
     public Handle open(Path file, Mode mode) throws IOException {
         if (mode == Mode.CREATE && !exists(file)) {
-            need();
+            requireSpace();
         }
         return new DelegatingHandle(super.open(file, mode)) {
             @Override
             public void write(ByteBuffer from, long position) throws IOException {
                 if (isReserve(file)) {
-                    need();
-                } else if (take()) {
+                    requireSpace();
+                } else if (tryUseSpace()) {
                     super.write(from, position);
                 } else {
                     super.write(from.limit(from.position() + from.remaining() / 2), position);
@@ -73,13 +73,13 @@ final class TightDisk extends DelegatingDisk {
 
     @Override
     public void createDirectories(Path directory) throws IOException {
-        need();
+        requireSpace();
         super.createDirectories(directory);
     }
 
     @Override
     public void rename(Path from, Path to) throws IOException {
-        need();
+        requireSpace();
         super.rename(from, to);
     }
 }

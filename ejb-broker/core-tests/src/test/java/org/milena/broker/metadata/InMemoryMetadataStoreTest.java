@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
 
-/** The store that the broker's tests run on keeps the contract that databases keep. */
+/** Tests that the in-memory store, which the broker's tests use, fulfills the same contract as the databases. */
 class InMemoryMetadataStoreTest extends SharedStoreContract {
 
     private final InMemoryMetadataStore store = new InMemoryMetadataStore();
@@ -17,7 +17,7 @@ class InMemoryMetadataStoreTest extends SharedStoreContract {
     }
 
     @Test
-    void oneBrokerAloneCanBeCutOff() {
+    void aSimulatedOutageAffectsOnlyOneBroker() {
         InMemoryMetadataStore other = store.forAnother();
         store.failWith(new IllegalStateException("database gone"));
         assertThatThrownBy(() -> store.changesSince(0)).hasMessage("database gone");

@@ -11,12 +11,12 @@ import org.milena.broker.metadata.MetadataStore.Changes;
 import org.milena.broker.metadata.MetadataStore.PartitionRow;
 import org.milena.broker.metadata.MetadataStore.TopicRow;
 
-/** What a broker makes of the metadata that it reads. */
+/** Tests that a broker distinguishes a deleted topic from one that is merely missing from the metadata store. */
 class TopicKindTest {
 
     private static final Uuid ORDERS = new Uuid(1, 1);
 
-    private static MetadataImage without(Set<Uuid> deleted) {
+    private static MetadataImage imageWithoutTopic(Set<Uuid> deleted) {
         TopicRow orders = new TopicRow(ORDERS, "orders", false, false, List.of(new PartitionRow(0, 1, 0, List.of(1), List.of(1), 1)), Map.of());
         MetadataImage before = MetadataImages.apply(MetadataImages.empty("c"), new Changes(1, true, List.of(orders), Set.of(), null, Set.of()), 1,
                 List.of());
@@ -25,9 +25,9 @@ class TopicKindTest {
     }
 
     @Test
-    void logsOfATopicThatTheStoreMerelyLacksAreKept() {
-        assertThat(without(Set.of(ORDERS)).underway().deleted()).containsOnlyKeys(ORDERS);
-        MetadataImage lost = without(Set.of());
+    void logsOfAMissingTopicAreKeptUnlessItIsMarkedDeleted() {
+        assertThat(imageWithoutTopic(Set.of(ORDERS)).underway().deleted()).containsOnlyKeys(ORDERS);
+        MetadataImage lost = imageWithoutTopic(Set.of());
         assertThat(lost.topic("orders")).isNull();
         assertThat(lost.underway().deleted()).isEmpty();
     }

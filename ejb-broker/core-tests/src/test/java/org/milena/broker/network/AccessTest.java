@@ -49,7 +49,7 @@ import org.milena.broker.testing.Logged;
 import org.milena.broker.time.BrokerClock;
 import org.milena.testing.Ports;
 
-/** A broker's APIs behind a listener with a test authorizer: clients and console users are refused before the handler, and both are audited. */
+/** Tests with a custom authorizer that Kafka clients and console users are denied before the handler runs, and that both are audited. */
 class AccessTest {
 
     private static final short VERSION = ApiKeys.DELETE_TOPICS.latestVersion();
@@ -62,7 +62,7 @@ class AccessTest {
         return denied ? Decision.denied(resource, "Only Anna may") : Decision.ALLOWED;
     };
     private final Logged audit = new Logged(AuditLog.CATEGORY);
-    private final ExecutorService answers = Executors.newSingleThreadExecutor();
+    private final ExecutorService responseExecutor = Executors.newSingleThreadExecutor();
     private EmbeddedBroker broker;
     private EventLoops loops;
     private BrokerServer server;
@@ -81,7 +81,7 @@ class AccessTest {
                 RequestListener.NONE, () -> true);
         server.start();
         operations = new Operations(registry, broker.broker().metadata()::image, caller -> NameLimits.NONE, () -> BrokerConfig.of(Map.of()),
-                loops::controlExecutor, answers, loops.timer(), BrokerClock.SYSTEM,
+                loops::controlExecutor, responseExecutor, loops.timer(), BrokerClock.SYSTEM,
                 new LocalNumbers(null, null, null, null, null, null, null, List::of, null), new NoPeers(), broker.broker().access().authorizer());
     }
 
@@ -89,14 +89,14 @@ class AccessTest {
     void stop() {
         audit.close();
         operations.close();
-        answers.shutdown();
+        responseExecutor.shutdown();
         server.close();
         broker.close();
         loops.close();
     }
 
     @Test
-    void aKafkaClientIsRefusedOneTopicAndServedTheOther() throws Exception {
+    void aKafkaClientIsAuthorizedPerTopic() throws Exception {
         Map<String, Object> config = Map.of("bootstrap.servers", "127.0.0.1:" + server.addresses().get(0).getPort());
         try (Admin admin = Admin.create(config);
              Producer<String, String> producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
@@ -114,24 +114,24 @@ class AccessTest {
     }
 
     @Test
-    void aClientGetsTheRequestsOwnError() throws Exception {
+    void aDeniedRequestGetsTheAuthorizationErrorOfItsApi() throws Exception {
         ByteBuffer frame = RequestUtils.serialize(new RequestHeaderData().setRequestApiKey(ApiKeys.DELETE_TOPICS.id).setRequestApiVersion(VERSION)
                 .setClientId("eve\n"), ApiKeys.DELETE_TOPICS.requestHeaderVersion(VERSION),
                 new DeleteTopicsRequestData().setTopics(List.of(new DeleteTopicState().setName("orders"))), VERSION);
-        ByteBufferAccessor answer = new ByteBufferAccessor(new InVmAccess(server, 1).apply(1, () -> { }).apply(frame).toCompletableFuture().get());
-        new ResponseHeaderData(answer, ApiKeys.DELETE_TOPICS.responseHeaderVersion(VERSION));
-        assertThat(new DeleteTopicsResponseData(answer, VERSION).responses()).hasSize(1).allMatch(topic ->
+        ByteBufferAccessor response = new ByteBufferAccessor(new InVmAccess(server, 1).apply(1, () -> { }).apply(frame).toCompletableFuture().get());
+        new ResponseHeaderData(response, ApiKeys.DELETE_TOPICS.responseHeaderVersion(VERSION));
+        assertThat(new DeleteTopicsResponseData(response, VERSION).responses()).hasSize(1).allMatch(topic ->
                 topic.name().equals("orders") && topic.errorCode() == Errors.TOPIC_AUTHORIZATION_FAILED.code());
         assertThat(audit.messages()).hasSize(1).first().asString().startsWith("DeleteTopics by User:(application) from ")
                 .endsWith(" through application, client \"eve\\n\": TOPIC_AUTHORIZATION_FAILED \"orders\"");
     }
 
     @Test
-    void aUserOfTheConsoleIsToldWhy() throws Exception {
+    void aConsoleUserGetsTheReasonForADenial() throws Exception {
         broker.broker().topics().autoCreate(List.of("orders")).get();
         delete("anna", "2001:db8::1");
         assertThatThrownBy(() -> delete("eve", "192.0.2.1")).hasRootCauseMessage("Topic orders can't be deleted: Only Anna may");
-        assertThatThrownBy(() -> delete("anna", "localhost")).as("a name is no address")
+        assertThatThrownBy(() -> delete("anna", "localhost")).as("a host name is not resolved to an address")
                 .hasRootCauseMessage("Topic orders can't be deleted: Only Anna may");
         assertThat(audit.messages()).containsExactly("DeleteTopics by User:anna from 2001:db8:0:0:0:0:0:1 through console: done \"orders\"",
                 "DeleteTopics by User:eve from 192.0.2.1 through console: TOPIC_AUTHORIZATION_FAILED \"orders\"",
@@ -139,7 +139,7 @@ class AccessTest {
     }
 
     @Test
-    void aCallerWithoutAnAddressIsFromNowhere() {
+    void theAuditLogOmitsAMissingAddress() {
         new AuditLog().record(new Caller("bean", Caller.Origin.APPLICATION, null), "CreateUser", "admin", null, null, "done");
         assertThat(audit.messages()).containsExactly("CreateUser by User:bean through application: done \"admin\"");
     }

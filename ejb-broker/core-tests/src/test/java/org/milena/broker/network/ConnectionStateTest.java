@@ -26,7 +26,7 @@ class ConnectionStateTest {
             CLOSED, EnumSet.noneOf(ConnectionState.class)));
 
     @Test
-    void aConnectionGoesOnlyTheseWays() {
+    void onlyTheListedTransitionsAreAllowed() {
         for (ConnectionState from : ConnectionState.values()) {
             for (ConnectionState to : ConnectionState.values()) {
                 if (ALLOWED.get(from).contains(to)) {

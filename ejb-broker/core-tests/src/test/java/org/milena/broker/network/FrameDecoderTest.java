@@ -14,10 +14,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a request that comes in parts costs in memory, counted where the memory is taken. */
+/** Tests the memory usage of a request that arrives in parts, measured at the allocator. */
 class FrameDecoderTest {
 
-    private static final int READ = ReceiveBuffers.LARGEST;
+    private static final int READ_BYTES = ReceiveBuffers.LARGEST;
 
     private final RequestMemory memory = new RequestMemory(256 << 20);
     private final CountingAllocator allocator = new CountingAllocator();
@@ -29,16 +29,16 @@ class FrameDecoderTest {
     }
 
     @AfterEach
-    void everythingIsGivenBack() {
+    void assertAllMemoryIsReleased() {
         channel.finishAndReleaseAll();
         assertThat(memory.used()).isZero();
     }
 
-    private void announce(int frame) {
-        channel.writeInbound(Unpooled.buffer(4).writeInt(frame));
+    private void sendSizePrefix(int size) {
+        channel.writeInbound(Unpooled.buffer(4).writeInt(size));
     }
 
-    /** Each byte tells its place. */
+    /** Sends bytes whose values are derived from their position in the frame. */
     private void send(int bytes) {
         ByteBuf part = Unpooled.buffer(bytes, bytes);
         for (int i = 0; i < bytes; i++) {
@@ -48,13 +48,13 @@ class FrameDecoderTest {
         channel.writeInbound(part);
     }
 
-    /** Each buffer that is allocated is zeroed, and what the one before held is copied into it. */
+    /** The total matters because each allocated buffer is zeroed, and the content of the previous buffer is copied into it. */
     @ParameterizedTest
     @ValueSource(ints = {1 << 20, 9_000_000, 20_000_000})
-    void aByteOfALargeRequestCostsNoMoreThanOneOfASmallOne(int size) {
-        announce(size);
+    void totalAllocationIsLinearInTheRequestSize(int size) {
+        sendSizePrefix(size);
         while (sent < size) {
-            send((int) Math.min(READ, size - sent));
+            send((int) Math.min(READ_BYTES, size - sent));
         }
 
         Frame frame = channel.readInbound();
@@ -69,17 +69,17 @@ class FrameDecoderTest {
     }
 
     @Test
-    void anAnnouncedSizeTakesMemoryOnlyInProportionToWhatCame() {
-        announce(90_000_000);
+    void memoryGrowsWithTheBytesReceivedNotWithTheSizePrefix() {
+        sendSizePrefix(90_000_000);
         assertThat(memory.used()).isLessThanOrEqualTo(RequestMemory.STEP);
         while (sent < 20_000_000) {
-            send(READ);
+            send(READ_BYTES);
             assertThat(memory.used()).isLessThanOrEqualTo(FrameDecoder.GROWTH * (sent + 1));
             assertThat(allocator.held).isBetween(sent, memory.used());
         }
     }
 
-    /** Counts what its buffers take, when they grow too. */
+    /** Counts the bytes that its buffers allocate, including when they grow. */
     private static final class CountingAllocator extends AbstractByteBufAllocator {
 
         private long allocated;
@@ -91,7 +91,7 @@ class FrameDecoderTest {
 
         @Override
         protected ByteBuf newHeapBuffer(int initialCapacity, int maxCapacity) {
-            throw new UnsupportedOperationException("frames lie in direct memory");
+            throw new UnsupportedOperationException("frames must use direct memory");
         }
 
         @Override
@@ -106,17 +106,17 @@ class FrameDecoderTest {
                 protected CleanableDirectBuffer allocateDirectBuffer(int capacity) {
                     allocated += capacity;
                     held += capacity;
-                    CleanableDirectBuffer made = super.allocateDirectBuffer(capacity);
+                    CleanableDirectBuffer delegate = super.allocateDirectBuffer(capacity);
                     return new CleanableDirectBuffer() {
                         @Override
                         public ByteBuffer buffer() {
-                            return made.buffer();
+                            return delegate.buffer();
                         }
 
                         @Override
                         public void clean() {
                             held -= capacity;
-                            made.clean();
+                            delegate.clean();
                         }
                     };
                 }

@@ -4,7 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.Executor;
 
-/** Runs tasks on the caller's thread, but one after the other, as the single thread does that it stands for. */
+/** Stands in for a single-threaded executor. Runs tasks on the calling thread, and defers a task submitted by another task until that one ends. */
 public final class Serial implements Executor {
 
     private final Queue<Runnable> tasks = new ArrayDeque<>();

@@ -13,17 +13,17 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A server on which another application has settings of its own that are called as Kafka's are. */
+/** Tests an application server on which another application uses settings that have the same names as Kafka configs. */
 class BareSettingsTest {
 
     @TempDir
     Path server;
-    private Path applications;
+    private Path appLogDir;
 
     @BeforeEach
-    void writeApplicationsLog() throws IOException {
-        applications = Files.createDirectories(server.resolve("app"));
-        Files.writeString(applications.resolve("app.log"), "");
+    void createForeignLogDir() throws IOException {
+        appLogDir = Files.createDirectories(server.resolve("app"));
+        Files.writeString(appLogDir.resolve("app.log"), "");
     }
 
     private Settings settings(Map<String, String> properties, Map<String, String> environment) {
@@ -35,7 +35,7 @@ class BareSettingsTest {
     }
 
     @Test
-    void eachIsNamedWithItsSource() {
+    void theWarningListsEachUnprefixedSettingWithItsSource() {
         Settings settings = settings(Map.of("node.id", "7", "milena.log.dir", "/srv/logs"), 
             Map.of("LOG_DIR", "/var/log/app", "LISTENERS", "PLAINTEXT://:9093"));
         assertThat(BareSettings.of(settings).warning()).hasValueSatisfying(warning -> assertThat(warning)
@@ -46,18 +46,18 @@ class BareSettingsTest {
 
     @Test
     void aDirectoryOfAnotherProgramIsRefused() {
-        assertThatThrownBy(() -> check(settings(Map.of(), Map.of("LOG_DIR", applications.toString()))))
-            .isInstanceOf(ConfigException.class).hasMessageContaining("log.dir=" + applications + " (environment variable LOG_DIR)")
+        assertThatThrownBy(() -> check(settings(Map.of(), Map.of("LOG_DIR", appLogDir.toString()))))
+            .isInstanceOf(ConfigException.class).hasMessageContaining("log.dir=" + appLogDir + " (environment variable LOG_DIR)")
             .hasMessageContaining("app.log").hasMessageContaining("Set milena.log.dir to");
-        assertThatThrownBy(() -> check(settings(Map.of("log.dirs", server.resolve("new") + "," + applications), Map.of())))
-            .isInstanceOf(ConfigException.class).hasMessageContaining("makes " + applications + " a log directory")
+        assertThatThrownBy(() -> check(settings(Map.of("log.dirs", server.resolve("new") + "," + appLogDir), Map.of())))
+            .isInstanceOf(ConfigException.class).hasMessageContaining("makes " + appLogDir + " a log directory")
             .hasMessageContaining("Set milena.log.dirs to");
     }
 
     @Test
-    void whoMeansMilenaMayNameAnyDirectory() throws IOException {
-        check(settings(Map.of("milena.log.dir", applications.toString()), Map.of()));
-        Files.writeString(Files.createDirectories(server.resolve("milena")).resolve("milena.properties"), "log.dir=" + applications + "\n");
+    void aMilenaSpecificSettingMayNameAnyDirectory() throws IOException {
+        check(settings(Map.of("milena.log.dir", appLogDir.toString()), Map.of()));
+        Files.writeString(Files.createDirectories(server.resolve("milena")).resolve("milena.properties"), "log.dir=" + appLogDir + "\n");
         check(settings(Map.of(), Map.of()));
     }
 }

@@ -24,7 +24,7 @@ import org.milena.persistence.AccessRepository;
 import org.milena.persistence.Database;
 import org.milena.persistence.UserCredential;
 
-/** Users, tokens and the audit as the database gives them back, also when it is another one. */
+/** Tests storing users, tokens and audit entries in the database, and migrating users to another database. */
 class DatabaseAccessStoreTest {
 
     private static final StoredUser ANNA = new StoredUser(new User("anna", Role.OPERATOR, List.of("a", "b"), List.of("g"), false), "hash",
@@ -41,7 +41,7 @@ class DatabaseAccessStoreTest {
     }
 
     @Test
-    void whatIsKeptComesBack() {
+    void usersTokensAndAuditEntriesRoundTrip() {
         try (Database database = Database.open(settings(Map.of()).database())) {
             DatabaseAccessStore store = new DatabaseAccessStore(database);
             store.save(new StoredUser(new User("anna", Role.VIEWER, List.of(), List.of(), true), null, Instant.EPOCH));
@@ -66,7 +66,7 @@ class DatabaseAccessStoreTest {
     }
 
     @Test
-    void aUserOfTheKafkaPortComesBackAndMovesToAnotherDatabase() {
+    void aKafkaUserIsStoredAndMigratedToAnotherDatabase() {
         String name = "CN=김,O=a:b" + "x".repeat(500);
         StoredUser user = new StoredUser(new User(name, Role.NONE, List.of(), List.of(), false), null, Instant.EPOCH, 42, true, "keys");
         StoredToken token = new StoredToken(name, "1234", TOKEN);
@@ -94,32 +94,32 @@ class DatabaseAccessStoreTest {
         }
     }
 
-    private static StoredUser bound(String name, Binding binding) {
+    private static StoredUser userWithBinding(String name, Binding binding) {
         return new StoredUser(new User(name, Role.READER, List.of(), List.of(), true), null, Instant.EPOCH, 42, false, null, binding);
     }
 
     @Test
-    void anIdentityBelongsToOneUserAndMovesToAnotherDatabase() {
+    void anOidcIdentityIsUniqueAndMigratedToAnotherDatabase() {
         Binding binding = new Binding(new OidcIdentity("https://id.example", "김".repeat(2000)), Role.VIEWER);
         Settings other = settings(Map.of("milena.datasource.url", "jdbc:h2:file:" + server.resolve("other")));
         try (Database database = Database.open(other.ownDatabase())) {
-            new DatabaseAccessStore(database).save(bound("urn:kim", binding));
+            new DatabaseAccessStore(database).save(userWithBinding("urn:kim", binding));
         }
         try (Database database = Database.open(other.database())) {
             FormerUsers.takeAlong(other.ownDatabase(), other.ownDatabaseFile(), database);
             DatabaseAccessStore store = new DatabaseAccessStore(database);
-            assertThatThrownBy(() -> store.save(bound("sam", binding))).hasStackTraceContaining("Unique index");
-            assertThat(store.users()).containsExactly(bound("urn:kim", binding));
-            store.save(bound("urn:kim", null));
-            store.save(bound("sam", binding));
+            assertThatThrownBy(() -> store.save(userWithBinding("sam", binding))).hasStackTraceContaining("Unique index");
+            assertThat(store.users()).containsExactly(userWithBinding("urn:kim", binding));
+            store.save(userWithBinding("urn:kim", null));
+            store.save(userWithBinding("sam", binding));
             store.deleteUser("sam");
-            store.save(bound("lee", binding));
-            assertThat(store.users()).containsExactlyInAnyOrder(bound("urn:kim", null), bound("lee", binding));
+            store.save(userWithBinding("lee", binding));
+            assertThat(store.users()).containsExactlyInAnyOrder(userWithBinding("urn:kim", null), userWithBinding("lee", binding));
         }
     }
 
     @Test
-    void anotherDatabaseBeginsWithTheUsersOfTheFirst() {
+    void usersAreMigratedToAnotherDatabaseOnlyOnce() {
         Settings own = settings(Map.of());
         try (Database database = Database.open(own.database())) {
             new DatabaseAccessStore(database).save(ANNA);
@@ -137,7 +137,7 @@ class DatabaseAccessStoreTest {
     }
 
     @Test
-    void theConsoleIsWhereTheServerIsToldToHaveIt() {
+    void theConsolePathFollowsTheConfiguredContextRoot() {
         assertThat(settings(Map.of()).consolePath()).isEqualTo("/milena/");
         assertThat(settings(Map.of("milena.web.context.root", "events")).consolePath()).isEqualTo("/events/");
     }

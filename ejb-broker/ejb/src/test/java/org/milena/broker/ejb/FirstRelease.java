@@ -16,7 +16,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import javax.tools.ToolProvider;
 
-/** What the first release does with a metadata database: its own code, compiled from git's history. */
+/** Loads the persistence code of Milena's first release, compiled from the git history, to test how that release treats a metadata database. */
 final class FirstRelease extends URLClassLoader {
 
     private static final String COMMIT = "5d2ac41";
@@ -26,9 +26,9 @@ final class FirstRelease extends URLClassLoader {
         super(code, FirstRelease.class.getClassLoader());
     }
 
-    /** Where git or its history is missing, the test that asks is skipped. */
+    /** Skips the calling test if git or the commit is not available. */
     static FirstRelease buildOrSkip(Path dir) throws IOException, InterruptedException {
-        assumeTrue(unpack(dir), "Skipped: git's history has no commit " + COMMIT + " here");
+        assumeTrue(unpack(dir), "Skipped: commit " + COMMIT + " is not in the git history");
         Path classes = Files.createDirectory(dir.resolve("classes"));
         List<String> arguments = new ArrayList<>(List.of("-nowarn", "-proc:none", "-d", classes.toString(), "-cp",
                 System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"))));
@@ -59,17 +59,17 @@ final class FirstRelease extends URLClassLoader {
                     Files.copy(files, file);
                 }
             }
-            output.readAllBytes(); // git waits until its last bytes are taken
+            output.readAllBytes(); // git does not exit until all of its output has been read
         }
         return git.waitFor() == 0;
     }
 
-    /** Opens the database as its start does, before anything else. */
+    /** Opens and closes the database. Opening it is the first step of that release's startup. */
     void start(String url, String user) throws Exception {
         Class<?> settings = loadClass(PACKAGE + "DatabaseSettings");
-        Object named = settings.getMethod("url", String.class, String.class, String.class).invoke(null, url, user, "");
+        Object urlSettings = settings.getMethod("url", String.class, String.class, String.class).invoke(null, url, user, "");
         try {
-            ((AutoCloseable) loadClass(PACKAGE + "Database").getMethod("open", settings).invoke(null, named)).close();
+            ((AutoCloseable) loadClass(PACKAGE + "Database").getMethod("open", settings).invoke(null, urlSettings)).close();
         } catch (InvocationTargetException e) {
             throw (Exception) e.getCause();
         }
@@ -81,8 +81,8 @@ final class FirstRelease extends URLClassLoader {
             if (!name.startsWith(PACKAGE)) {
                 return super.loadClass(name, resolve);
             }
-            Class<?> known = findLoadedClass(name);
-            return known == null ? findClass(name) : known;
+            Class<?> loaded = findLoadedClass(name);
+            return loaded == null ? findClass(name) : loaded;
         }
     }
 

@@ -22,7 +22,7 @@ import org.milena.testing.SecondTier;
 import org.postgresql.Driver;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/** The first release would make itself leader of a cluster's partitions. */
+/** Tests that the first release cannot start on a cluster's database, where it would make itself the leader of all partitions. */
 @SecondTier
 class FirstReleaseTest {
 
@@ -46,7 +46,7 @@ class FirstReleaseTest {
         }
     }
 
-    /** {@link Database} takes the driver out of the JVM's list. */
+    /** Registers the JDBC driver again if necessary, because {@link Database} deregisters it. */
     private Connection connect() throws SQLException {
         if (!Driver.isRegistered()) {
             Driver.register();
@@ -54,8 +54,7 @@ class FirstReleaseTest {
         return source.getConnection();
     }
 
-    /** A new database. */
-    private Database open(String name) throws SQLException {
+    private Database createDatabase(String name) throws SQLException {
         source.setUrl(server.url());
         source.setUser(server.user());
         try (Connection connection = connect(); Statement statement = connection.createStatement()) {
@@ -74,15 +73,15 @@ class FirstReleaseTest {
     }
 
     private void assertFirstReleaseChangesNothing() throws SQLException {
-        List<String> before = tables();
+        List<String> before = dumpTables();
         assertThatThrownBy(this::startFirstRelease).hasMessageStartingWith("The metadata database (" + source.getUrl() + ") can't be opened: ")
             .hasMessageContaining("Several Milena servers share this database, and this release can't. Install the one that the others run, or "
                 + "set milena.datasource.url to a database of its own");
-        assertThat(tables()).isEqualTo(before).hasSizeGreaterThan(10);
+        assertThat(dumpTables()).isEqualTo(before).hasSizeGreaterThan(10);
     }
 
-    /** With all that is in them. */
-    private List<String> tables() throws SQLException {
+    /** Returns the name and the full content of each table. */
+    private List<String> dumpTables() throws SQLException {
         List<String> tables = new ArrayList<>();
         try (Connection connection = connect(); Statement statement = connection.createStatement();
              ResultSet rows = statement.executeQuery("select table_name, query_to_xml(format('select * from %I', table_name), true, true, '')::text "
@@ -99,8 +98,8 @@ class FirstReleaseTest {
     }
 
     @Test
-    void comesBackToAServerThatIsAloneButNotToACluster() throws Exception {
-        try (Database database = open("made_by_this")) {
+    void aDowngradeWorksForAStandaloneBrokerButNotForACluster() throws Exception {
+        try (Database database = createDatabase("made_by_this")) {
             register(database, 7, 1);
             startFirstRelease();
             register(database, 7, 2);
@@ -112,8 +111,8 @@ class FirstReleaseTest {
     }
 
     @Test
-    void findsTheReasonAlsoWhereItHasNeverBeen() throws Exception {
-        try (Database database = open("never_seen")) {
+    void theFirstReleaseRejectsAClusterDatabaseItHasNeverOpened() throws Exception {
+        try (Database database = createDatabase("never_seen")) {
             register(database, 1, 1);
             register(database, 2, 2);
             assertFirstReleaseChangesNothing();

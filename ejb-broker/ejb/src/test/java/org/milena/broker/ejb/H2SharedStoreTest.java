@@ -8,7 +8,7 @@ import org.milena.broker.metadata.SharedStoreContract;
 import org.milena.persistence.Database;
 import org.milena.persistence.DatabaseSettings;
 
-/** A database in a file has one process, which keeps the same contract with itself. */
+/** Runs the shared store contract on an H2 file. Only one process can open the file, so all accesses share one {@link Database}. */
 class H2SharedStoreTest extends SharedStoreContract {
 
     @TempDir

@@ -39,7 +39,7 @@ import org.milena.testing.SecondTier;
 import org.milena.testing.Wait;
 import org.postgresql.Driver;
 
-/** How a server becomes a broker: the beans' way, without the server around them. */
+/** Tests broker startup with the same steps that the EJBs perform, but without an application server. */
 @SecondTier
 class LogOpeningTest {
 
@@ -67,10 +67,10 @@ class LogOpeningTest {
         private final LogOpening logs = new LogOpening(parts, Thread::new, null);
         private Broker broker;
 
-        Server(String name, Map<String, String> more) throws IOException {
+        Server(String name, Map<String, String> overrides) throws IOException {
             Map<String, String> properties = new HashMap<>(Map.of("listeners", "PLAINTEXT://127.0.0.1:0", "milena.datasource.url", postgres.url(),
                     "milena.datasource.user", postgres.user(), "offsets.topic.num.partitions", "1", "transaction.state.log.num.partitions", "1"));
-            properties.putAll(more);
+            properties.putAll(overrides);
             Settings settings = parts.put(Settings.class, new Settings(new Settings.PlainSource(properties::get, variable -> null),
                     Optional.of(dir.resolve(name))));
             parts.put(BrokerConfig.class, settings.brokerConfig());
@@ -98,7 +98,7 @@ class LogOpeningTest {
             return parts.get(BrokerConfig.class).nodeId();
         }
 
-        Map<String, Object> client() {
+        Map<String, Object> clientConfig() {
             return Map.of("bootstrap.servers", "127.0.0.1:" + broker.server().addresses().get(0).getPort());
         }
 
@@ -110,11 +110,11 @@ class LogOpeningTest {
     }
 
     @Test
-    void aServerThatWasAloneIsTheSameBrokerInAClusterAndOthersGetOtherIds() throws Exception {
-        try (Server alone = new Server("a", Map.of())) {
-            send(alone, "before");
+    void aStandaloneBrokerKeepsItsIdInAClusterAndOthersGetNewIds() throws Exception {
+        try (Server standalone = new Server("a", Map.of())) {
+            send(standalone, "before");
         }
-        forgetWhatEarlierReleasesDontWrite();
+        simulateEarlierRelease();
         assertThatThrownBy(() -> new Server("b", Map.of()).close()).isInstanceOf(ConfigException.class)
                 .hasMessageContaining("has not been started with this release yet");
         try (Server first = new Server("a", Map.of())) {
@@ -128,23 +128,24 @@ class LogOpeningTest {
                     .hasMessageContaining("Another running server is already broker 1 of this cluster");
             assertThat(dir.resolve("c/milena/logs")).as("nothing was opened").doesNotExist();
         }
-        try (Server again = new Server("b", Map.of())) {
-            assertThat(again.id()).isEqualTo(2);
+        try (Server restarted = new Server("b", Map.of())) {
+            assertThat(restarted.id()).isEqualTo(2);
         }
     }
 
-    private void forgetWhatEarlierReleasesDontWrite() throws Exception {
+    /** Removes the state that earlier releases did not write. */
+    private void simulateEarlierRelease() throws Exception {
         Files.delete(dir.resolve("a/milena/meta.properties"));
         try (Connection connection = connect(); Statement statement = connection.createStatement()) {
             statement.execute("delete from milena_member");
         }
     }
 
-    /** The way from one node to three, and what must not happen on it. */
+    /** Covers growing from a standalone broker to a cluster, and a cluster that has lost its database. */
     @Test
-    void topicsComeAlongFromTheDatabaseThatAServerHadAloneButNotThoseOfAFormerMember() throws Exception {
-        try (Server alone = new Server("f", Map.of("milena.datasource.url", "jdbc:h2:file:" + dir.resolve("own")))) {
-            send(alone, "before");
+    void aNewDatabaseImportsTopicsOfAStandaloneBrokerButNotOfAFormerMember() throws Exception {
+        try (Server standalone = new Server("f", Map.of("milena.datasource.url", "jdbc:h2:file:" + dir.resolve("own")))) {
+            send(standalone, "before");
         }
         Map<String, String> shared = newDatabase("brought_along");
         try (Server first = new Server("f", shared); Server second = new Server("g", shared)) {
@@ -152,24 +153,24 @@ class LogOpeningTest {
             assertThat(second.id()).isEqualTo(2);
             assertThat(read(first)).containsExactly("before");
         }
-        try (Logged log = new Logged(TopicAdministration.class.getName()); Server former = new Server("f", newDatabase("lost"))) {
+        try (Logged log = new Logged(TopicAdministration.class.getName()); Server formerMember = new Server("f", newDatabase("lost"))) {
             assertThat(log.messages()).containsExactly("This broker was a member of a cluster that the metadata database does not know, so its "
                     + "topics are unavailable and their logs are left untouched. Restore the backup of the cluster's database. Topics: [t]");
-            assertThat(former.broker.metadata().image().topicsByName()).isEmpty();
+            assertThat(formerMember.broker.metadata().image().topicsByName()).isEmpty();
         }
     }
 
     @Test
-    void whoHasTopicsOfItsOwnJoinsFirstOrNotAtAll() throws Exception {
-        try (Server alone = new Server("h", Map.of("milena.datasource.url", "jdbc:h2:file:" + dir.resolve("own")))) {
-            send(alone, "before");
+    void aBrokerWithItsOwnTopicsMustJoinFirst() throws Exception {
+        try (Server standalone = new Server("h", Map.of("milena.datasource.url", "jdbc:h2:file:" + dir.resolve("own")))) {
+            send(standalone, "before");
         }
         Map<String, String> shared = newDatabase("too_late");
         Files.createDirectories(dir.resolve("i/milena"));
         Files.copy(dir.resolve("h/milena/logs/meta.properties"), dir.resolve("i/milena/meta.properties"));
-        Map<String, String> two = new HashMap<>(shared);
-        two.put("node.id", "2");
-        try (Server other = new Server("i", two)) {
+        Map<String, String> nodeTwoConfig = new HashMap<>(shared);
+        nodeTwoConfig.put("node.id", "2");
+        try (Server other = new Server("i", nodeTwoConfig)) {
             assertThat(other.id()).isEqualTo(2);
             assertThatThrownBy(() -> new Server("h", shared).close()).isInstanceOf(ConfigException.class).hasMessage("This broker cannot join the "
                     + "cluster, because it has topics that the cluster does not know: [t]. Stop the other brokers, and start this one first with an "
@@ -186,20 +187,21 @@ class LogOpeningTest {
 
     private static Connection connect() throws SQLException {
         if (!Driver.isRegistered()) {
-            Driver.register(); // Database takes it out of the JVM's list
+            Driver.register(); // Database deregisters the driver
         }
         return DriverManager.getConnection(postgres.url(), postgres.user(), "");
     }
 
     private static void send(Server server, String value) throws Exception {
-        try (KafkaProducer<String, String> producer = new KafkaProducer<>(server.client(), new StringSerializer(), new StringSerializer())) {
+        try (KafkaProducer<String, String> producer = new KafkaProducer<>(server.clientConfig(), new StringSerializer(), new StringSerializer())) {
             producer.send(new ProducerRecord<>("t", value)).get(60, TimeUnit.SECONDS);
         }
     }
 
-    /** All that is in the topic, as soon as something is. */
+    /** Returns the values of the first poll that returns records. */
     private static List<String> read(Server server) {
-        try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(server.client(), new StringDeserializer(), new StringDeserializer())) {
+        try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(server.clientConfig(), new StringDeserializer(),
+                new StringDeserializer())) {
             TopicPartition partition = new TopicPartition("t", 0);
             consumer.assign(List.of(partition));
             consumer.seekToBeginning(List.of(partition));

@@ -36,13 +36,13 @@ class NodeIdsTest {
         return dir.resolve(server).resolve("logs");
     }
 
-    /** A server with a data directory of this name. */
+    /** Returns the {@link NodeIds} of a server whose data directory has the given name. */
     private NodeIds ids(String server) throws IOException {
         Files.createDirectories(logs(server));
         return new NodeIds(store, store, "shared", dir.resolve(server), List.of(logs(server)));
     }
 
-    private void write(String server, String text) throws IOException {
+    private void writeMetaProperties(String server, String text) throws IOException {
         Files.createDirectories(logs(server));
         Files.writeString(logs(server).resolve("meta.properties"), text);
     }
@@ -58,7 +58,7 @@ class NodeIdsTest {
     }
 
     @Test
-    void copiesOfOneServerBecomeDifferentBrokersAndStaySo() throws Exception {
+    void identicallyConfiguredServersGetDistinctStableIds() throws Exception {
         assertThat(ids("a").choose(UNSET)).isEqualTo(1);
         register(1, Member.State.ACTIVE);
         assertThat(ids("b").choose(UNSET)).isEqualTo(2);
@@ -68,19 +68,19 @@ class NodeIdsTest {
     }
 
     @Test
-    void anIdThatIsSetOrInALogDirectoryCounts() throws Exception {
+    void anIdFromTheConfigOrALogDirectoryIsUsed() throws Exception {
         assertThat(ids("a").choose(OptionalInt.of(7))).isEqualTo(7);
-        write("b", "version=0\nbroker.id=5\n");
+        writeMetaProperties("b", "version=0\nbroker.id=5\n");
         assertThat(ids("b").choose(UNSET)).isEqualTo(5);
-        assertThat(ids("b").choose(OptionalInt.of(6))).as("the logs refuse it").isEqualTo(6);
-        write("c", "node.id=no number\n");
-        assertThat(ids("c").choose(UNSET)).as("one that nobody has had").isEqualTo(8);
+        assertThat(ids("b").choose(OptionalInt.of(6))).as("the mismatch is rejected later, by the logs").isEqualTo(6);
+        writeMetaProperties("c", "node.id=no number\n");
+        assertThat(ids("c").choose(UNSET)).as("an id that was never used").isEqualTo(8);
     }
 
     @Test
-    void theFirstServerBringsItsClusterAlongAndAnotherClustersIsRefused() throws Exception {
-        write("a", "version=1\ncluster.id=A\nnode.id=1\n");
-        write("b", "version=1\ncluster.id=B\nnode.id=1\n");
+    void theFirstBrokerSetsTheClusterIdAndOtherClusterIdsAreRejected() throws Exception {
+        writeMetaProperties("a", "version=1\ncluster.id=A\nnode.id=1\n");
+        writeMetaProperties("b", "version=1\ncluster.id=B\nnode.id=1\n");
         assertThat(ids("a").choose(UNSET)).isEqualTo(1);
         assertThat(store.clusterId(null)).isEqualTo("A");
         assertThatThrownBy(() -> ids("b").choose(UNSET)).isInstanceOf(ConfigException.class).hasMessage("This broker has data of cluster B (see "
@@ -92,13 +92,13 @@ class NodeIdsTest {
     }
 
     @Test
-    void nobodyJoinsAServerOfAnEarlierRelease() throws Exception {
+    void noBrokerCanJoinABrokerOfAnEarlierRelease() throws Exception {
         createTopicOn(store, 1);
         assertThatThrownBy(() -> ids("b").choose(UNSET)).isInstanceOf(ConfigException.class)
                 .hasMessage("The metadata database (shared) belongs to broker 1, which has not been started with this release yet. "
                         + "Upgrade and start that broker first, because an earlier release cannot share its database. "
                         + "If this is that broker, set node.id");
-        write("a", "version=1\nnode.id=1\n");
+        writeMetaProperties("a", "version=1\nnode.id=1\n");
         assertThat(ids("a").choose(UNSET)).isEqualTo(1);
         register(1, Member.State.STOPPED);
         assertThat(ids("b").choose(UNSET)).isEqualTo(2);
@@ -114,18 +114,18 @@ class NodeIdsTest {
     }
 
     @Test
-    void anIdOfAServerThatRunsIsRefused() throws Exception {
+    void theIdOfARunningBrokerIsRejected() throws Exception {
         NodeIds ids = ids("a");
         int[] pauses = new int[1];
-        Runnable silence = () -> pauses[0]++;
-        ids.refuseTwin(1, silence);
-        assertThat(pauses[0]).as("nobody has it").isZero();
+        Runnable countPause = () -> pauses[0]++;
+        ids.refuseTwin(1, countPause);
+        assertThat(pauses[0]).as("the id is not registered").isZero();
         register(1, Member.State.STOPPED);
-        ids.refuseTwin(1, silence);
-        assertThat(pauses[0]).as("it was stopped").isZero();
+        ids.refuseTwin(1, countPause);
+        assertThat(pauses[0]).as("the broker has stopped").isZero();
         register(1, Member.State.ACTIVE);
-        ids.refuseTwin(1, silence);
-        assertThat(pauses[0] * NodeIds.PAUSE_MS).as("ms to wait for a beat; there are two a second").isGreaterThan(1_000);
+        ids.refuseTwin(1, countPause);
+        assertThat(pauses[0] * NodeIds.PAUSE_MS).as("ms waited for a heartbeat, which is sent twice per second").isGreaterThan(1_000);
         long incarnation = store.view().members().get(0).incarnation();
         pauses[0] = 0;
         assertThatThrownBy(() -> ids.refuseTwin(1, () -> {
@@ -139,7 +139,7 @@ class NodeIdsTest {
     }
 
     @Test
-    void aDatabaseInAFileHasOneBroker() throws Exception {
+    void aFileDatabaseAllowsOnlyOneBroker() throws Exception {
         try (Database database = Database.open(DatabaseSettings.h2File(dir.resolve("m")))) {
             NodeIds ids = new NodeIds(new DatabaseMetadataStore(database), new DatabaseMemberStore(database), "file", dir, List.of(logs("a")));
             assertThat(ids.choose(UNSET)).isEqualTo(1);

@@ -31,12 +31,12 @@ import org.milena.persistence.DatabaseSettings;
 import org.milena.persistence.testing.PostgreSql;
 import org.milena.testing.SecondTier;
 
-/** What brokers really share. */
+/** Runs the shared store contract on PostgreSQL, the database that brokers share in production. */
 @SecondTier
 class PostgreSqlSharedStoreTest extends SharedStoreContract {
 
     private static PostgreSql server;
-    /** Of two processes, as it were. */
+    /** Two instances, which stand in for two broker processes. */
     private static final List<Database> DATABASES = new ArrayList<>();
     private static int accesses;
 
@@ -45,9 +45,9 @@ class PostgreSqlSharedStoreTest extends SharedStoreContract {
         server = PostgreSql.startOrSkip();
         DatabaseSettings settings = DatabaseSettings.url(server.url(), server.user(), "");
         try (Database database = Database.open(settings)) {
-            // As PostgreSQL reads a small table that it knows better: rows come in the order in which they were changed.
-            for (String way : List.of("enable_indexscan", "enable_bitmapscan")) {
-                database.call(e -> e.createNativeQuery("alter role " + server.user() + " set " + way + " = off").executeUpdate());
+            // Forces sequential scans, which PostgreSQL chooses for a small table once it has statistics. Rows are then returned in update order.
+            for (String plannerOption : List.of("enable_indexscan", "enable_bitmapscan")) {
+                database.call(e -> e.createNativeQuery("alter role " + server.user() + " set " + plannerOption + " = off").executeUpdate());
             }
         }
         for (int i = 0; i < 2; i++) {
@@ -71,22 +71,22 @@ class PostgreSqlSharedStoreTest extends SharedStoreContract {
     }
 
     @Test
-    void whoHasMissedMoreThanIsKeptIsToldAll() {
+    void aReaderBehindTheRetainedChangesGetsAFullSnapshot() {
         Access access = access();
         assertThat(access.members().shared()).isTrue();
         TopicRow topic = new TopicRow(Uuid.randomUuid(), "before", false, false, List.of(), Map.of());
         access.metadata().createTopic(topic);
-        long told = access.metadata().changesSince(0).changes();
+        long lastSeen = access.metadata().changesSince(0).changes();
         access.metadata().alterConfigs("group", "g", Map.of("consumer.session.timeout.ms", "50000"));
         access.metadata().releaseConfigs(topic.id());
-        assertThat(access.metadata().changesSince(told).whole()).isFalse();
-        DATABASES.get(0).call(e -> e.createNativeQuery("delete from milena_change where id <= " + (told + 1)).executeUpdate());
-        assertThat(access.metadata().changesSince(told)).isEqualTo(access.metadata().changesSince(0));
-        assertThat(access.metadata().changesSince(told + 1).whole()).isFalse();
+        assertThat(access.metadata().changesSince(lastSeen).whole()).isFalse();
+        DATABASES.get(0).call(e -> e.createNativeQuery("delete from milena_change where id <= " + (lastSeen + 1)).executeUpdate());
+        assertThat(access.metadata().changesSince(lastSeen)).isEqualTo(access.metadata().changesSince(0));
+        assertThat(access.metadata().changesSince(lastSeen + 1).whole()).isFalse();
     }
 
     @Test
-    void ofTwoThatStartAtOnceOneMakesTheAdministratorAndTellsThePassword(@TempDir Path dir) throws Exception {
+    void onlyOneOfTwoStartingBrokersCreatesTheAdminAndLogsThePassword(@TempDir Path dir) throws Exception {
         try (Logged log = new Logged("org.milena.broker.access.AdministratorPassword");
              AccessControl first = accessControl(dir.resolve("first"), 0);
              AccessControl second = accessControl(dir.resolve("second"), 1)) {
@@ -111,7 +111,7 @@ class PostgreSqlSharedStoreTest extends SharedStoreContract {
     }
 
     @Test
-    void aBeatGoesOnWhenTheDatabaseHasStartedAgain() throws Exception {
+    void heartbeatsResumeAfterADatabaseRestart() throws Exception {
         Access access = access();
         long incarnation = access.metadata().newIncarnation(50, 0);
         access.members().register(new Member(50, incarnation, 0, Member.State.ACTIVE, List.of(), null, LEVEL));

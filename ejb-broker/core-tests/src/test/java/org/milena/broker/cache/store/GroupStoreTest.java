@@ -17,7 +17,7 @@ import org.infinispan.manager.DefaultCacheManager;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.cache.ChunkKey;
 
-/** Chunks in the off-heap container of a real Infinispan. */
+/** Tests storing chunks in the off-heap container of a real Infinispan cache. */
 class GroupStoreTest {
 
     private static final int CHUNK_BYTES = 256 << 10;
@@ -37,7 +37,7 @@ class GroupStoreTest {
             ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
             long before = threads.getCurrentThreadAllocatedBytes();
             keys.subList(0, 198).forEach(store::remove);
-            assertThat(threads.getCurrentThreadAllocatedBytes() - before).as("heap taken").isLessThan(20L * CHUNK_BYTES);
+            assertThat(threads.getCurrentThreadAllocatedBytes() - before).as("heap allocated").isLessThan(20L * CHUNK_BYTES);
 
             store.remove(keys.get(0));
             assertThat(store.get(keys.get(0))).isNull();

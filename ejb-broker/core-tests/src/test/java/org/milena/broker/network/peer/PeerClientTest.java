@@ -67,7 +67,7 @@ import org.milena.protocol.StructMessage;
 import org.milena.protocol.schema.ControllerSchemas;
 import org.milena.testing.Wait;
 
-/** Broker 1 asks broker 2, which serves on a real socket. */
+/** Tests inter-broker requests from broker 1 to broker 2, which listens on a real socket. */
 class PeerClientTest {
 
     private static final int SELF = 1;
@@ -76,9 +76,9 @@ class PeerClientTest {
     private static final byte[] SECRET = "what only this cluster knows".getBytes(StandardCharsets.UTF_8);
     private static final int MAX_REQUEST = 1 << 20;
 
-    private final BlockingQueue<RequestContext> held = new LinkedBlockingQueue<>();
-    private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
-    private final List<AutoCloseable> opened = new ArrayList<>();
+    private final BlockingQueue<RequestContext> pendingHeartbeats = new LinkedBlockingQueue<>();
+    private final BlockingQueue<String> peerEvents = new LinkedBlockingQueue<>();
+    private final List<AutoCloseable> closeables = new ArrayList<>();
     private EventLoops loops;
     private BrokerServer server;
     private volatile int port;
@@ -86,21 +86,21 @@ class PeerClientTest {
     @BeforeEach
     void start() throws IOException {
         loops = new EventLoops(Thread::new, 2);
-        serve(0, CLUSTER);
+        startServer(0, CLUSTER);
     }
 
-    private void serve(int wanted, String cluster) throws IOException {
+    private void startServer(int requestedPort, String cluster) throws IOException {
         Members members = new Members(OTHER, () -> cluster, SECRET, BrokerClock.SYSTEM);
         ApiRegistry registry = new ApiRegistry();
         registry.register(members.api())
                 .register(Api.interBroker(PrivateApiKey.PING, Routing.addressed(), (context, request) ->
                         context.reply(new StructMessage(PrivateApiKey.PING, doubled(request.struct())))))
                 .register(TestApis.api(ApiKeys.API_VERSIONS, (context, request) -> context.reply(versions(registry))))
-                .register(TestApis.api(ApiKeys.HEARTBEAT, (context, request) -> held.add(context)))
+                .register(TestApis.api(ApiKeys.HEARTBEAT, (context, request) -> pendingHeartbeats.add(context)))
                 .register(TestApis.api(ApiSpec.of(ApiKeys.DELETE_TOPICS), AccessRule.brokersOnly(), (context, request) ->
                         context.reply(new DeleteTopicsResponseData().setThrottleTimeMs(context.member()))))
                 .register(FetchApi.of((context, request) -> context.reply(records(request.maxBytes()))));
-        NetworkConfig config = new NetworkConfig(List.of(new NetworkConfig.Endpoint("PLAINTEXT", "127.0.0.1", wanted)), MAX_REQUEST, 8 << 20,
+        NetworkConfig config = new NetworkConfig(List.of(new NetworkConfig.Endpoint("PLAINTEXT", "127.0.0.1", requestedPort)), MAX_REQUEST, 8 << 20,
                 Integer.MAX_VALUE, Integer.MAX_VALUE, 600_000, -1, -1, 50, 32);
         server = new BrokerServer(config, loops, List.of(loops.newDirectoryLoops(1, 0)), registry, ConnectionPolicies.OPEN,
                 new RequestListener() { }, () -> true);
@@ -109,9 +109,9 @@ class PeerClientTest {
     }
 
     private static ApiVersionsResponseData versions(ApiRegistry registry) {
-        ApiVersionsResponseData answer = new ApiVersionsResponseData();
-        registry.all().forEach(api -> answer.apiKeys().add(new ApiVersion().setApiKey(api.spec().id())));
-        return answer;
+        ApiVersionsResponseData response = new ApiVersionsResponseData();
+        registry.all().forEach(api -> response.apiKeys().add(new ApiVersion().setApiKey(api.spec().id())));
+        return response;
     }
 
     private static FetchResponseData records(int bytes) {
@@ -124,7 +124,7 @@ class PeerClientTest {
         return new FetchResponseData().setResponses(List.of(topic));
     }
 
-    /** What a log would hold. */
+    /** A stand-in for records read from a log. */
     private record Segment(byte[] content) implements LogRead {
 
         @Override
@@ -166,29 +166,29 @@ class PeerClientTest {
 
     @AfterEach
     void stop() throws Exception {
-        for (AutoCloseable each : opened) {
+        for (AutoCloseable each : closeables) {
             each.close();
         }
         server.close();
         loops.close();
     }
 
-    private PeerClient client(byte[] secret, long answerMs) {
-        PeerClient client = new PeerClient(new PeerClient.Settings(SELF, "PLAINTEXT", false, MAX_REQUEST, answerMs), loops, Runnable::run,
+    private PeerClient client(byte[] secret, long requestTimeoutMs) {
+        PeerClient client = new PeerClient(new PeerClient.Settings(SELF, "PLAINTEXT", false, MAX_REQUEST, requestTimeoutMs), loops, Runnable::run,
                 () -> new MetadataImage(1, CLUSTER, OTHER, List.of(new BrokerImage(OTHER, "127.0.0.1", port, null)), Map.of(), Map.of(), Map.of(),
                         Map.of()),
                 List.of(secret), new InterBrokerTls(TlsProvider.JDK), new PeerListener() {
                             @Override
                             public void refused(int broker) {
-                                heard.add("refused " + broker);
+                                peerEvents.add("refused " + broker);
                             }
 
                             @Override
                             public void lost(int broker) {
-                                heard.add("lost " + broker);
+                                peerEvents.add("lost " + broker);
                             }
                         });
-        opened.add(client);
+        closeables.add(client);
         return client;
     }
 
@@ -200,20 +200,20 @@ class PeerClientTest {
         return client.send(OTHER, ApiKeys.HEARTBEAT, (short) 4, new HeartbeatRequestData().setGroupId("g").setMemberId("m"));
     }
 
-    private static <T> T get(CompletableFuture<T> answer) throws Exception {
-        return answer.get(20, TimeUnit.SECONDS);
+    private static <T> T get(CompletableFuture<T> response) throws Exception {
+        return response.get(20, TimeUnit.SECONDS);
     }
 
-    private static Throwable failure(CompletableFuture<?> answer) throws Exception {
+    private static Throwable failure(CompletableFuture<?> response) throws Exception {
         try {
-            return new AssertionError("Answered: " + get(answer));
+            return new AssertionError("Unexpected response: " + get(response));
         } catch (ExecutionException e) {
             return e.getCause();
         }
     }
 
-    private RequestContext nextHeld() throws InterruptedException {
-        RequestContext context = held.poll(20, TimeUnit.SECONDS);
+    private RequestContext nextPendingHeartbeat() throws InterruptedException {
+        RequestContext context = pendingHeartbeats.poll(20, TimeUnit.SECONDS);
         assertThat(context).as("a heartbeat that reached its handler").isNotNull();
         return context;
     }
@@ -232,69 +232,70 @@ class PeerClientTest {
     }
 
     @Test
-    void requestsOfKafkaAndOurOwnAreAnsweredToAProvedMember() throws Exception {
+    void anAuthenticatedBrokerCanSendKafkaAndPrivateRequests() throws Exception {
         PeerClient client = client();
-        CompletableFuture<Struct> ours = client.send(OTHER, PrivateApiKey.PING, ping(21));
-        CompletableFuture<ApiMessage> kafkas = client.send(OTHER, ApiKeys.DELETE_TOPICS, (short) 6, new DeleteTopicsRequestData());
+        CompletableFuture<Struct> privateResponse = client.send(OTHER, PrivateApiKey.PING, ping(21));
+        CompletableFuture<ApiMessage> kafkaResponse = client.send(OTHER, ApiKeys.DELETE_TOPICS, (short) 6, new DeleteTopicsRequestData());
 
-        assertThat(number(get(ours))).isEqualTo(42);
-        assertThat(((DeleteTopicsResponseData) get(kafkas)).throttleTimeMs()).as("the member whom the handler sees").isEqualTo(SELF);
+        assertThat(number(get(privateResponse))).isEqualTo(42);
+        assertThat(((DeleteTopicsResponseData) get(kafkaResponse)).throttleTimeMs()).as("the broker id that the handler sees").isEqualTo(SELF);
         assertThat(server.clients()).extracting(each -> each.software()).containsOnly("milena-broker");
     }
 
     @Test
-    void everybodyElseIsRefusedWhatMembersMayAsk() throws Exception {
-        try (WireClient stranger = new WireClient(port)) {
-            DeleteTopicsResponseData answer = (DeleteTopicsResponseData) stranger.call(ApiKeys.DELETE_TOPICS, 6,
+    void clientsAreDeniedInterBrokerApis() throws Exception {
+        try (WireClient outsider = new WireClient(port)) {
+            DeleteTopicsResponseData response = (DeleteTopicsResponseData) outsider.call(ApiKeys.DELETE_TOPICS, 6,
                     new DeleteTopicsRequestData().setTopics(List.of(new DeleteTopicsRequestData.DeleteTopicState().setName("t"))));
 
-            assertThat(answer.responses().find("t").errorCode()).isEqualTo(Errors.CLUSTER_AUTHORIZATION_FAILED.code());
+            assertThat(response.responses().find("t").errorCode()).isEqualTo(Errors.CLUSTER_AUTHORIZATION_FAILED.code());
         }
     }
 
     @Test
-    void whoDoesNotKnowTheSecretIsToldAndNamedOnceAMinute() throws Exception {
-        try (Logged asked = new Logged(Members.class.getName()); Logged asking = new Logged(Peer.class.getName())) {
-            byte[] guessed = SECRET.clone();
-            guessed[0]++;
-            PeerClient client = client(guessed, 20_000);
+    void aWrongSecretIsRejectedAndLoggedOnce() throws Exception {
+        try (Logged serverLog = new Logged(Members.class.getName()); Logged clientLog = new Logged(Peer.class.getName())) {
+            byte[] wrongSecret = SECRET.clone();
+            wrongSecret[0]++;
+            PeerClient client = client(wrongSecret, 20_000);
             for (int i = 0; i < 3; i++) {
                 assertThat(failure(heartbeat(client))).isInstanceOf(RetriableException.class).hasMessageContaining("failed to authenticate "
                         + "as that broker");
             }
-            assertThat(asking.messages()).singleElement().asString().startsWith("Broker 2 is unreachable: ").contains("the same metadata database");
-            assertThat(asked.messages()).as("the other side was not even shown a proof").isEmpty();
+            assertThat(clientLog.messages()).singleElement().asString().startsWith("Broker 2 is unreachable: ")
+                    .contains("the same metadata database");
+            assertThat(serverLog.messages()).as("the client never sent its proof").isEmpty();
 
             for (int i = 0; i < 2; i++) {
-                try (WireClient stranger = new WireClient(port)) {
+                try (WireClient outsider = new WireClient(port)) {
                     Call<Struct> challenge = Call.of(PrivateApiKey.PROVE_MEMBERSHIP, MemberMessages.challenge(7, new byte[32]), 0);
-                    stranger.send(challenge.frame());
-                    challenge.answered(stranger.receive());
+                    outsider.send(challenge.frame());
+                    challenge.answered(outsider.receive());
                     assertThat(MemberMessages.response(get(challenge.answer())).error()).isEqualTo(Errors.NONE);
 
                     Call<Struct> proof = Call.of(PrivateApiKey.PROVE_MEMBERSHIP, MemberMessages.proof(7, new byte[32]), 0);
-                    stranger.send(proof.frame());
-                    proof.answered(stranger.receive());
+                    outsider.send(proof.frame());
+                    proof.answered(outsider.receive());
                     assertThat(MemberMessages.response(get(proof.answer())).error()).isEqualTo(Errors.CLUSTER_AUTHORIZATION_FAILED);
                 }
             }
-            assertThat(asked.messages()).singleElement().asString()
+            assertThat(serverLog.messages()).singleElement().asString()
                     .startsWith("Refused a request from 127.0.0.1: it claims to be broker 7 of this cluster, but failed to authenticate.")
                     .contains("the same metadata database");
         }
     }
 
     @Test
-    void anotherClustersBrokerIsNotTakenForTheOneThatIsMeant() throws Exception {
+    void aBrokerOfAnotherClusterIsRejected() throws Exception {
         server.close();
-        serve(0, "another-cluster");
+        startServer(0, "another-cluster");
 
         assertThat(failure(heartbeat(client()))).isInstanceOf(RetriableException.class).hasRootCauseInstanceOf(ClusterAuthorizationException.class)
                 .hasMessageContaining("is broker 2 of cluster another-cluster");
     }
 
     @Test
-    void aLongRequestHoldsUpNoOther() throws Exception {
+    void aSlowRequestDoesNotBlockOthers() throws Exception {
         PeerClient client = client();
         List<CompletableFuture<ApiMessage>> waiting = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
@@ -303,32 +304,32 @@ class PeerClientTest {
         assertThat(number(get(client.send(OTHER, PrivateApiKey.PING, ping(1))))).isEqualTo(2);
 
         for (int i = 0; i < 5; i++) {
-            nextHeld().reply(new HeartbeatResponseData());
+            nextPendingHeartbeat().reply(new HeartbeatResponseData());
         }
-        for (CompletableFuture<ApiMessage> answer : waiting) {
-            assertThat(get(answer)).isEqualTo(new HeartbeatResponseData());
+        for (CompletableFuture<ApiMessage> response : waiting) {
+            assertThat(get(response)).isEqualTo(new HeartbeatResponseData());
         }
     }
 
     @Test
-    void manyRequestsGetTheirOwnAnswers() throws Exception {
+    void concurrentRequestsGetTheirOwnResponses() throws Exception {
         PeerClient client = client();
-        List<CompletableFuture<Struct>> answers = new ArrayList<>();
+        List<CompletableFuture<Struct>> responses = new ArrayList<>();
         for (int i = 0; i < 2_000; i++) {
-            answers.add(client.send(OTHER, PrivateApiKey.PING, ping(i)));
+            responses.add(client.send(OTHER, PrivateApiKey.PING, ping(i)));
         }
-        for (int i = 0; i < answers.size(); i++) {
-            assertThat(number(get(answers.get(i)))).isEqualTo(2 * i);
+        for (int i = 0; i < responses.size(); i++) {
+            assertThat(number(get(responses.get(i)))).isEqualTo(2 * i);
         }
         assertThat(server.connectionCount()).isBetween(1, 8);
     }
 
     @Test
     void fetchedRecordsAreSlicesOfOneArray() throws Exception {
-        FetchResponseData answer = (FetchResponseData) get(client().send(OTHER, ApiKeys.FETCH, (short) 13,
+        FetchResponseData response = (FetchResponseData) get(client().send(OTHER, ApiKeys.FETCH, (short) 13,
                 new FetchRequestData().setMaxBytes(300_000)));
 
-        List<PartitionData> partitions = answer.responses().get(0).partitions();
+        List<PartitionData> partitions = response.responses().get(0).partitions();
         ByteBuffer first = ((MemoryRecords) partitions.get(0).records()).buffer();
         ByteBuffer second = ((MemoryRecords) partitions.get(1).records()).buffer();
         assertThat(first.remaining()).isEqualTo(300_000);
@@ -351,66 +352,66 @@ class PeerClientTest {
     }
 
     @Test
-    void anAnswerBeyondTheLimitIsNotTaken() throws Exception {
+    void anOversizedResponseIsRejected() throws Exception {
         assertThat(failure(client().send(OTHER, ApiKeys.FETCH, (short) 13, new FetchRequestData().setMaxBytes(9 << 20))))
                 .isInstanceOf(RetriableException.class).hasMessageContaining("exceeds the limit of 17825792 bytes");
     }
 
     @Test
-    void whatIsUnderWayFailsWhenTheBrokerGoesAndItsPortIsFoundClosed() throws Exception {
+    void aStoppedBrokerFailsInFlightRequestsAndIsReportedToTheListener() throws Exception {
         PeerClient client = client();
         CompletableFuture<ApiMessage> waiting = heartbeat(client);
-        nextHeld();
+        nextPendingHeartbeat();
 
         server.close();
 
         assertThat(failure(waiting)).isInstanceOf(RetriableException.class);
-        assertThat(heard.poll(20, TimeUnit.SECONDS)).isEqualTo("lost 2");
-        assertThat(heard.poll(20, TimeUnit.SECONDS)).as("without a further request").isEqualTo("refused 2");
+        assertThat(peerEvents.poll(20, TimeUnit.SECONDS)).isEqualTo("lost 2");
+        assertThat(peerEvents.poll(20, TimeUnit.SECONDS)).as("without a further request").isEqualTo("refused 2");
 
         assertThat(failure(heartbeat(client))).isInstanceOf(RetriableException.class);
-        assertThat(heard.poll(20, TimeUnit.SECONDS)).isEqualTo("refused 2");
+        assertThat(peerEvents.poll(20, TimeUnit.SECONDS)).isEqualTo("refused 2");
 
-        serve(port, CLUSTER);
-        CompletableFuture<ApiMessage> again = heartbeat(client);
-        nextHeld().reply(new HeartbeatResponseData());
-        assertThat(get(again)).isEqualTo(new HeartbeatResponseData());
+        startServer(port, CLUSTER);
+        CompletableFuture<ApiMessage> afterRestart = heartbeat(client);
+        nextPendingHeartbeat().reply(new HeartbeatResponseData());
+        assertThat(get(afterRestart)).isEqualTo(new HeartbeatResponseData());
     }
 
     @Test
-    void aBrokerThatDoesNotAnswerIsNotWaitedForForEver() throws Exception {
+    void aRequestWithoutAResponseTimesOut() throws Exception {
         PeerClient client = client(SECRET, 300);
 
         assertThat(failure(heartbeat(client))).isInstanceOf(TimeoutException.class).hasMessage("Broker 2 did not respond to Heartbeat in time");
-        assertThat(heard).as("slow is not gone").isEmpty();
+        assertThat(peerEvents).as("a slow broker is not reported as lost").isEmpty();
     }
 
     @Test
-    void aBrokerWithoutAddressCantBeAsked() throws Exception {
+    void aRequestToAnOfflineBrokerFails() throws Exception {
         assertThat(failure(client().send(3, ApiKeys.HEARTBEAT, (short) 4, new HeartbeatRequestData()))).isInstanceOf(RetriableException.class)
                 .hasMessageContaining("broker 3").hasMessageContaining("it is offline");
     }
 
     @Test
-    void closingFailsWhatIsUnderWayAndLeavesNothing() throws Exception {
+    void closeFailsInFlightRequestsAndReleasesResources() throws Exception {
         PeerClient client = client();
         CompletableFuture<ApiMessage> waiting = heartbeat(client);
-        nextHeld();
+        nextPendingHeartbeat();
 
         client.close();
 
         assertThat(failure(waiting)).isInstanceOf(RetriableException.class).hasMessage("This broker is stopping");
         assertThat(failure(heartbeat(client))).isInstanceOf(RetriableException.class).hasMessage("This broker is stopping");
         assertThat(client.allocator().pinnedDirectMemory()).isZero();
-        assertThat(heard).isEmpty();
-        Wait.until("the other side's end of the connection", () -> server.connectionCount() == 0);
+        assertThat(peerEvents).isEmpty();
+        Wait.until("the server has closed the connection", () -> server.connectionCount() == 0);
     }
 
     @Test
-    void aRequestThatCantBeWrittenFailsAlone() {
-        CompletableFuture<ApiMessage> answer = client().send(OTHER, ApiKeys.HEARTBEAT, (short) 0,
+    void aSerializationErrorFailsTheRequestsFuture() {
+        CompletableFuture<ApiMessage> response = client().send(OTHER, ApiKeys.HEARTBEAT, (short) 0,
                 new HeartbeatRequestData().setGroupId("g").setMemberId("m").setGroupInstanceId("not in version 0"));
 
-        assertThatThrownBy(answer::join).hasMessageContaining("groupInstanceId");
+        assertThatThrownBy(response::join).hasMessageContaining("groupInstanceId");
     }
 }

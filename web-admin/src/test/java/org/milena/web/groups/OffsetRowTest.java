@@ -5,16 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What the script of the page sends in one field. */
+/** Tests the parsing of the form field in which the offset reset page submits the selected partitions and their new offsets. */
 class OffsetRowTest {
 
     @Test
-    void eachLineIsAPartitionWithWhatWasTyped() {
+    void parsesOnePartitionPerLine() {
         assertThat(OffsetRow.chosen("a-b-1=7\na-b-01= 8 \r\nc-0=")).containsExactly(Map.entry("a-b-1", "8"), Map.entry("c-0", ""));
     }
 
     @Test
-    void whatNoPageSendsIsPassedOver() {
+    void ignoresMalformedLines() {
         assertThat(OffsetRow.chosen(null)).isEmpty();
         assertThat(OffsetRow.chosen("\n=\n-=3\na=3\na-x=3\na-12345678901=3")).isEmpty();
     }

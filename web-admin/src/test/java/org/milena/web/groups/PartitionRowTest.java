@@ -14,11 +14,11 @@ import org.milena.broker.api.operation.UnfinishedTransaction;
 import org.milena.broker.api.operation.UnfinishedTransaction.HeldPartition;
 import org.milena.broker.api.operation.UnfinishedTransaction.State;
 
-/** The rows of a group's page, and the transactions that hold them back. */
+/** Tests the partition rows of the consumer group page, and how the transactions that block a partition are found. */
 class PartitionRowTest {
 
     private static final Duration AGE = Duration.ofMinutes(4);
-    private static final Progress OLD = new Progress("a-b", 1, 7, 0, 20, AGE);
+    private static final Progress LAGGING = new Progress("a-b", 1, 7, 0, 20, AGE);
 
     private static List<PartitionRow> rows(Progress progress, String... assigned) {
         return PartitionRow.of(new GroupDescription("g", "classic", "Stable", "range",
@@ -32,20 +32,20 @@ class PartitionRowTest {
 
     @Test
     void anAssignedPartitionIsListedWithoutACommittedOffset() {
-        assertThat(rows(OLD, "a-b-1", "a-b-0")).containsExactly(new PartitionRow("a-b", 0, -1, -1, -1, -1, -1, "till", false),
+        assertThat(rows(LAGGING, "a-b-1", "a-b-0")).containsExactly(new PartitionRow("a-b", 0, -1, -1, -1, -1, -1, "till", false),
                 new PartitionRow("a-b", 1, 7, 0, 20, 13, 240_000, "till", false));
     }
 
     @Test
     void aLagThatIsNotTheDifferenceOfTheOffsetsIsExplained() {
-        assertThat(rows(OLD).get(0).explanation()).isNull();
+        assertThat(rows(LAGGING).get(0).explanation()).isNull();
         assertThat(rows(new Progress("a", 0, 19, 0, 20, Duration.ZERO)).get(0).explanation()).isEqualTo("lag.markers");
         assertThat(rows(new Progress("a", 0, 7, 10, 20, AGE)).get(0).explanation()).isEqualTo("lag.deleted");
         assertThat(rows(new Progress("a", 0, 25, 0, 20, Duration.ZERO)).get(0).explanation()).isEqualTo("lag.beyond");
     }
 
     @Test
-    void theTransactionThatBeganFirstInThePartitionHoldsIt() {
+    void theEarliestTransactionBlocksThePartition() {
         UnfinishedTransaction later = transaction(1, State.OPEN, new HeldPartition("a-b", 1, 2), new HeldPartition("other", 0, 50));
         UnfinishedTransaction first = transaction(2, State.OPEN, new HeldPartition("a-b", 1, 13));
         UnfinishedTransaction branch = transaction(3, State.IN_DOUBT);
@@ -53,12 +53,12 @@ class PartitionRowTest {
 
         assertThat(Hold.find(rows(new Progress("a-b", 1, 7, 0, 20, AGE, true)), List.of(new PendingOffset("c", 4, 3)), all))
                 .containsExactly(new Hold(first, List.of("a-b-1"), false), new Hold(branch, List.of("c-4"), true));
-        assertThat(Hold.find(rows(OLD), List.of(), all)).as("the group has committed records left to read").isEmpty();
+        assertThat(Hold.find(rows(LAGGING), List.of(), all)).as("the group has committed records left to read").isEmpty();
     }
 
     @Test
     void aSearchFindsPartitionsAndMembers() {
-        PartitionRow row = rows(OLD, "a-b-1").get(0);
+        PartitionRow row = rows(LAGGING, "a-b-1").get(0);
         assertThat(List.of("", "B-1", "TILL")).allMatch(row::matches);
         assertThat(row.matches("a-b-2")).isFalse();
     }

@@ -15,9 +15,9 @@ import org.milena.broker.api.HealthWarning.Code;
 class HealthPageTest {
 
     @Test
-    void partsOfTheStartHaveNamesInEachLanguage() {
+    void startupPhasesAreTranslated() {
         assertThat(HealthPage.title(new Phase("housekeeping", 0, 1))).isEqualTo("Background tasks");
-        assertThat(HealthPage.title(new Phase("new part", 0, 1))).as("one that the console doesn't know").isEqualTo("new part");
+        assertThat(HealthPage.title(new Phase("new part", 0, 1))).as("a phase without a translation").isEqualTo("new part");
         assertThat(ResourceBundle.getBundle("org.milena.web.text.Health", Locale.KOREAN).getString("phase.listener")).isEqualTo("리스너");
     }
 
@@ -32,7 +32,7 @@ class HealthPageTest {
     }
 
     @Test
-    void aDetailIsLabelledUnlessItsCheckNamesIt() {
+    void detailsAreLabelledExceptReasonAndDatabase() {
         assertThat(HealthPage.detail("database", "jdbc:h2:x")).isEqualTo("jdbc:h2:x");
         assertThat(HealthPage.detail("reason", "The disk failed")).isEqualTo("The disk failed");
         assertThat(HealthPage.detail("other", "1")).isEqualTo("other: 1");

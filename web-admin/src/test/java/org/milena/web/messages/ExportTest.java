@@ -65,9 +65,9 @@ class ExportTest {
 
     @Test
     void writesJsonLines() throws IOException {
-        StoredRecord cut = new StoredRecord(9, TIME, null, -1, bytes("be"), 1000, List.of());
+        StoredRecord truncated = new StoredRecord(9, TIME, null, -1, bytes("be"), 1000, List.of());
         assertThat(write(Export.JSON_LINES, record(7, TIME, "k", "{\"a\":\n1}", header("h", null)),
-                record(8, TIME, new byte[] {0, (byte) 0xff}, null), cut))
+                record(8, TIME, new byte[] {0, (byte) 0xff}, null), truncated))
                 .isEqualTo("""
                         {"partition":3,"offset":7,"timestamp":"2026-12-24T06:00:00.120Z","key":"k","value":"{\\"a\\":\\n1}",\
                         "headers":[{"name":"h","value":null}]}
@@ -78,13 +78,13 @@ class ExportTest {
 
     @Test
     void marksTruncatedPartsInAnExtraColumn() throws IOException {
-        StoredRecord cut = new StoredRecord(9, TIME, bytes("k"), 2000, bytes("be"), 1000, List.of());
+        StoredRecord truncated = new StoredRecord(9, TIME, bytes("k"), 2000, bytes("be"), 1000, List.of());
 
-        assertThat(write(Export.CSV, record(7, TIME, "k", "v"), cut).lines()).satisfiesExactly(
+        assertThat(write(Export.CSV, record(7, TIME, "k", "v"), truncated).lines()).satisfiesExactly(
                 line -> assertThat(line).endsWith(",headers,truncated"),
                 line -> assertThat(line).endsWith("\"v\",,"),
                 line -> assertThat(line).endsWith("\"be\",,key value"));
-        assertThat(write(Export.JSON_LINES, cut)).contains("\"keyBytes\":2000");
+        assertThat(write(Export.JSON_LINES, truncated)).contains("\"keyBytes\":2000");
     }
 
     @Test

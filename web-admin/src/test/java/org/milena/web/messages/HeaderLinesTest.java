@@ -26,7 +26,7 @@ class HeaderLinesTest {
     }
 
     @Test
-    void understandsEachSpelling() {
+    void parsesEachSupportedSyntax() {
         assertThat(HeaderLines.read(" source: shop \n\nurl: http://x?a=b\nat=12:30\nid:7\nempty:")).usingRecursiveComparison().isEqualTo(List.of(
                 header("source", "shop"), header("url", "http://x?a=b"), header("at", "12:30"), header("id", "7"), header("empty", "")));
         assertThat(HeaderLines.read(" {\"source\":\"shop\",\"n\":1.10,\"n\":true}")).usingRecursiveComparison()
@@ -38,8 +38,8 @@ class HeaderLinesTest {
         "\"a\": \"b\"|begins with a quote", "[{\"a\":1}]|or a bracket", "{\"a\":|not a valid JSON object", "{\"a\":1} x|not a valid JSON object",
         "{\"a\":{\"b\":1}}|an object or an array", "{\"a\":[]}|an object or an array", "a=base64:?|not valid Base64",
         "{\"a\":\"\\ud800\"}|unpaired surrogate"})
-    void refusesTheRestWithTheCause(String typed, String cause) {
-        assertThatThrownBy(() -> HeaderLines.read(typed)).isInstanceOf(InputException.class).hasMessageContaining(cause);
+    void rejectsInvalidInputWithTheCause(String input, String cause) {
+        assertThatThrownBy(() -> HeaderLines.read(input)).isInstanceOf(InputException.class).hasMessageContaining(cause);
     }
 
     private static String roundTrip(Header... headers) {

@@ -10,7 +10,7 @@ class DiskAdviceTest {
     private static final long MB = 1_000_000;
 
     @Test
-    void aFullDiskNamesWhereWritingStops() {
+    void theFullDiskWarningStatesTheThresholds() {
         assertThat(DiskAdvice.full(disk(500 * MB, 41 * MB, true), 40 * MB))
                 .startsWith("Producers cannot write: log directory /data has only 41 MB free.")
                 .endsWith("Writes stop below 40 MB (milena.log.dir.min.free) and resume at 45 MB.");

@@ -9,14 +9,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The spellings of durations, sizes and counts that are accepted and refused. */
+/** Tests which notations of durations, sizes and counts are accepted and which are rejected. */
 class AmountsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"1 d 12 h", "1d12h", "1 day, 12 hours", "1 Day and 12 Hours", " 36H ", "1.5 d", "1,5 days", "35H 60M", "2160m",
         "129600000", "129,600,000", "129 600 000 ms", "129.600.000", "1일 12시간", "３６\u00a0ｈ", "36\u202fh\u200b", "P1DT12H"})
-    void readsDurations(String typed) {
-        assertThat(Amounts.time(typed)).isEqualTo(129_600_000L);
+    void readsDurations(String input) {
+        assertThat(Amounts.time(input)).isEqualTo(129_600_000L);
     }
 
     @ParameterizedTest
@@ -24,21 +24,21 @@ class AmountsTest {
         "7|has no unit", "1h30|not a duration", "1 h 2 d|not a duration", "1 h 1 h|not a duration", "-1|not a duration", "never|not a duration",
         "''|not a duration", "10² s|not a duration", "1,500 s|Write 1500 or 1.500", "1.500 ms|not a whole number", "1.2.3 d|not a valid number",
         "0.0001 s|too small", "999999999999999 w|too large"})
-    void refusesOtherDurationsWithTheCause(String typed, String cause) {
-        assertThatThrownBy(() -> Amounts.time(typed)).isInstanceOf(InputException.class).hasMessageContaining(cause);
+    void refusesOtherDurationsWithTheCause(String input, String cause) {
+        assertThatThrownBy(() -> Amounts.time(input)).isInstanceOf(InputException.class).hasMessageContaining(cause);
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"10 GB|10000000000", "1,5 GB|1500000000", "0,500gb|500000000", "64 KiB|65536", "2Gi|2147483648",
         "1,000|1000", "1,000 bytes|1000", "1,000,000 KB|1000000000", "１０ＭＢ|10000000", "5 메가바이트|5000000", "0|0"})
-    void readsSizes(String typed, long bytes) {
-        assertThat(Amounts.size(typed)).isEqualTo(bytes);
+    void readsSizes(String input, long bytes) {
+        assertThat(Amounts.size(input)).isEqualTo(bytes);
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"10G|GiB for powers of 1024", "10 Mb|bits", "500|has no unit", "1,500 GB|ambiguous", "7 d|not a size"})
-    void refusesOtherSizesWithTheCause(String typed, String cause) {
-        assertThatThrownBy(() -> Amounts.size(typed)).isInstanceOf(InputException.class).hasMessageContaining(cause);
+    void refusesOtherSizesWithTheCause(String input, String cause) {
+        assertThatThrownBy(() -> Amounts.size(input)).isInstanceOf(InputException.class).hasMessageContaining(cause);
     }
 
     @Test

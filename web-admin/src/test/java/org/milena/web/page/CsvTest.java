@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** Cells that a spreadsheet would take for a formula. */
+/** Tests CSV quoting, and the escaping of cells that a spreadsheet would evaluate as a formula. */
 class CsvTest {
 
     @Test
-    void whatUsersWroteStaysText() {
+    void quotesCellsAndEscapesFormulas() {
         assertThat(Csv.line("a,b", "say \"hi\"", null, "", "two\nlines")).isEqualTo("\"a,b\",\"say \"\"hi\"\"\",,\"\",\"two\nlines\"\r\n");
         for (String formula : new String[] {"=1+1", "+1", "-1+2", "-1;2", "@SUM(A1)", "\tKöln", "\rKöln", "\nKöln", "\uff1d1+1"}) {
             assertThat(Csv.cell(formula)).isEqualTo("\"'" + formula + "\"");

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class FormatTest {
 
     @Test
-    void saysSizesInTheLargestUnitThatFits() {
+    void formatsSizesInTheLargestUnitThatFits() {
         assertThat(Format.bytes(0)).isEqualTo("0 B");
         assertThat(Format.bytes(999)).isEqualTo("999 B");
         assertThat(Format.bytes(1500)).isEqualTo("1.5 KB");
@@ -19,7 +19,7 @@ class FormatTest {
     }
 
     @Test
-    void saysDurationsInTheirTwoLargestUnits() {
+    void formatsDurationsInTheirTwoLargestUnits() {
         assertThat(Format.duration(0)).isEqualTo("0 s");
         assertThat(Format.duration(250)).isEqualTo("250 ms");
         assertThat(Format.duration(61_000)).isEqualTo("1 min 1 s");

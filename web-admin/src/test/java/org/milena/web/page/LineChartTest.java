@@ -55,7 +55,7 @@ class LineChartTest {
     }
 
     @Test
-    void timeTicksAreRoundInTheReadersZone() {
+    void timeTicksAreRoundInTheUsersTimeZone() {
         assertThat(chart("Asia/Kathmandu", Duration.ofHours(4), 0, 0).getTimeTicks())
                 .containsExactly(new Tick(6.3, "18:00"), new Tick(31.3, "19:00"), new Tick(56.3, "20:00"), new Tick(81.3, "21:00"));
         assertThat(chart("UTC", Duration.ofDays(4), 0, 0).getTimeTicks()).extracting(Tick::label).containsExactly("01-02", "01-03", "01-04", "01-05");

@@ -18,16 +18,16 @@ import org.junit.jupiter.api.Test;
 class TextsTest {
 
     private static final Path TEXTS = Path.of("src/main/resources/org/milena/web/text");
-    private static final Pattern PLACE = Pattern.compile("\\{\\d}");
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\d}");
 
     @Test
-    void putsValuesInAndLeavesTheRestAlone() {
+    void fillsPlaceholdersAndKeepsOtherText() {
         assertThat(Texts.fill("{0} isn't {1}, {2} or {x}", "{1}", "b")).isEqualTo("{1} isn't b, {2} or {x}");
         assertThat(Texts.fill("nothing {", "a")).isEqualTo("nothing {");
     }
 
     @Test
-    void everyTextIsThereInEachLanguageWithTheSamePlaces() throws IOException {
+    void translationsHaveTheSameKeysAndPlaceholders() throws IOException {
         List<Path> english;
         try (Stream<Path> files = Files.list(TEXTS)) {
             english = files.filter(file -> file.toString().endsWith("_en.properties")).toList();
@@ -35,21 +35,21 @@ class TextsTest {
         assertThat(english).isNotEmpty();
         for (Path file : english) {
             Path korean = Path.of(file.toString().replace("_en.", "_ko."));
-            assertThat(places(korean)).as(korean.toString()).isEqualTo(places(file));
+            assertThat(placeholders(korean)).as(korean.toString()).isEqualTo(placeholders(file));
         }
     }
 
-    /** By key, which values a text takes. */
-    private static TreeMap<String, TreeSet<String>> places(Path file) throws IOException {
+    /** Returns the placeholders of each text in a resource bundle, by key. */
+    private static TreeMap<String, TreeSet<String>> placeholders(Path file) throws IOException {
         Properties texts = new Properties();
         try (Reader reader = Files.newBufferedReader(file)) {
             texts.load(reader);
         }
-        TreeMap<String, TreeSet<String>> places = new TreeMap<>();
+        TreeMap<String, TreeSet<String>> placeholders = new TreeMap<>();
         texts.forEach((key, text) -> {
             assertThat(text.toString()).as(key + " in " + file).isNotBlank().doesNotContain("''");
-            places.put(key.toString(), new TreeSet<>(PLACE.matcher(text.toString()).results().map(MatchResult::group).toList()));
+            placeholders.put(key.toString(), new TreeSet<>(PLACEHOLDER.matcher(text.toString()).results().map(MatchResult::group).toList()));
         });
-        return places;
+        return placeholders;
     }
 }

@@ -29,7 +29,7 @@ class OpenApiTest {
     }
 
     @Test
-    void makesCommandsThatAShellTakes() {
+    void generatesValidCurlCommands() {
         assertThat(operation("createTopic").command("http://h/api/v1")).isEqualTo("""
             curl -H "Authorization: Bearer $TOKEN" -H 'Content-Type: application/json' \\
               -d '{"name":"orders","partitions":3,"settings":{"retention.ms":86400000}}' \\
@@ -43,7 +43,7 @@ class OpenApiTest {
     }
 
     @Test
-    void showsMembersWithThoseAroundThem() {
+    void listsNestedFieldsWithTheirFullPaths() {
         Operation list = operation("listTopics");
         assertThat(list.role()).isEqualTo(Role.VIEWER);
         assertThat(list.parameters()).extracting(Field::name).containsExactly("q", "sort", "internal", "unhealthy", "page", "size");

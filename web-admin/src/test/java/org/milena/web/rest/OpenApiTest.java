@@ -32,7 +32,7 @@ import org.milena.web.rest.json.JsonInput;
 import org.milena.web.rest.json.Words;
 import org.milena.web.rest.view.Listed;
 
-/** What {@code openapi.json} says is what the resources do. */
+/** Checks that {@code openapi.json} matches the JAX-RS resources and the records of their request and response bodies. */
 class OpenApiTest {
 
     private final JsonObject document = document();
@@ -46,29 +46,29 @@ class OpenApiTest {
     }
 
     @Test
-    void describesEachMethodOfAResourceAndNothingElse() {
-        assertThat(described().keySet()).containsExactlyElementsOf(methods().keySet());
-        assertThat(described().values()).extracting(operation -> operation.getString("operationId")).doesNotHaveDuplicates();
+    void documentsExactlyTheResourceMethods() {
+        assertThat(documentedOperations().keySet()).containsExactlyElementsOf(resourceMethods().keySet());
+        assertThat(documentedOperations().values()).extracting(operation -> operation.getString("operationId")).doesNotHaveDuplicates();
     }
 
     @Test
-    void hasTheParametersOfEachMethod() {
-        each((operation, method) -> {
+    void documentsTheParametersOfEachMethod() {
+        forEachOperation((operation, method) -> {
             TreeSet<String> names = new TreeSet<>();
             operation.getOrDefault("parameters", JsonValue.EMPTY_JSON_ARRAY).asJsonArray()
-                    .forEach(parameter -> names.add(resolved(parameter).getString("name")));
+                    .forEach(parameter -> names.add(resolveRef(parameter).getString("name")));
             assertThat(names).isEqualTo(KnownParameters.of(method));
         });
     }
 
     @Test
-    void saysWhichRoleIsNeeded() {
-        each((operation, method) -> assertThat(Words.find(Role.class, operation.getString("x-role"))).isPresent());
+    void documentsTheRequiredRole() {
+        forEachOperation((operation, method) -> assertThat(Words.find(Role.class, operation.getString("x-role"))).isPresent());
     }
 
     @Test
-    void hasTheBodyOfEachMethodWithAnExampleThatIsTaken() {
-        each((operation, method) -> {
+    void documentsEachRequestBodyWithAValidExample() {
+        forEachOperation((operation, method) -> {
             Optional<Class<?>> body = Arrays.stream(method.getParameters()).map(Parameter::getType).filter(Class::isRecord).findFirst();
             assertThat(operation.containsKey("requestBody")).isEqualTo(body.isPresent());
             if (body.isPresent()) {
@@ -80,35 +80,36 @@ class OpenApiTest {
     }
 
     @Test
-    void hasTheAnswerOfEachMethod() {
-        each((operation, method) -> {
+    void documentsTheResponseOfEachMethod() {
+        forEachOperation((operation, method) -> {
             JsonObject responses = operation.getJsonObject("responses");
-            JsonObject good = responses.getJsonObject(responses.keySet().stream().filter(status -> status.startsWith("2")).findFirst().orElseThrow());
-            Optional<String> schema = good.containsKey("content")
-                    ? Optional.of(content(good, "application/json").getJsonObject("schema").getString("$ref"))
+            JsonObject success = responses.getJsonObject(
+                    responses.keySet().stream().filter(status -> status.startsWith("2")).findFirst().orElseThrow());
+            Optional<String> schema = success.containsKey("content")
+                    ? Optional.of(content(success, "application/json").getJsonObject("schema").getString("$ref"))
                     : Optional.empty();
-            Type answer = answer(method);
-            if (answer == void.class || answer == Void.class) {
+            Type bodyType = bodyType(method);
+            if (bodyType == void.class || bodyType == Void.class) {
                 assertThat(responses).containsKey("204");
                 assertThat(schema).isEmpty();
-            } else if (answer instanceof ParameterizedType list && list.getRawType() == Listed.class) {
+            } else if (bodyType instanceof ParameterizedType list && list.getRawType() == Listed.class) {
                 assertThat(schema).hasValue("#/components/schemas/"
                         + Schemas.name((Class<?>) list.getActualTypeArguments()[0]).replace("Summary", "") + "List");
-            } else if (((Class<?>) answer).isRecord()) {
-                assertThat(schema).hasValue("#/components/schemas/" + Schemas.name((Class<?>) answer));
+            } else if (((Class<?>) bodyType).isRecord()) {
+                assertThat(schema).hasValue("#/components/schemas/" + Schemas.name((Class<?>) bodyType));
             } else {
-                assertThat(schema).isPresent(); // a response says more than its body, and not which
+                assertThat(schema).isPresent(); // the return type Response does not reveal the type of the body
             }
         });
     }
 
-    private static Type answer(Method method) {
-        return method.getGenericReturnType() instanceof ParameterizedType later && later.getRawType() == CompletionStage.class
-                ? later.getActualTypeArguments()[0] : method.getGenericReturnType();
+    private static Type bodyType(Method method) {
+        return method.getGenericReturnType() instanceof ParameterizedType stage && stage.getRawType() == CompletionStage.class
+                ? stage.getActualTypeArguments()[0] : method.getGenericReturnType();
     }
 
     @Test
-    void describesEachRecordAsItIsWritten() {
+    void schemasMatchTheViewRecords() {
         Schemas schemas = new Schemas(document.getJsonObject("components").getJsonObject("schemas"));
         schemas.check(Problem.class);
         classes("view").filter(Class::isRecord).forEach(schemas::check);
@@ -116,10 +117,10 @@ class OpenApiTest {
     }
 
     @Test
-    void allReferencesLeadSomewhere() {
+    void allReferencesResolve() {
         visit(document, object -> {
             if (object.get("$ref") instanceof JsonString) {
-                assertThat(resolved(object)).isNotNull();
+                assertThat(resolveRef(object)).isNotNull();
             }
         });
     }
@@ -127,13 +128,13 @@ class OpenApiTest {
     private static void visit(JsonValue value, Consumer<JsonObject> visitor) {
         if (value instanceof JsonObject object) {
             visitor.accept(object);
-            object.values().forEach(each -> visit(each, visitor));
+            object.values().forEach(child -> visit(child, visitor));
         } else if (value.getValueType() == JsonValue.ValueType.ARRAY) {
-            value.asJsonArray().forEach(each -> visit(each, visitor));
+            value.asJsonArray().forEach(child -> visit(child, visitor));
         }
     }
 
-    private JsonObject resolved(JsonValue value) {
+    private JsonObject resolveRef(JsonValue value) {
         JsonObject object = value.asJsonObject();
         return object.containsKey("$ref") ? Json.createPointer(object.getString("$ref").substring(1)).getValue(document).asJsonObject() : object;
     }
@@ -146,20 +147,20 @@ class OpenApiTest {
         void accept(JsonObject operation, Method method);
     }
 
-    private void each(Check check) {
-        Map<String, JsonObject> described = described();
+    private void forEachOperation(Check check) {
+        Map<String, JsonObject> described = documentedOperations();
         assertThat(described).isNotEmpty();
         described.forEach((name, operation) -> {
             try {
-                check.accept(operation, methods().get(name));
+                check.accept(operation, resourceMethods().get(name));
             } catch (AssertionError | RuntimeException e) {
                 throw new AssertionError(name + ": " + e.getMessage(), e);
             }
         });
     }
 
-    /** By method and path, e.g. {@code GET /topics}. */
-    private Map<String, JsonObject> described() {
+    /** Returns the operations in the document, keyed by HTTP method and path, such as {@code GET /topics}. */
+    private Map<String, JsonObject> documentedOperations() {
         Map<String, JsonObject> operations = new TreeMap<>();
         document.getJsonObject("paths").forEach((path, item) -> item.asJsonObject().forEach((method, operation) -> {
             if (!method.equals("parameters")) {
@@ -169,16 +170,16 @@ class OpenApiTest {
         return operations;
     }
 
-    private static Map<String, Method> methods() {
+    private static Map<String, Method> resourceMethods() {
         Map<String, Method> methods = new TreeMap<>();
         classes("").filter(type -> type.isAnnotationPresent(Path.class)).forEach(type -> {
             for (Method method : type.getDeclaredMethods()) {
                 for (Annotation annotation : method.getAnnotations()) {
                     HttpMethod verb = annotation.annotationType().getAnnotation(HttpMethod.class);
                     if (verb != null) {
-                        Path below = method.getAnnotation(Path.class);
+                        Path subPath = method.getAnnotation(Path.class);
                         methods.put(verb.value() + " /" + type.getAnnotation(Path.class).value()
-                                + (below == null ? "" : "/" + below.value()), method);
+                                + (subPath == null ? "" : "/" + subPath.value()), method);
                     }
                 }
             }
@@ -186,10 +187,10 @@ class OpenApiTest {
         return methods;
     }
 
-    private static Stream<Class<?>> classes(String folder) {
-        String name = RestApi.class.getPackageName() + (folder.isEmpty() ? "" : "." + folder);
+    private static Stream<Class<?>> classes(String subpackage) {
+        String name = RestApi.class.getPackageName() + (subpackage.isEmpty() ? "" : "." + subpackage);
         File compiled = new File(RestApi.class.getResource("RestApi.class").getPath()).getParentFile();
-        File[] files = new File(compiled, folder).listFiles((directory, file) -> file.endsWith(".class"));
+        File[] files = new File(compiled, subpackage).listFiles((directory, file) -> file.endsWith(".class"));
         return Arrays.stream(files).map(file -> {
             try {
                 return Class.forName(name + "." + file.getName().replace(".class", ""));

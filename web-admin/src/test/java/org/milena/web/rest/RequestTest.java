@@ -13,11 +13,11 @@ import org.milena.records.Position;
 import org.milena.web.rest.json.InvalidFieldException;
 import org.milena.web.rest.view.ContentFormat;
 
-/** Parameters, and what a caller is told. */
+/** Tests the parsing of query parameters and the mapping of errors to problem responses. */
 class RequestTest {
 
     @Test
-    void readsParametersOrSaysWhatIsRight() {
+    void parsesParametersAndRejectsInvalidValues() {
         assertThat(Parameters.number("offset", "9223372036854775807", 0, 0, Long.MAX_VALUE)).isEqualTo(Long.MAX_VALUE);
         assertThat(Parameters.number("size", null, 100, 1, 1000)).isEqualTo(100);
         for (String wrong : new String[] {"0", "1001", "-1", "1.0", "", "x", "99999999999999999999", "１"}) {
@@ -26,7 +26,7 @@ class RequestTest {
         assertRefused(() -> Parameters.number("offset", "-1", 0, 0, Long.MAX_VALUE), "offset must be an integer of at least 0");
         assertRefused(() -> Parameters.truth("all", "yes", false), "all must be true or false");
         assertRefused(() -> Parameters.word("format", "avro", ContentFormat.class, ContentFormat.TEXT), "format must be one of: text, json, base64");
-        assertThat(Parameters.time("time", "2026-12-24T18:00:00 09:00")).as("a plus in an address").isEqualTo("2026-12-24T09:00:00Z");
+        assertThat(Parameters.time("time", "2026-12-24T18:00:00 09:00")).as("an unencoded + in a URL").isEqualTo("2026-12-24T09:00:00Z");
         assertThat(Parameters.sort("-lag", Map.of("lag", 1), 0)).isEqualTo(new Parameters.Sort<>(1, true));
         assertRefused(() -> Parameters.sort("age", Map.of("lag", 1, "name", 0), 0), "sort must be one of lag, name. A leading minus sign");
         assertRefused(() -> Positions.parse("positions", "0:1,x"), "positions must be partition:offset");
@@ -43,13 +43,13 @@ class RequestTest {
     }
 
     @Test
-    void anErrorOfKafkaGetsTheStatusThatFits() {
+    void mapsKafkaErrorsToHttpStatuses() {
         assertThat(problem("TOPIC_ALREADY_EXISTS", false)).returns(409, Problem::status).returns("Conflict", Problem::title)
                 .returns("It failed", Problem::detail);
         assertThat(problem("TOPIC_AUTHORIZATION_FAILED", false).status()).isEqualTo(403);
         assertThat(problem("BROKER_ID_NOT_REGISTERED", false)).returns(404, Problem::status);
         assertThat(problem("UNKNOWN_TOPIC_OR_PARTITION", true)).returns(404, Problem::status)
-                .satisfies(problem -> assertThat(problem.retriable()).as("Kafka's clients may wait for a topic; here it will not come")
+                .satisfies(problem -> assertThat(problem.retriable()).as("retriable for Kafka clients, but not for a REST caller")
                         .hasValue(false));
         assertThat(problem("COORDINATOR_NOT_AVAILABLE", true)).returns(503, Problem::status)
                 .satisfies(problem -> assertThat(problem.retriable()).hasValue(true));

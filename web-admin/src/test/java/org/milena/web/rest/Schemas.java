@@ -19,7 +19,7 @@ import java.util.Set;
 import org.milena.web.rest.json.Words;
 import org.milena.web.rest.view.Listed;
 
-/** Compares schemas with the records that they describe. */
+/** Asserts that the schemas in {@code openapi.json} match the Java records that they describe. */
 final class Schemas {
 
     private static final Map<Class<?>, String> TYPES =
@@ -48,47 +48,49 @@ final class Schemas {
         assertThat(properties.keySet()).as(name(type)).containsExactlyElementsOf(
                 Arrays.stream(type.getRecordComponents()).map(RecordComponent::getName).toList());
         for (RecordComponent component : type.getRecordComponents()) {
-            String where = name(type) + "." + component.getName();
+            String path = name(type) + "." + component.getName();
             boolean optional = component.getType() == Optional.class;
             if (!type.getSimpleName().endsWith("Input")) {
                 assertThat(schema.getJsonArray("required").contains(jakarta.json.Json.createValue(component.getName())))
-                        .as(where + " is always there")
+                        .as(path + " is required")
                         .isEqualTo(!optional);
             }
-            check(where, properties.getJsonObject(component.getName()), component.getGenericType());
+            check(path, properties.getJsonObject(component.getName()), component.getGenericType());
         }
     }
 
-    private void check(String where, JsonObject schema, Type type) {
+    private void check(String path, JsonObject schema, Type type) {
         if (type instanceof ParameterizedType generic) {
-            Type content = generic.getActualTypeArguments()[0];
+            Type elementType = generic.getActualTypeArguments()[0];
             if (generic.getRawType() == Optional.class) {
-                check(where, schema, content);
+                check(path, schema, elementType);
             } else if (generic.getRawType() == List.class) {
-                assertThat(schema.getString("type")).as(where).isEqualTo("array");
-                check(where, schema.getJsonObject("items"), content);
+                assertThat(schema.getString("type")).as(path).isEqualTo("array");
+                check(path, schema.getJsonObject("items"), elementType);
             } else {
-                assertThat(schema.getString("type")).as(where).isEqualTo("object");
+                assertThat(schema.getString("type")).as(path).isEqualTo("object");
             }
             return;
         }
-        Class<?> plain = (Class<?>) type;
-        if (plain.isRecord()) {
-            assertThat(schema.getString("$ref")).as(where).isEqualTo("#/components/schemas/" + name(plain));
-        } else if (plain.isEnum()) {
-            assertThat(schema.getJsonArray("enum").getValuesAs(JsonString::getString)).as(where)
-                    .containsExactlyInAnyOrderElementsOf(Arrays.stream(plain.getEnumConstants()).map(each -> Words.of((Enum<?>) each)).toList());
-        } else if (plain != JsonValue.class) {
-            List<String> types = schema.get("type") instanceof JsonArray several ? several.getValuesAs(JsonString::getString)
+        Class<?> rawType = (Class<?>) type;
+        if (rawType.isRecord()) {
+            assertThat(schema.getString("$ref")).as(path).isEqualTo("#/components/schemas/" + name(rawType));
+        } else if (rawType.isEnum()) {
+            assertThat(schema.getJsonArray("enum").getValuesAs(JsonString::getString)).as(path)
+                    .containsExactlyInAnyOrderElementsOf(Arrays.stream(rawType.getEnumConstants()).map(value -> Words.of((Enum<?>) value)).toList());
+        } else if (rawType != JsonValue.class) {
+            List<String> types = schema.get("type") instanceof JsonArray array ? array.getValuesAs(JsonString::getString)
                     : List.of(schema.getString("type"));
-            assertThat(types.get(0)).as(where).isEqualTo(TYPES.get(plain));
-            assertThat(types.contains("null") && plain.isPrimitive()).as(where + " may be null").isFalse();
-            assertThat(schema.getString("format", "")).as(where).isEqualTo(plain == Instant.class ? "date-time"
-                    : plain == long.class || plain == Long.class ? "int64" : "");
+            assertThat(types.get(0)).as(path).isEqualTo(TYPES.get(rawType));
+            assertThat(types.contains("null") && rawType.isPrimitive()).as(path + " may be null").isFalse();
+            assertThat(schema.getString("format", "")).as(path).isEqualTo(rawType == Instant.class ? "date-time"
+                    : rawType == long.class || rawType == Long.class ? "int64" : "");
         }
     }
 
-    /** Lists have no class of their own. */
+    /**
+     * Asserts that every schema was checked against a record. The schemas named {@code *List} are exempt, because they have no class of their own.
+     */
     void checkAllSeen() {
         assertThat(schemas.keySet()).filteredOn(name -> !name.endsWith("List")).containsExactlyInAnyOrderElementsOf(seen);
     }

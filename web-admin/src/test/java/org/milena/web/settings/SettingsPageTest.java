@@ -11,21 +11,21 @@ import org.milena.web.settings.SettingsPage.Group;
 /** The grouping and descriptions of the config list. */
 class SettingsPageTest {
 
-    private static final List<String> USUAL = List.of("cleanup.policy", "retention.ms", "retention.bytes");
+    private static final List<String> COMMON = List.of("cleanup.policy", "retention.ms", "retention.bytes");
 
     @Test
-    void theUsualSettingsStandFirstInTheirOwnOrder() {
-        List<Group> groups = SettingsPage.grouped(settings("flush.ms", "delete.retention.ms", "retention.bytes", "retention.ms"), USUAL);
+    void commonConfigsComeFirstInAFixedOrder() {
+        List<Group> groups = SettingsPage.grouped(settings("flush.ms", "delete.retention.ms", "retention.bytes", "retention.ms"), COMMON);
         assertThat(groups).extracting(Group::title).containsExactly("Common configs", "Other configs");
         assertThat(names(groups.get(0))).containsExactly("retention.ms", "retention.bytes");
-        assertThat(names(groups.get(1))).as("as they came").containsExactly("flush.ms", "delete.retention.ms");
+        assertThat(names(groups.get(1))).as("in their original order").containsExactly("flush.ms", "delete.retention.ms");
     }
 
     @Test
-    void aGroupWithoutSettingsIsLeftOut() {
-        assertThat(SettingsPage.grouped(settings("retention.ms"), USUAL)).extracting(Group::title).containsExactly("Common configs");
-        assertThat(SettingsPage.grouped(settings("flush.ms"), USUAL)).extracting(Group::title).containsExactly("");
-        assertThat(SettingsPage.grouped(List.of(), USUAL)).isEmpty();
+    void anEmptyGroupIsOmitted() {
+        assertThat(SettingsPage.grouped(settings("retention.ms"), COMMON)).extracting(Group::title).containsExactly("Common configs");
+        assertThat(SettingsPage.grouped(settings("flush.ms"), COMMON)).extracting(Group::title).containsExactly("");
+        assertThat(SettingsPage.grouped(List.of(), COMMON)).isEmpty();
     }
 
     @Test

@@ -7,11 +7,11 @@ import org.junit.jupiter.api.Test;
 import org.milena.broker.api.operation.TopicOperations.TopicOverview;
 import org.milena.web.rest.view.TopicSummary;
 
-/** A topic whose disk is offline is listed all the same. */
+/** A topic whose log directory is offline is still listed, although its retention is unknown. */
 class RetentionsTest {
 
     @Test
-    void nothingIsSaidWhereNobodyCanTell() {
+    void anUnknownRetentionIsLeftEmpty() {
         assertThat(new Retentions().inWords(null)).isEmpty();
         assertThat(TopicSummary.of(new TopicOverview("orders", "id", false, 1, 1, 0, 0, 0, null, 0, List.of(), 0)).retention()).isNull();
     }

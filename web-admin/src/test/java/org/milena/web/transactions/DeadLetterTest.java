@@ -25,7 +25,7 @@ class DeadLetterTest {
     }
 
     @Test
-    void headersAreThoseThatTheConnectorWrites() {
+    void headerNamesMatchThoseOfTheConnector() {
         assertThat(List.of(DeadLetter.TOPIC, DeadLetter.PARTITION, DeadLetter.OFFSET, DeadLetter.LAST_OFFSET, DeadLetter.TIMESTAMP, DeadLetter.GROUP,
                 DeadLetter.ATTEMPTS, DeadLetter.CAUSE, DeadLetter.CAUSE_MESSAGE)).containsExactly(org.milena.connector.DeadLetter.TOPIC,
                 org.milena.connector.DeadLetter.PARTITION, org.milena.connector.DeadLetter.OFFSET, org.milena.connector.DeadLetter.LAST_OFFSET,
@@ -34,7 +34,7 @@ class DeadLetterTest {
     }
 
     @Test
-    void aRecordThatWasPutAsideTwiceTellsOfTheSecondTime() {
+    void aRecordDeadLetteredTwiceReportsTheLastFailure() {
         DeadLetter letter = letter(1, header(DeadLetter.TOPIC, "orders"), header(DeadLetter.OFFSET, "7"), header(DeadLetter.CAUSE, "first"),
                 header(DeadLetter.OFFSET, "9"), header(DeadLetter.CAUSE, "second"));
         assertThat(letter.originOffset()).isEqualTo(9);
@@ -42,19 +42,19 @@ class DeadLetterTest {
         assertThat(letter.obstacle()).isNull();
     }
 
-    /** The origin as Spring Kafka writes it. */
-    private static List<Header> spring(String prefix, String topic, int partition, long offset) {
+    /** Returns the headers in which Spring Kafka records the original topic, partition and offset. */
+    private static List<Header> springHeaders(String prefix, String topic, int partition, long offset) {
         return List.of(header(prefix + "topic", topic), new Header(prefix + "partition", ByteBuffer.allocate(4).putInt(partition).array()),
                 new Header(prefix + "offset", ByteBuffer.allocate(8).putLong(offset).array()));
     }
 
     @Test
-    void springKafkasLastHeadersCountAndItsStackTraceIsNoObstacle() {
-        List<Header> headers = new ArrayList<>(spring("kafka_dlt-original-", "earlier", 1, 5));
+    void usesSpringsLastHeadersAndIgnoresItsStackTrace() {
+        List<Header> headers = new ArrayList<>(springHeaders("kafka_dlt-original-", "earlier", 1, 5));
         headers.addAll(List.of(header("__TypeId__", "Order"), header("kafka_dlt-exception-fqcn", "ListenerExecutionFailedException"),
                 header("kafka_dlt-exception-cause-fqcn", "IllegalStateException"), header("kafka_dlt-exception-message", "no stock"),
                 header("kafka_dlt-exception-stacktrace", "x".repeat(1 << 14)), header("kafka_dlt-original-consumer-group", "shop")));
-        headers.addAll(spring("kafka_dlt-original-", "orders", 49, 1L << 40));
+        headers.addAll(springHeaders("kafka_dlt-original-", "orders", 49, 1L << 40));
         DeadLetter letter = letter(1, headers.toArray(Header[]::new));
 
         assertThat(letter).extracting("topic", "origin", "originOffset", "consumer", "cause", "message")
@@ -65,8 +65,8 @@ class DeadLetterTest {
     }
 
     @Test
-    void aRecordFromSpringsRetryTopicsGetsAllItsAttemptsAgain() {
-        List<Header> headers = new ArrayList<>(spring("kafka_original-", "orders", 2, 7));
+    void aReplayRemovesSpringsRetryTopicHeaders() {
+        List<Header> headers = new ArrayList<>(springHeaders("kafka_original-", "orders", 2, 7));
         headers.addAll(List.of(header("kafka_exception-fqcn", "Failure"), new Header("retry_topic-attempts", new byte[] {4})));
         DeadLetter letter = letter(1, headers.toArray(Header[]::new));
         assertThat(letter).extracting("topic", "origin", "cause").containsExactly("orders", 2, "Failure");
@@ -74,7 +74,7 @@ class DeadLetterTest {
     }
 
     @Test
-    void kafkaConnectWritesNumbersAsText() {
+    void parsesKafkaConnectHeaders() {
         DeadLetter letter = letter(1, header(DeadLetter.TOPIC, "earlier"), header("__connect.errors.topic", "orders"),
                 header("__connect.errors.partition", "1000"), header("__connect.errors.offset", "42"),
                 header("__connect.errors.connector.name", "s3"),
@@ -91,20 +91,20 @@ class DeadLetterTest {
     }
 
     @Test
-    void itGoesBackAsItWas() {
-        NewRecord again = letter(1, header("trace", "x"), header(DeadLetter.TOPIC, "orders"), header(DeadLetter.PARTITION, "2"),
+    void aReplayRestoresTheOriginalRecord() {
+        NewRecord replayed = letter(1, header("trace", "x"), header(DeadLetter.TOPIC, "orders"), header(DeadLetter.PARTITION, "2"),
                 header(DeadLetter.TIMESTAMP, "1000"), header(DeadLetter.CAUSE, "c")).again(3);
-        assertThat(again.partition()).isEqualTo(2);
-        assertThat(again.timestamp()).as("now").isNull();
-        assertThat(again.key()).containsExactly(1);
-        assertThat(again.value()).containsExactly(2);
-        assertThat(again.headers()).extracting(Header::name).containsExactly("trace", DeadLetter.TIMESTAMP);
-        assertThat(letter(1, header(DeadLetter.PARTITION, "2")).again(2).partition()).as("the topic was made again, with fewer partitions")
+        assertThat(replayed.partition()).isEqualTo(2);
+        assertThat(replayed.timestamp()).as("gets the time of the replay").isNull();
+        assertThat(replayed.key()).containsExactly(1);
+        assertThat(replayed.value()).containsExactly(2);
+        assertThat(replayed.headers()).extracting(Header::name).containsExactly("trace", DeadLetter.TIMESTAMP);
+        assertThat(letter(1, header(DeadLetter.PARTITION, "2")).again(2).partition()).as("the topic was recreated with fewer partitions")
                 .isEqualTo(-1);
     }
 
     @Test
-    void whatIsNotWholeStays() {
+    void anIncompleteDeadLetterCannotBeReplayed() {
         Header origin = header(DeadLetter.TOPIC, "orders");
         assertThat(letter(1).obstacle()).isEqualTo(Obstacle.NO_ORIGIN);
         assertThat(letter(1, origin, header(DeadLetter.LAST_OFFSET, "12")).obstacle()).isEqualTo(Obstacle.UNREADABLE);

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class OffsetRangesTest {
 
     @Test
-    void rangesThatTouchAreOne() {
+    void adjacentRangesAreMerged() {
         OffsetRanges ranges = new OffsetRanges(0);
         ranges.add(5, 7);
         ranges.add(12, 14);
@@ -22,13 +22,13 @@ class OffsetRangesTest {
     }
 
     @Test
-    void theTextHoldsAllThatWasAddedInAnyOrder() {
+    void randomRangesRoundTripThroughText() {
         for (long seed = 0; seed < 200; seed++) {
             Random random = new Random(seed);
-            long before = random.nextInt(20);
-            OffsetRanges ranges = new OffsetRanges(before);
+            long watermark = random.nextInt(20);
+            OffsetRanges ranges = new OffsetRanges(watermark);
             TreeSet<Long> expected = new TreeSet<>();
-            for (long offset = 0; offset < before; offset++) {
+            for (long offset = 0; offset < watermark; offset++) {
                 expected.add(offset);
             }
             for (int i = 0; i < 30; i++) {
@@ -39,16 +39,17 @@ class OffsetRangesTest {
                     expected.add(offset);
                 }
             }
-            OffsetRanges read = OffsetRanges.of(ranges.before(), ranges.toText());
+            OffsetRanges parsed = OffsetRanges.of(ranges.before(), ranges.toText());
             for (long offset = 0; offset < 210; offset++) {
-                assertThat(read.contains(offset)).as("seed %s, offset %s of %s", seed, offset, ranges.toText()).isEqualTo(expected.contains(offset));
+                assertThat(parsed.contains(offset)).as("seed %s, offset %s of %s", seed, offset, ranges.toText())
+                        .isEqualTo(expected.contains(offset));
             }
-            assertThat(expected).as("the first that is missing, seed %s", seed).doesNotContain(ranges.before());
+            assertThat(expected).as("the watermark is not in the set, seed %s", seed).doesNotContain(ranges.before());
         }
     }
 
     @Test
-    void whatSomebodyElseNotedSaysNothing() {
+    void offsetMetadataOfOtherClientsIsIgnored() {
         OffsetRanges ranges = OffsetRanges.of(3, "consumer of host 7");
         assertThat(ranges.contains(2)).isTrue();
         assertThat(ranges.contains(3)).isFalse();

@@ -29,11 +29,14 @@ import org.milena.web.page.Answers;
 import org.milena.web.transactions.DeadLetterReader.Letters;
 import org.milena.web.transactions.Replay.Place;
 
-/** Dead letters of a whole broker, written as the connector does: each in a transaction, so that a marker lies behind it. */
+/**
+ * Tests the replay of dead letters against an embedded broker. Like the connector, the tests write each dead letter in its own transaction, so a
+ * transaction marker follows it in the log.
+ */
 class ReplayTest {
 
     private static final Caller ANNA = new Caller("anna", Caller.Origin.CONSOLE, null);
-    private static final String LETTERS = "orders.DLT";
+    private static final String DLQ_TOPIC = "orders.DLT";
 
     @TempDir
     Path directory;
@@ -45,7 +48,7 @@ class ReplayTest {
     void start() throws Exception {
         broker = EmbeddedBroker.start(directory);
         admin = Admin.create(broker.properties());
-        admin.createTopics(List.of(new NewTopic("orders", 2, (short) 1), new NewTopic(LETTERS, 2, (short) 1))).all().get(30, TimeUnit.SECONDS);
+        admin.createTopics(List.of(new NewTopic("orders", 2, (short) 1), new NewTopic(DLQ_TOPIC, 2, (short) 1))).all().get(30, TimeUnit.SECONDS);
         connector = new KafkaProducer<>(broker.properties("transactional.id", "connector"), new StringSerializer(), new StringSerializer());
         connector.initTransactions();
     }
@@ -61,11 +64,11 @@ class ReplayTest {
         return broker.broker().operations();
     }
 
-    /** @param topic that it came from, null for none */
-    private void putAside(int partition, String value, String topic) {
-        ProducerRecord<String, String> letter = new ProducerRecord<>(LETTERS, partition, value, value);
-        if (topic != null) {
-            letter.headers().add(DeadLetter.TOPIC, topic.getBytes(StandardCharsets.UTF_8)).add(DeadLetter.PARTITION, new byte[] {'1'});
+    /** @param originalTopic the topic that the record came from, or null to omit the origin headers */
+    private void sendDeadLetter(int partition, String value, String originalTopic) {
+        ProducerRecord<String, String> letter = new ProducerRecord<>(DLQ_TOPIC, partition, value, value);
+        if (originalTopic != null) {
+            letter.headers().add(DeadLetter.TOPIC, originalTopic.getBytes(StandardCharsets.UTF_8)).add(DeadLetter.PARTITION, new byte[] {'1'});
         }
         connector.beginTransaction();
         connector.send(letter);
@@ -74,65 +77,67 @@ class ReplayTest {
         broker.awaitMarkers();
     }
 
-    private Replay replay(List<Place> chosen) {
-        Replay replay = new Replay(operations().topics(), operations().records(), operations().groups(), ANNA, LETTERS, chosen);
+    private Replay replay(List<Place> selected) {
+        Replay replay = new Replay(operations().topics(), operations().records(), operations().groups(), ANNA, DLQ_TOPIC, selected);
         replay.run();
         return replay;
     }
 
-    private Letters read(boolean all, String from, int size) {
-        return new DeadLetterReader(operations().topics(), operations().records(), operations().groups()).read(ANNA, LETTERS, all, from, size);
+    private Letters read(boolean includeReplayed, String cursor, int pageSize) {
+        return new DeadLetterReader(operations().topics(), operations().records(), operations().groups())
+                .read(ANNA, DLQ_TOPIC, includeReplayed, cursor, pageSize);
     }
 
     private static List<String> values(Letters letters) {
         return letters.letters().stream().map(letter -> new String(letter.record().value(), StandardCharsets.UTF_8)).toList();
     }
 
-    private List<String> orders() {
+    private List<String> readOrders() {
         return Answers.of(operations().records().read(ANNA, new RecordQuery("orders", 1, 0, 100, true))).records().stream()
                 .map(record -> new String(record.value(), StandardCharsets.UTF_8)).toList();
     }
 
-    private long marked(int partition) throws Exception {
-        return admin.listConsumerGroupOffsets(LETTERS + ".replayed").partitionsToOffsetAndMetadata().get(30, TimeUnit.SECONDS)
-                .get(new TopicPartition(LETTERS, partition)).offset();
+    /** Returns the committed offset of the group that tracks which dead letters have been replayed. */
+    private long replayedOffset(int partition) throws Exception {
+        return admin.listConsumerGroupOffsets(DLQ_TOPIC + ".replayed").partitionsToOffsetAndMetadata().get(30, TimeUnit.SECONDS)
+                .get(new TopicPartition(DLQ_TOPIC, partition)).offset();
     }
 
     @Test
-    void someAndThenTheOthersAreSentOnceEach() throws Exception {
+    void replayingASelectionAndThenAllSendsEachOnce() throws Exception {
         for (String value : List.of("a", "b", "c", "d")) {
-            putAside(0, value, "orders");
+            sendDeadLetter(0, value, "orders");
         }
         assertThat(values(read(false, "", 10))).containsExactly("a", "b", "c", "d");
         assertThat(replay(List.of(new Place(0, 4), new Place(0, 4), new Place(0, 5), new Place(0, 7))).getSent()).as("the others are markers")
                 .isOne();
-        assertThat(orders()).containsExactly("c");
+        assertThat(readOrders()).containsExactly("c");
         assertThat(values(read(false, "", 10))).containsExactly("a", "b", "d");
         assertThat(read(true, "", 10).letters()).extracting(DeadLetter::replayed).containsExactly(false, false, true, false);
-        assertThat(marked(0)).as("the first that waits").isZero();
+        assertThat(replayedOffset(0)).as("the first pending dead letter").isZero();
         assertThat(replay(null).getSent()).isEqualTo(3);
-        assertThat(orders()).containsExactly("c", "a", "b", "d");
+        assertThat(readOrders()).containsExactly("c", "a", "b", "d");
         assertThat(read(false, "", 10)).isEqualTo(new Letters(List.of(), null));
-        assertThat(marked(0)).as("behind the last marker: the group has no lag").isEqualTo(8);
+        assertThat(replayedOffset(0)).as("after the last marker, so the group has no lag").isEqualTo(8);
         assertThat(replay(null).getSent()).isZero();
-        putAside(0, "e", "orders");
+        sendDeadLetter(0, "e", "orders");
         assertThat(values(read(false, "", 10))).containsExactly("e");
     }
 
     @Test
-    void whatCanNotBeSentWaitsAndAFailureKeepsWhatWasDone() {
-        putAside(0, "whose", null);
-        putAside(0, "a", "orders");
-        Replay whole = replay(null);
-        assertThat(whole.getState()).isEqualTo(Replay.State.DONE);
-        assertThat(whole.getLeft()).isOne();
+    void unsentLettersStayPendingAndAFailureKeepsProgress() {
+        sendDeadLetter(0, "whose", null);
+        sendDeadLetter(0, "a", "orders");
+        Replay completed = replay(null);
+        assertThat(completed.getState()).isEqualTo(Replay.State.DONE);
+        assertThat(completed.getLeft()).isOne();
         assertThat(values(read(false, "", 10))).containsExactly("whose");
-        putAside(0, "b", "orders");
-        putAside(0, "lost", "deleted");
-        putAside(0, "c", "orders");
-        Replay broken = replay(null);
-        assertThat(broken.getState()).isEqualTo(Replay.State.FAILED);
-        assertThat(broken.getProblem()).isEqualTo("Topic deleted can't be described: There is no topic deleted");
+        sendDeadLetter(0, "b", "orders");
+        sendDeadLetter(0, "lost", "deleted");
+        sendDeadLetter(0, "c", "orders");
+        Replay failed = replay(null);
+        assertThat(failed.getState()).isEqualTo(Replay.State.FAILED);
+        assertThat(failed.getProblem()).isEqualTo("Topic deleted can't be described: There is no topic deleted");
         assertThat(values(read(false, "", 10))).containsExactly("whose", "lost", "c");
     }
 
@@ -143,7 +148,7 @@ class ReplayTest {
         List<byte[]> values = List.of("order ".repeat(400_000).getBytes(StandardCharsets.UTF_8), largest);
         List<Header> headers = List.of(new Header(DeadLetter.TOPIC, "orders".getBytes(StandardCharsets.UTF_8)),
                 new Header(DeadLetter.PARTITION, new byte[] {'1'}), new Header(DeadLetter.TIMESTAMP, new byte[] {'7'}));
-        values.forEach(value -> Answers.of(operations().records().sendCompressed(ANNA, LETTERS, new NewRecord(0, null, null, value, headers))));
+        values.forEach(value -> Answers.of(operations().records().sendCompressed(ANNA, DLQ_TOPIC, new NewRecord(0, null, null, value, headers))));
         assertThat(replay(null).getSent()).isEqualTo(2);
         for (int offset = 0; offset < 2; offset++) {
             assertThat(Answers.of(operations().records().readLarge(ANNA, "orders", 1, offset)).records().get(0).value())
@@ -152,9 +157,9 @@ class ReplayTest {
     }
 
     @Test
-    void pagesGoOverAllPartitions() {
+    void pagesSpanAllPartitions() {
         for (int i = 0; i < 7; i++) {
-            putAside(i % 2, "v" + i, "orders");
+            sendDeadLetter(i % 2, "v" + i, "orders");
         }
         Letters first = read(false, "", 3);
         Letters second = read(false, first.next(), 3);
@@ -169,7 +174,7 @@ class ReplayTest {
     void pagesKeepTheOrderOfAPartitionWhoseTimestampsDescend() {
         connector.beginTransaction();
         for (int i = 0; i < 3; i++) {
-            connector.send(new ProducerRecord<>(LETTERS, 0, System.currentTimeMillis() - i * 60_000, null, "v" + i));
+            connector.send(new ProducerRecord<>(DLQ_TOPIC, 0, System.currentTimeMillis() - i * 60_000, null, "v" + i));
         }
         connector.flush();
         connector.commitTransaction();
@@ -181,33 +186,33 @@ class ReplayTest {
 
     @Test
     void aHeaderCannotDirectAReplayToAnInternalTopic() {
-        putAside(0, "forged", "__consumer_offsets");
+        sendDeadLetter(0, "forged", "__consumer_offsets");
         Replay replay = replay(null);
         assertThat(replay.getState()).isEqualTo(Replay.State.FAILED);
         assertThat(replay.getSent()).isZero();
     }
 
     @Test
-    void aReplayWritesOnlyWhereItsUserMay() {
-        broker.broker().access().users().save(ANNA, new User("only-letters", Role.OPERATOR, List.of(LETTERS), List.of(LETTERS), false));
+    void aReplayRequiresWriteAccessToTheOriginalTopic() {
+        broker.broker().access().users().save(ANNA, new User("only-letters", Role.OPERATOR, List.of(DLQ_TOPIC), List.of(DLQ_TOPIC), false));
         broker.broker().access().users().save(ANNA, new User("reader", Role.READER, List.of(), List.of(), false));
-        putAside(0, "a", "orders");
+        sendDeadLetter(0, "a", "orders");
         for (String user : List.of("only-letters", "reader")) {
             Replay replay = new Replay(operations().topics(), operations().records(), operations().groups(),
-                    new Caller(user, Caller.Origin.CONSOLE, null), LETTERS, null);
+                    new Caller(user, Caller.Origin.CONSOLE, null), DLQ_TOPIC, null);
             replay.run();
             assertThat(replay.getState()).as(user).isEqualTo(Replay.State.FAILED);
         }
-        assertThat(orders()).isEmpty();
+        assertThat(readOrders()).isEmpty();
         assertThat(values(read(false, "", 2))).containsExactly("a");
     }
 
     @Test
-    void lettersThatRetentionHasDeletedAreNotWaitedFor() throws Exception {
-        putAside(0, "old", "orders");
-        putAside(0, "a", "orders");
-        Answers.of(operations().records().deleteBefore(ANNA, LETTERS, 0, 2));
+    void theReplayedOffsetSkipsDeletedLetters() throws Exception {
+        sendDeadLetter(0, "old", "orders");
+        sendDeadLetter(0, "a", "orders");
+        Answers.of(operations().records().deleteBefore(ANNA, DLQ_TOPIC, 0, 2));
         assertThat(replay(List.of(new Place(0, 2))).getSent()).isOne();
-        assertThat(marked(0)).isEqualTo(4);
+        assertThat(replayedOffset(0)).isEqualTo(4);
     }
 }

@@ -19,7 +19,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.assertj.core.api.Assertions;
 
-/** The broker itself: its settings, its clients, its health. */
+/** Browser tests of the broker pages: configs, connected clients, reassignments and health. */
 final class BrokerPages {
 
     private static final short API_VERSIONS = 18;
@@ -27,7 +27,7 @@ final class BrokerPages {
     private BrokerPages() {
     }
 
-    static void aSettingIsChangedAndTakenBack(Console console) throws Exception {
+    static void aConfigIsChangedAndReset(Console console) throws Exception {
         Page page = console.admin();
         page.navigate(console.url() + "/broker-settings?q=log.retention.m");
         page.click("#settings a[href*='setting=log.retention.ms']");
@@ -44,20 +44,20 @@ final class BrokerPages {
         page.click("[id$=save]");
         assertThat(page.locator("[role=status]")).containsText("log.retention.ms is now 86400000 (1 d).");
         assertThat(page.locator("#settings tbody tr", new Page.LocatorOptions().setHasText("Dynamic, cluster-wide"))).containsText("1 d");
-        Assertions.assertThat(retention(console)).isEqualTo("86400000");
+        Assertions.assertThat(logRetentionMs(console)).isEqualTo("86400000");
         console.looksRight(page);
 
         page.click("#settings a[href*='setting=log.retention.ms']");
         page.click("[id$=reset]");
         assertThat(page.locator("#reset-effect")).containsText("can delete their messages");
-        Assertions.assertThat(retention(console)).as("after the preview").isEqualTo("86400000");
+        Assertions.assertThat(logRetentionMs(console)).as("after the preview").isEqualTo("86400000");
         page.click("[id$=reset-confirm]");
         assertThat(page.locator(".notice")).containsText("log.retention.ms was reset");
-        Assertions.assertThat(retention(console)).isNotEqualTo("86400000");
+        Assertions.assertThat(logRetentionMs(console)).isNotEqualTo("86400000");
         page.context().close();
     }
 
-    private static String retention(Console console) throws Exception {
+    private static String logRetentionMs(Console console) throws Exception {
         try (Admin admin = console.kafka()) {
             int id = admin.describeCluster().controller().get(30, TimeUnit.SECONDS).id();
             ConfigResource broker = new ConfigResource(ConfigResource.Type.BROKER, String.valueOf(id));
@@ -65,8 +65,8 @@ final class BrokerPages {
         }
     }
 
-    /** The page is open before: nobody has to load it again. */
-    static void anOldClientIsSeenAtOnce(Console console) throws IOException {
+    /** The page is opened before the client connects, and must show the client without a reload. */
+    static void anOutdatedClientAppearsLive(Console console) throws IOException {
         Page page = console.admin();
         page.navigate(console.url() + "/brokers?q=from-before-2020");
         assertThat(page.locator("#clients")).not().containsText("from-before-2020");
@@ -75,7 +75,7 @@ final class BrokerPages {
         assertThat(page.locator("#caches tbody tr")).hasCount(1);
         String[] address = console.bootstrap().split(":");
         try (Socket socket = new Socket(address[0], Integer.parseInt(address[1]))) {
-            greet(socket, "from-before-2020 <b>x</b>");
+            sendApiVersionsV0(socket, "from-before-2020 <b>x</b>");
             assertThat(page.locator("#clients tbody tr")).containsText("from-before-2020 <b>x</b>");
             assertThat(page.locator("#clients tbody .badge")).hasText("Outdated");
             console.looksRight(page);
@@ -83,8 +83,8 @@ final class BrokerPages {
         page.context().close();
     }
 
-    /** As a client does that can't say its name yet: ApiVersions in version 0. */
-    private static void greet(Socket socket, String clientId) throws IOException {
+    /** Sends ApiVersions version 0 and reads the response, like a client that is too old to report its software name (KIP-511). */
+    private static void sendApiVersionsV0(Socket socket, String clientId) throws IOException {
         DataOutputStream out = new DataOutputStream(socket.getOutputStream());
         out.writeInt(10 + clientId.length());
         out.writeShort(API_VERSIONS);
@@ -96,7 +96,7 @@ final class BrokerPages {
         in.readFully(new byte[in.readInt()]);
     }
 
-    static void aLoneBrokerHasNothingToMove(Console console) throws Exception {
+    static void aSingleBrokerNeedsNoReassignment(Console console) throws Exception {
         String topic = "balance-" + Uuid.randomUuid();
         RestClient rest = RestClient.byPassword(console, "admin", console.password());
         rest.call("POST", "/topics", "{\"name\": \"" + topic + "\"}", 201);
@@ -121,7 +121,7 @@ final class BrokerPages {
         rest.call("DELETE", "/topics/" + topic, null, 204);
     }
 
-    static void healthShowsWhatTheBrokerDoes(Console console) {
+    static void healthPageShowsChecksAndRequests(Console console) {
         Page page = console.admin();
         page.navigate(console.url() + "/status");
         assertThat(page.locator("#checks")).containsText("All health checks pass");

@@ -19,14 +19,14 @@ import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Assumptions;
 import org.milena.testing.Wait;
 
-/** A browser before the console of one server, and Kafka's own client beside it. */
+/** The fixture of the browser tests: drives Chromium against the console of one server, and creates Kafka admin clients for the same broker. */
 public final class Console implements AutoCloseable {
 
     /** The headless shell comes first, because the full browser builds a window with its controls for each context. */
-    private static final List<String> NAMES = List.of("chromium-headless-shell",
+    private static final List<String> BROWSER_EXECUTABLES = List.of("chromium-headless-shell",
             "chromium", "chromium-browser", "google-chrome", "google-chrome-stable", "chrome");
     /** One login can hash a password several times, which takes minutes on an overloaded machine. */
-    private static final double PATIENCE_MS = Wait.TIMEOUT.multipliedBy(2).toMillis();
+    private static final double TIMEOUT_MS = Wait.TIMEOUT.multipliedBy(2).toMillis();
 
     private final String url;
     private final String bootstrap;
@@ -35,26 +35,27 @@ public final class Console implements AutoCloseable {
     private final Browser browser;
 
     /**
-     * @param url      of the context root, without a slash at its end
-     * @param password of the user admin
+     * @param url      the URL of the context root, without a trailing slash
+     * @param password the password of the user {@code admin}
      */
     public Console(String url, String bootstrap, String password) {
         this.url = url;
         this.bootstrap = bootstrap;
         this.password = password;
-        PlaywrightAssertions.setDefaultAssertionTimeout(PATIENCE_MS); // its own five seconds are short on a busy machine
+        PlaywrightAssertions.setDefaultAssertionTimeout(TIMEOUT_MS); // the default of five seconds is too short on a busy machine
         this.playwright = Playwright.create(new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
         this.browser = playwright.chromium().launch(new BrowserType.LaunchOptions().setArgs(List.of("--disable-gpu", "--disable-software-rasterizer"))
                 .setExecutablePath(chromium().orElseThrow(() -> new IllegalStateException("no Chromium on the PATH"))));
     }
 
-    /** The browser of this machine: {@code MILENA_CHROMIUM}, or the first on the PATH. */
+    /** Returns the browser executable: the value of {@code MILENA_CHROMIUM}, or else the first known executable that is on the PATH. */
     public static Optional<Path> chromium() {
-        String named = System.getenv("MILENA_CHROMIUM");
-        if (named != null) {
-            return Optional.of(Path.of(named));
+        String configured = System.getenv("MILENA_CHROMIUM");
+        if (configured != null) {
+            return Optional.of(Path.of(configured));
         }
-        return NAMES.stream().flatMap(name -> Arrays.stream(System.getenv("PATH").split(":")).map(directory -> Path.of(directory, name)))
+        return BROWSER_EXECUTABLES.stream()
+                .flatMap(name -> Arrays.stream(System.getenv("PATH").split(":")).map(directory -> Path.of(directory, name)))
                 .filter(Files::isExecutable).findFirst();
     }
 
@@ -74,7 +75,7 @@ public final class Console implements AutoCloseable {
         return password;
     }
 
-    /** To be closed by the caller. */
+    /** Creates an admin client, which the caller must close. */
     public Admin kafka() {
         return Admin.create(Map.of("bootstrap.servers", bootstrap));
     }
@@ -83,29 +84,35 @@ public final class Console implements AutoCloseable {
         return bootstrap;
     }
 
-    /** A browser of somebody who has not logged in: with cookies of its own. Close its context after use, or leave it to the console. */
+    /**
+     * Opens a page that is not logged in, in a new browser context with its own cookies. The caller may close the context; {@link #close} does
+     * otherwise.
+     */
     public Page stranger() {
         BrowserContext context = browser.newContext(new Browser.NewContextOptions().setLocale("en").setBypassCSP(false));
-        context.setDefaultTimeout(PATIENCE_MS);
+        context.setDefaultTimeout(TIMEOUT_MS);
         return context.newPage();
     }
 
-    /** The administrator, who sees the overview. */
+    /** Logs in as {@code admin} in a new browser context and returns the overview page. */
     public Page admin() {
         return login("admin", password);
     }
 
-    public Page login(String user, String secret) {
+    public Page login(String user, String userPassword) {
         Page page = stranger();
         page.navigate(url + "/");
         page.fill("#name", user);
-        page.fill("#password", secret);
+        page.fill("#password", userPassword);
         page.click("#enter");
         page.waitForURL(url + "/overview");
         return page;
     }
 
-    /** Fails on what axe calls serious, in light and in dark, and on a page that scrolls sideways on a phone. The page is loaded anew for it. */
+    /**
+     * Reloads the page and fails if axe reports a serious or critical violation in the light or dark theme, or if the page scrolls horizontally at
+     * the width of a phone.
+     */
     public void looksRight(Page page) {
         SoftAssertions softly = new SoftAssertions();
         page.reload();

@@ -25,20 +25,20 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.milena.testing.Wait;
 
-/** Consumer groups. */
+/** Browser tests of the consumer group pages. */
 final class GroupPages {
 
     private static final String POISON = "ungültig";
     /** A group is named after its topic, with this suffix. */
-    private static final String GROUP = "-Käufer-독자";
-    private static final long LONG_AGO_MS = Duration.ofHours(1).toMillis();
-    /** Members take some seconds to come back, and the page to see it. */
-    private static final long PATIENCE_MS = Wait.TIMEOUT.toMillis();
+    private static final String GROUP_SUFFIX = "-Käufer-독자";
+    private static final long RECORD_AGE_MS = Duration.ofHours(1).toMillis();
+    /** After an offset reset, the members need a few seconds to rejoin, and the page needs a few more to show the result. */
+    private static final long REJOIN_TIMEOUT_MS = Wait.TIMEOUT.toMillis();
 
     private GroupPages() {
     }
 
-    /** Three records in one partition; readers fail at the second one. */
+    /** Creates a topic with one partition and three records, of which the second is {@link #POISON}. */
     private static void produce(Console console, String topic) throws Exception {
         try (Admin admin = console.kafka()) {
             admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1))).all().get();
@@ -46,19 +46,19 @@ final class GroupPages {
         try (KafkaProducer<String, String> producer = new KafkaProducer<>(Map.of("bootstrap.servers", console.bootstrap()), new StringSerializer(),
                 new StringSerializer())) {
             for (String value : List.of("첫째", POISON, "마지막")) {
-                producer.send(new ProducerRecord<>(topic, 0, System.currentTimeMillis() - LONG_AGO_MS, null, value));
+                producer.send(new ProducerRecord<>(topic, 0, System.currentTimeMillis() - RECORD_AGE_MS, null, value));
             }
         }
     }
 
-    /** An ordinary consumer: what it can't process it tries again. */
-    private static Thread worker(Console console, String topic, AtomicBoolean over) {
+    /** Starts a consumer that seeks back to the poison record whenever it receives it, and so never gets past it. */
+    private static Thread startWorker(Console console, String topic, AtomicBoolean stopped) {
         Thread worker = new Thread(() -> {
-            Map<String, Object> properties = Map.of("bootstrap.servers", console.bootstrap(), "group.id", topic + GROUP, "client.id", "worker",
+            Map<String, Object> properties = Map.of("bootstrap.servers", console.bootstrap(), "group.id", topic + GROUP_SUFFIX, "client.id", "worker",
                     "auto.offset.reset", "earliest", "enable.auto.commit", "false", "heartbeat.interval.ms", "200");
             try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(properties, new StringDeserializer(), new StringDeserializer())) {
                 consumer.subscribe(List.of(topic));
-                while (!over.get()) {
+                while (!stopped.get()) {
                     for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofMillis(100))) {
                         if (record.value().equals(POISON)) {
                             consumer.seek(new TopicPartition(topic, 0), record.offset());
@@ -77,29 +77,30 @@ final class GroupPages {
         try {
             consumer.commitSync();
         } catch (CommitFailedException e) {
-            consumer.enforceRebalance(); // it was removed, and joins again with the next poll
+            consumer.enforceRebalance(); // the member was removed from the group, and rejoins with the next poll
         }
     }
 
-    /** The group has come to the record that it fails at. */
-    private static void awaitStuck(Console console, String name) throws Exception {
+    /** Waits until the group's committed offset is that of the poison record. */
+    private static void awaitStuck(Console console, String topic) throws Exception {
         try (Admin admin = console.kafka()) {
-            Wait.forValue("the committed offset 1 of " + name,
-                    () -> admin.listConsumerGroupOffsets(name + GROUP).partitionsToOffsetAndMetadata().get().get(new TopicPartition(name, 0)),
+            Wait.forValue("the committed offset 1 of " + topic,
+                    () -> admin.listConsumerGroupOffsets(topic + GROUP_SUFFIX).partitionsToOffsetAndMetadata().get()
+                            .get(new TopicPartition(topic, 0)),
                     offset -> offset != null && offset.offset() == 1);
         }
     }
 
-    /** Skips the record that a group fails on, while its only member keeps running. Old timestamps alone cause no hint. */
-    static void aStuckGroupIsMovedOn(Console console) throws Exception {
+    /** Skips the record that a group fails on, while its only member keeps running. Old timestamps alone must not cause a warning. */
+    static void aStuckGroupSkipsARecord(Console console) throws Exception {
         String name = "stuck-" + Uuid.randomUuid();
         produce(console, name);
-        AtomicBoolean over = new AtomicBoolean();
-        Thread worker = worker(console, name, over);
+        AtomicBoolean stopped = new AtomicBoolean();
+        Thread worker = startWorker(console, name, stopped);
         awaitStuck(console, name);
         Page page = console.admin();
         try {
-            page.navigate(console.url() + "/group?name=" + URLEncoder.encode(name + GROUP, StandardCharsets.UTF_8));
+            page.navigate(console.url() + "/group?name=" + URLEncoder.encode(name + GROUP_SUFFIX, StandardCharsets.UTF_8));
             assertThat(page.locator("#figures")).containsText("1 h");
             assertThat(page.locator("#figures .warning")).hasCount(0);
             console.looksRight(page);
@@ -108,22 +109,22 @@ final class GroupPages {
             console.looksRight(page);
             page.click("[id$=set]");
             assertThat(page.locator(".notice")).containsText("rejoin automatically");
-            assertThat(page.locator("#partitions tbody tr td").nth(3)).hasText("0", new HasTextOptions().setTimeout(PATIENCE_MS));
+            assertThat(page.locator("#partitions tbody tr td").nth(3)).hasText("0", new HasTextOptions().setTimeout(REJOIN_TIMEOUT_MS));
             assertThat(page.locator("#members")).containsText("worker");
         } finally {
-            over.set(true);
+            stopped.set(true);
             worker.join();
             page.context().close();
         }
     }
 
-    /** A group is created, reset with and without a preview, and deleted. */
-    static void aGroupIsMadeMovedAndDeleted(Console console) throws Exception {
+    /** The offsets are reset both with and without a preview. */
+    static void aGroupIsCreatedResetAndDeleted(Console console) throws Exception {
         String name = "made-" + Uuid.randomUuid();
         produce(console, name);
         Page page = console.admin();
         page.navigate(console.url() + "/new-group");
-        page.fill("[id$=name]", name + GROUP);
+        page.fill("[id$=name]", name + GROUP_SUFFIX);
         page.fill("[id$=read]", name);
         page.click("[id$=create]");
         assertThat(page.locator("#partitions tbody tr td").nth(3)).hasText("3");
@@ -154,10 +155,10 @@ final class GroupPages {
         assertThat(page.locator("#partitions tbody tr td").nth(3)).hasText("1");
         page.click(".tabs a:has-text('Delete')");
         console.looksRight(page);
-        page.fill("[id$=confirmation]", name + GROUP);
+        page.fill("[id$=confirmation]", name + GROUP_SUFFIX);
         page.click("[id$=delete]");
         assertThat(page).hasURL(Pattern.compile(".*/groups"));
-        assertThat(page.locator(".notice")).containsText(name + GROUP);
+        assertThat(page.locator(".notice")).containsText(name + GROUP_SUFFIX);
         page.context().close();
     }
 }

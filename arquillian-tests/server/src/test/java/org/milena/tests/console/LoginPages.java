@@ -10,13 +10,13 @@ import java.net.http.HttpResponse;
 import java.util.List;
 import org.assertj.core.api.Assertions;
 
-/** Coming in and going. */
+/** Browser tests of login and logout. */
 final class LoginPages {
 
     private LoginPages() {
     }
 
-    static void aStrangerLogsIn(Console console) {
+    static void anAnonymousUserLogsInAndOut(Console console) {
         Page page = console.stranger();
         page.navigate(console.url() + "/");
         assertThat(page.locator("main")).containsText("Ready.");
@@ -27,13 +27,13 @@ final class LoginPages {
         page.click("#enter");
         assertThat(page.locator("[role=alert]")).containsText("wrong");
         page.context().close();
-        Page inside = console.admin();
-        inside.click("#leave button");
-        assertThat(inside.locator("#password")).isVisible();
-        inside.context().close();
+        Page loggedIn = console.admin();
+        loggedIn.click("#leave button");
+        assertThat(loggedIn.locator("#password")).isVisible();
+        loggedIn.context().close();
     }
 
-    static void aPageAsksForALoginAndComesBack(Console console) {
+    static void loginReturnsToTheRequestedPage(Console console) {
         Page page = console.stranger();
         page.navigate(console.url() + "/topics?q=K%C3%B6ln");
         page.fill("#name", "admin");
@@ -43,14 +43,14 @@ final class LoginPages {
         page.context().close();
     }
 
-    /** The address is taken apart by the server, and not as it seems to read. */
-    static void noPageOpensByADetour(Console console) throws Exception {
+    /** Each path looks like a public resource, but can resolve to a protected page once the application server has normalized it. */
+    static void pathTraversalDoesNotBypassLogin(Console console) throws Exception {
         for (String path : List.of("/health/../topics", "/health/%2e%2e/topics", "/jakarta.faces.resource/../topics", "/health;x/..;/topics",
                 "/topics;.css")) {
             HttpRequest request = HttpRequest.newBuilder(URI.create(console.url() + path)).build();
-            HttpResponse<String> answer = HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString());
-            Assertions.assertThat(answer.body()).as(path).doesNotContain("id=\"menu\"", "<table");
-            Assertions.assertThat(answer.statusCode()).as(path).isBetween(300, 499);
+            HttpResponse<String> response = HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString());
+            Assertions.assertThat(response.body()).as(path).doesNotContain("id=\"menu\"", "<table");
+            Assertions.assertThat(response.statusCode()).as(path).isBetween(300, 499);
         }
     }
 }

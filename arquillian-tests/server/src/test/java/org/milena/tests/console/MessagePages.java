@@ -20,7 +20,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.LongSerializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** Messages. */
+/** Browser tests of the pages that search, export and produce messages. */
 final class MessagePages {
 
     private static final String MARKUP = "<b onclick=\"x\">&amp;Köln 하늘</b>";
@@ -28,8 +28,8 @@ final class MessagePages {
     private MessagePages() {
     }
 
-    /** By an expression, in full, as a file, and once more in the topic. */
-    static void aMessageIsFoundAndSentAgain(Console console) throws Exception {
+    /** Finds a message with a filter expression, exports it as CSV, opens its details, and produces an edited copy. */
+    static void aMessageIsFoundAndResent(Console console) throws Exception {
         String topic = "messages-" + Uuid.randomUuid();
         try (KafkaProducer<String, String> producer = producer(console)) {
             for (int i = 0; i < 30; i++) {
@@ -138,7 +138,7 @@ final class MessagePages {
         page.context().close();
     }
 
-    /** Without retention, because some records have fixed timestamps. */
+    /** Creates a topic with two partitions and unlimited retention, because some records have fixed timestamps. */
     private static String createTopic(Console console) throws Exception {
         String topic = "messages-" + Uuid.randomUuid();
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", console.bootstrap()))) {
@@ -147,7 +147,7 @@ final class MessagePages {
         return topic;
     }
 
-    static void newMessagesAppearByThemselves(Console console) throws Exception {
+    static void newMessagesAppearLive(Console console) throws Exception {
         String topic = "live-" + Uuid.randomUuid();
         try (KafkaProducer<String, String> producer = producer(console)) {
             producer.send(new ProducerRecord<>(topic, "키", "früher")).get();

@@ -13,17 +13,17 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
-/** What needs somebody, for an operator who knows only the overview: each point leads to the page where it is mended. */
+/** Browser tests of the overview's warnings. Each warning must link to the page on which an operator can fix the problem. */
 final class OverviewPages {
 
     private OverviewPages() {
     }
 
-    /** Records went before their group had read them: the topic is to keep them longer. */
-    static void recordsThatVanishTooEarlyLeadToTheTopicsRetention(Console console) throws Exception {
+    /** Records are deleted before a group has consumed them. The warning leads to the topic's configs, where the retention is increased. */
+    static void missedRecordsLinkToRetention(Console console) throws Exception {
         String name = TopicPages.topicWithRecords(console, 10);
         TopicPartition partition = new TopicPartition(name, 0);
-        readOne(console, name, partition);
+        commitOffsetOne(console, name, partition);
         try (Admin admin = console.kafka()) {
             admin.deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(8))).all().get();
         }
@@ -39,8 +39,8 @@ final class OverviewPages {
         page.context().close();
     }
 
-    /** By a group with the topic's name, whose only member ends after it. */
-    private static void readOne(Console console, String name, TopicPartition partition) {
+    /** Commits offset 1 for a group that is named after the topic. The group's only member then leaves. */
+    private static void commitOffsetOne(Console console, String name, TopicPartition partition) {
         Map<String, Object> properties = Map.of("bootstrap.servers", console.bootstrap(), "group.id", name, "enable.auto.commit", "false");
         try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(properties, new StringDeserializer(), new StringDeserializer())) {
             consumer.subscribe(List.of(name));

@@ -8,12 +8,12 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * Takes the manual's screenshots from an empty cluster, after generating traffic for as long as the charts reach back. Arguments: the URL of the
- * context root, the bootstrap address, the password of admin, and the target directory.
+ * Takes the manual's screenshots. It starts with an empty cluster and first generates traffic for the period that the charts show. Arguments: the
+ * URL of the context root, the bootstrap address, the password of {@code admin}, and the target directory.
  */
 public final class Pictures {
 
-    private static final Duration TRAFFIC = Duration.ofMinutes(Long.getLong("minutes", 30));
+    private static final Duration TRAFFIC_DURATION = Duration.ofMinutes(Long.getLong("minutes", 30));
     private static final Map<String, String> PAGES = Map.of("overview", "overview", "topics", "topics?sort=-lag", "group", "group?name=analytics",
             "messages", "messages?topic=orders&columns=status,amount");
 
@@ -23,7 +23,7 @@ public final class Pictures {
     public static void main(String[] arguments) throws Exception {
         Path directory = Files.createDirectories(Path.of(arguments[3]));
         try (Shop shop = new Shop(arguments[1])) {
-            shop.open(TRAFFIC);
+            shop.open(TRAFFIC_DURATION);
             try (Console console = new Console(arguments[0], arguments[1], arguments[2])) {
                 Page page = console.admin();
                 page.setViewportSize(1280, 860);

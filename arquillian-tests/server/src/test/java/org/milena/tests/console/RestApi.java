@@ -13,7 +13,7 @@ import java.util.List;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.Uuid;
 
-/** The REST interface, as scripts use it. */
+/** Tests of the REST API from the point of view of a script. */
 final class RestApi {
 
     private static final String PASSWORD = "Kennwort für 하늘";
@@ -22,7 +22,7 @@ final class RestApi {
     private RestApi() {
     }
 
-    static void aJobLivesByItsToken(Console console) throws Exception {
+    static void aTokenGivesAccessUntilRevoked(Console console) throws Exception {
         String topic = "job-" + Uuid.randomUuid();
         String group = topic + "-Käufer-독자";
         RestClient admin = RestClient.byPassword(console, "admin", console.password());
@@ -41,11 +41,11 @@ final class RestApi {
         assertThat(first.get("key").getAsString()).isEqualTo("하늘");
         assertThat(first.get("value")).hasToString("{\"id\":9223372036854775807,\"price\":1.10}");
         assertThat(page.get("end").getAsBoolean()).isFalse();
-        JsonObject rest = job.call("GET", page.get("next").getAsString(), null, 200);
-        assertThat(rest.getAsJsonArray("items")).hasSize(1);
-        assertThat(rest.getAsJsonArray("items").get(0).getAsJsonObject().get("valueBase64").getAsString()).isEqualTo("/wAB");
-        assertThat(rest.getAsJsonArray("items").get(0).getAsJsonObject().get("headers").toString()).contains("Größe", "5 €");
-        assertThat(rest.get("end").getAsBoolean()).isTrue();
+        JsonObject page2 = job.call("GET", page.get("next").getAsString(), null, 200);
+        assertThat(page2.getAsJsonArray("items")).hasSize(1);
+        assertThat(page2.getAsJsonArray("items").get(0).getAsJsonObject().get("valueBase64").getAsString()).isEqualTo("/wAB");
+        assertThat(page2.getAsJsonArray("items").get(0).getAsJsonObject().get("headers").toString()).contains("Größe", "5 €");
+        assertThat(page2.get("end").getAsBoolean()).isTrue();
         assertThat(job.call("GET", "/topics/" + topic + "/records?last=1", null, 200).getAsJsonArray("items")).hasSize(1);
 
         String target = "{\"topics\": [\"" + topic + "\"], \"to\": \"earliest\", \"members\": \"new-group\"}";
@@ -54,7 +54,7 @@ final class RestApi {
         job.call("PATCH", "/groups/" + group + "/offsets", target, 200);
         assertThat(job.call("GET", "/groups/" + group, null, 200).get("lag").getAsInt()).isEqualTo(3);
         try (Admin kafka = console.kafka()) {
-            assertThat(kafka.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata().get()).as("the id as clients spell it").hasSize(2);
+            assertThat(kafka.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata().get()).as("Kafka sees the same group id").hasSize(2);
         }
         job.call("DELETE", "/groups/" + group, null, 204);
 
@@ -82,7 +82,7 @@ final class RestApi {
         admin.call("DELETE", user, null, 204);
     }
 
-    static void omittedLimitsStay(Console console) throws Exception {
+    static void anUpdateKeepsOmittedPrefixes(Console console) throws Exception {
         String user = "/users/Jürgen-" + Uuid.randomUuid();
         RestClient admin = RestClient.byPassword(console, "admin", console.password());
         admin.call("PUT", user, "\ufeff{\"role\": \"viewer\", \"topics\": [\"orders.\"], \"groups\": [\"주문.\"]}", 201);
@@ -93,13 +93,13 @@ final class RestApi {
         admin.call("DELETE", user, null, 204);
     }
 
-    /** Some servers describe by themselves what they find in applications, and to anybody. */
-    static void theServerTellsNoPathsToStrangers(Console console) throws Exception {
+    /** Some application servers generate an OpenAPI document from the deployed resources and serve it at {@code /openapi} without a login. */
+    static void theServerPublishesNoApiPaths(Console console) throws Exception {
         assertThat(RestClient.stranger(console).send("GET", "/openapi", null).body()).doesNotContain("/api/v1");
         assertThat(RestClient.stranger(console).send("GET", "/milena/openapi.json", null).body()).contains("\"openapi\": \"3.1.0\"");
     }
 
-    static void badInputIsToldWithWhatIsRight(Console console) throws Exception {
+    static void invalidRequestsAreRejected(Console console) throws Exception {
         RestClient admin = RestClient.byPassword(console, "admin", console.password());
         assertThat(admin.call("POST", "/topics", "{\"name\": \"a b\"}", 400).get("error").getAsString()).isEqualTo("INVALID_TOPIC_EXCEPTION");
         assertThat(admin.call("POST", "/topics", "{\"name\": \"a\", \"partition\": 3}", 400).get("field").getAsString()).isEqualTo("partition");
@@ -117,18 +117,18 @@ final class RestApi {
         RestClient.stranger(console).call("GET", "/topics", null, 401);
     }
 
-    /** Each user asks for what each role is the first to get. */
-    static void eachRoleMayDoWhatItSays(Console console) throws Exception {
+    /** A user of each role sends four requests, each of which requires a different minimum role. */
+    static void eachOperationRequiresItsRole(Console console) throws Exception {
         String topic = "roles-" + Uuid.randomUuid();
         RestClient admin = RestClient.byPassword(console, "admin", console.password());
         admin.call("POST", "/topics", "{\"name\": \"" + topic + "\"}", 201);
         for (String role : ROLES) {
             String user = role + "-Jürgen-김-" + topic;
             RestClient caller = RestClient.byPassword(console, user, admin.createUser(user, role));
-            check(caller, role, "viewer", "GET", "/topics/" + topic, null);
-            check(caller, role, "reader", "GET", "/topics/" + topic + "/records", null);
-            check(caller, role, "operator", "POST", "/topics/" + topic + "/records", "{\"records\": [{\"value\": \"Köln\"}]}");
-            check(caller, role, "administrator", "GET", "/audit?size=1", null);
+            assertAccess(caller, role, "viewer", "GET", "/topics/" + topic, null);
+            assertAccess(caller, role, "reader", "GET", "/topics/" + topic + "/records", null);
+            assertAccess(caller, role, "operator", "POST", "/topics/" + topic + "/records", "{\"records\": [{\"value\": \"Köln\"}]}");
+            assertAccess(caller, role, "administrator", "GET", "/audit?size=1", null);
             admin.call("DELETE", "/users/" + user, null, 204);
         }
         JsonArray changes = admin.call("GET", "/audit?q=" + topic, null, 200).getAsJsonArray("items");
@@ -136,15 +136,15 @@ final class RestApi {
         admin.call("DELETE", "/topics/" + topic, null, 204);
     }
 
-    private static void check(RestClient caller, String role, String needed, String method, String path, String body) throws Exception {
-        boolean may = ROLES.indexOf(role) >= ROLES.indexOf(needed);
-        JsonObject answer = caller.call(method, path, body, may ? 200 : 403);
-        if (!may) {
-            assertThat(answer.get("detail").getAsString()).contains("role " + needed);
+    private static void assertAccess(RestClient caller, String role, String requiredRole, String method, String path, String body) throws Exception {
+        boolean allowed = ROLES.indexOf(role) >= ROLES.indexOf(requiredRole);
+        JsonObject response = caller.call(method, path, body, allowed ? 200 : 403);
+        if (!allowed) {
+            assertThat(response.get("detail").getAsString()).contains("role " + requiredRole);
         }
     }
 
-    static void thePageHasCommandsToCopy(Console console) {
+    static void theReferenceHasCommandsToCopy(Console console) {
         Page page = console.admin();
         page.navigate(console.url() + "/api");
         page.click("text=Create a topic");

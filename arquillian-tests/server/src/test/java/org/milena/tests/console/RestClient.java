@@ -16,7 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import org.milena.testing.Wait;
 
-/** A script that uses the REST interface. */
+/** An HTTP client for the REST API, with fixed credentials. */
 final class RestClient {
 
     private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -24,7 +24,7 @@ final class RestClient {
     private final String root;
     private final String authorization;
 
-    /** @param authorization the header; null for none */
+    /** @param authorization the value of the Authorization header, or null to send none */
     private RestClient(Console console, String authorization) {
         this.root = console.url().replaceFirst("(://[^/]*).*", "$1");
         this.authorization = authorization;
@@ -47,24 +47,26 @@ final class RestClient {
     }
 
     /**
-     * @param path   below the interface's address, or what an answer had as {@code next} or {@code Location}
-     * @param body   null for none
-     * @param status that is expected
-     * @return the answer's body; empty when it has none
+     * Sends a request and asserts the status and the content type of the response.
+     *
+     * @param path    a path relative to the API's base URL, or the {@code next} link or {@code Location} header of an earlier response
+     * @param body    the request body, or null for none
+     * @param headers alternating names and values
+     * @return the response body, or an empty object if there is none
      */
-    JsonObject call(String method, String path, String body, int status, String... headers) throws IOException, InterruptedException {
+    JsonObject call(String method, String path, String body, int expectedStatus, String... headers) throws IOException, InterruptedException {
         HttpResponse<String> response = send(method, path, body, headers);
-        assertThat(response.statusCode()).as("%s %s: %s", method, path, response.body()).isEqualTo(status);
+        assertThat(response.statusCode()).as("%s %s: %s", method, path, response.body()).isEqualTo(expectedStatus);
         assertThat(response.headers().firstValue("Content-Type").orElse("")).startsWith(response.body().isEmpty() ? ""
-                : status < 400 ? "application/json"
+                : expectedStatus < 400 ? "application/json"
                 : "application/problem+json");
         return response.body().isEmpty() ? new JsonObject() : JsonParser.parseString(response.body()).getAsJsonObject();
     }
 
-    /** @param path as for {@link #call}, or that of a description */
+    /** @param path as for {@link #call}, or the absolute path of an OpenAPI document */
     HttpResponse<String> send(String method, String path, String body, String... headers) throws IOException, InterruptedException {
-        URI address = URI.create(root + (path.matches(".*(/api/v1/|/openapi).*") ? path : "/milena/api/v1" + path));
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(address.toASCIIString()))
+        URI uri = URI.create(root + (path.matches(".*(/api/v1/|/openapi).*") ? path : "/milena/api/v1" + path));
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(uri.toASCIIString()))
                 .timeout(Wait.TIMEOUT).method(method, body == null ? BodyPublishers.noBody() : BodyPublishers.ofString(body));
         if (body != null) {
             request.header("Content-Type", "application/json");

@@ -2,18 +2,21 @@ package org.milena.tests.console;
 
 import java.util.Locale;
 
-/** Runs page tests against a server that is up: URL of the context root, bootstrap address, password of admin, part of the tests' names. */
+/**
+ * Runs the browser tests against a server that is already running. Arguments: the URL of the context root, the bootstrap address, the password of
+ * {@code admin}, and optionally a substring that selects tests by name.
+ */
 public final class RunningConsole {
 
     private RunningConsole() {
     }
 
     public static void main(String[] arguments) {
-        String part = arguments.length > 3 ? arguments[3].toLowerCase(Locale.ROOT) : "";
+        String nameFilter = arguments.length > 3 ? arguments[3].toLowerCase(Locale.ROOT) : "";
         int failed = 0;
         try (Console console = new Console(arguments[0], arguments[1], arguments[2])) {
             for (var test : PageTests.all().entrySet()) {
-                if (!test.getKey().toLowerCase(Locale.ROOT).contains(part)) {
+                if (!test.getKey().toLowerCase(Locale.ROOT).contains(nameFilter)) {
                     continue;
                 }
                 try {

@@ -23,7 +23,7 @@ final class Shop implements AutoCloseable {
     private static final List<String> TOPICS = List.of("orders", "payments", "customers", "warehouse.stock", "shipments", "emails", "page-views");
     private static final List<String> STATUSES = List.of("PLACED", "PAID", "SHIPPED");
     private static final int AVERAGE_PER_SECOND = 400;
-    private static final Duration WAVE = Duration.ofMinutes(13);
+    private static final Duration WAVE_PERIOD = Duration.ofMinutes(13);
 
     private final String bootstrap;
     private final Random random = new Random(1);
@@ -59,8 +59,8 @@ final class Shop implements AutoCloseable {
         try (KafkaProducer<String, String> producer = new KafkaProducer<>(Map.of("bootstrap.servers", bootstrap, "client.id", "shop",
                 "linger.ms", 100), new StringSerializer(), new StringSerializer())) {
             int number = 0;
-            for (int second = 0; nextSecond(); second++) {
-                double rate = AVERAGE_PER_SECOND * (1 + 0.4 * Math.sin(2 * Math.PI * second / WAVE.toSeconds()) + 0.1 * random.nextGaussian());
+            for (int second = 0; awaitNextSecond(); second++) {
+                double rate = AVERAGE_PER_SECOND * (1 + 0.4 * Math.sin(2 * Math.PI * second / WAVE_PERIOD.toSeconds()) + 0.1 * random.nextGaussian());
                 for (int i = 0; i < rate; i++) {
                     producer.send(record(number++));
                 }
@@ -83,7 +83,7 @@ final class Shop implements AutoCloseable {
         threads.submit(() -> {
             try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(configs, new StringDeserializer(), new StringDeserializer())) {
                 consumer.subscribe(topics);
-                while (nextSecond()) {
+                while (awaitNextSecond()) {
                     consumer.poll(Duration.ofMillis(200));
                     consumer.commitSync();
                 }
@@ -92,7 +92,7 @@ final class Shop implements AutoCloseable {
         });
     }
 
-    private boolean nextSecond() throws InterruptedException {
+    private boolean awaitNextSecond() throws InterruptedException {
         return !closed.await(1, TimeUnit.SECONDS);
     }
 

@@ -16,13 +16,13 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.assertj.core.api.Assertions;
 
-/** Topics. */
+/** Browser tests of the topic pages. */
 final class TopicPages {
 
     private TopicPages() {
     }
 
-    static void aTopicIsMadeAndFound(Console console) throws Exception {
+    static void aTopicIsCreatedClonedAndListed(Console console) throws Exception {
         String name = "made-" + Uuid.randomUuid();
         Page page = console.admin();
         page.navigate(console.url() + "/new-topic");
@@ -48,7 +48,7 @@ final class TopicPages {
         page.context().close();
     }
 
-    static void aSettingIsChangedAfterALook(Console console) throws Exception {
+    static void aConfigIsChangedAfterAPreview(Console console) throws Exception {
         String name = topicWithRecords(console, 10);
         Page page = console.admin();
         page.navigate(console.url() + "/topic-settings?name=" + name + "&setting=retention.ms");
@@ -73,7 +73,7 @@ final class TopicPages {
         page.context().close();
     }
 
-    static void recordsAreDeletedAfterACount(Console console) throws Exception {
+    static void deletionsRequireConfirmation(Console console) throws Exception {
         String name = topicWithRecords(console, 10);
         Page page = console.admin();
         page.navigate(console.url() + "/topic-cleanup?name=" + name);
@@ -127,14 +127,14 @@ final class TopicPages {
         }
     }
 
-    /** With one partition. */
+    /** Creates a topic with one partition and the given number of records, and returns its name. */
     static String topicWithRecords(Console console, int records) throws Exception {
         String name = "filled-" + Uuid.randomUuid();
         try (Admin admin = console.kafka()) {
             admin.createTopics(List.of(new NewTopic(name, 1, (short) 1))).all().get();
         }
-        Map<String, Object> settings = Map.of("bootstrap.servers", console.bootstrap());
-        try (KafkaProducer<String, String> producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+        Map<String, Object> config = Map.of("bootstrap.servers", console.bootstrap());
+        try (KafkaProducer<String, String> producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
             for (int i = 0; i < records; i++) {
                 producer.send(new ProducerRecord<>(name, 0, System.currentTimeMillis() - 60_000, "키", "Größe " + i));
             }

@@ -23,7 +23,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** Transactions that hold readers back, and dead letters. */
+/** Browser tests of the pages for unfinished transactions, which block {@code read_committed} consumers, and for dead letters. */
 final class TransactionPages {
 
     private static final String MARKUP = "<i>&amp;Köln 하늘</i>";
@@ -31,8 +31,8 @@ final class TransactionPages {
     private TransactionPages() {
     }
 
-    /** An open one is aborted, a branch whose application server is gone is decided. */
-    static void whatHoldsReadersBackIsEnded(Console console) throws Exception {
+    /** Aborts an ongoing transaction, then commits and forgets an in-doubt XA branch whose application server is gone. */
+    static void blockingTransactionsAreEnded(Console console) throws Exception {
         String name = "held-" + Uuid.randomUuid();
         Page page = console.admin();
         Map<String, Object> transactional = Map.of("transactional.id", name + "-거래", "transaction.timeout.ms", 600_000);
@@ -82,33 +82,35 @@ final class TransactionPages {
         page.context().close();
     }
 
-    /** One, and then the others; each is marked, and who else reads the topic is warned of. */
-    static void deadLettersAreSentAgain(Console console) throws Exception {
+    /**
+     * Replays one dead letter and then the rest. Each is marked as replayed, and the page warns about other groups that consume the original topic.
+     */
+    static void deadLettersAreReplayed(Console console) throws Exception {
         String topic = "letters-" + Uuid.randomUuid();
-        String letters = topic + ".DLT";
+        String dlqTopic = topic + ".DLT";
         Page page = console.admin();
         try (Admin admin = console.kafka(); KafkaProducer<String, String> producer = producer(console, Map.of())) {
-            admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1), new NewTopic(letters, 1, (short) 1))).all().get();
+            admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1), new NewTopic(dlqTopic, 1, (short) 1))).all().get();
             admin.alterConsumerGroupOffsets(topic + "-Prüfung", Map.of(new TopicPartition(topic, 0), new OffsetAndMetadata(0))).all().get();
             for (int i = 0; i < 2; i++) {
-                ProducerRecord<String, String> letter = new ProducerRecord<>(letters, "키", "Größe " + i);
+                ProducerRecord<String, String> letter = new ProducerRecord<>(dlqTopic, "키", "Größe " + i);
                 Map.of("topic", topic, "partition", "0", "offset", "4" + i, "group", topic + "-가게", "attempts", "10",
                         "cause", "java.lang.Exception", "cause.message", MARKUP + i).forEach((header, value) ->
                                 letter.headers().add("milena.dead-letter." + header, value.getBytes(StandardCharsets.UTF_8)));
                 producer.send(letter).get();
             }
-            ProducerRecord<String, String> ofSpring = new ProducerRecord<>(letters, "키", "Größe 2");
-            ofSpring.headers().add("kafka_dlt-original-topic", topic.getBytes(StandardCharsets.UTF_8))
+            ProducerRecord<String, String> springLetter = new ProducerRecord<>(dlqTopic, "키", "Größe 2");
+            springLetter.headers().add("kafka_dlt-original-topic", topic.getBytes(StandardCharsets.UTF_8))
                     .add("kafka_dlt-original-partition", new byte[4]).add("kafka_dlt-original-offset", new byte[] {0, 0, 0, 0, 0, 0, 1, 0});
-            producer.send(ofSpring).get();
+            producer.send(springLetter).get();
             page.navigate(console.url() + "/dead-letters");
-            page.click("text=" + letters);
+            page.click("text=" + dlqTopic);
             Locator rows = page.locator("table.list tbody tr");
             assertThat(rows).hasCount(3);
             assertThat(rows.nth(1)).containsText(MARKUP + "1");
             assertThat(rows.nth(2)).containsText("Offset 256");
             for (int i = 0; i < 100 && page.locator(".warning").count() == 0; i++) {
-                page.reload(); // which groups read a topic is looked up every two seconds, and this one is new
+                page.reload(); // the groups of a topic are cached for two seconds, and this group is new
             }
             assertThat(page.locator(".warning")).containsText(topic + "-Prüfung");
             assertThat(page.locator(".warning")).not().containsText(topic + "-가게");
@@ -127,14 +129,14 @@ final class TransactionPages {
             assertThat(page.locator("main")).containsText("No dead letters are pending");
             ListOffsetsResultInfo end = admin.listOffsets(Map.of(new TopicPartition(topic, 0), OffsetSpec.latest())).all().get()
                     .get(new TopicPartition(topic, 0));
-            assertThat(end.offset()).as("each once").isEqualTo(3);
+            assertThat(end.offset()).as("each dead letter is replayed once").isEqualTo(3);
         }
         page.context().close();
     }
 
-    private static KafkaProducer<String, String> producer(Console console, Map<String, Object> settings) {
-        Map<String, Object> all = new HashMap<>(settings);
-        all.put("bootstrap.servers", console.bootstrap());
-        return new KafkaProducer<>(all, new StringSerializer(), new StringSerializer());
+    private static KafkaProducer<String, String> producer(Console console, Map<String, Object> overrides) {
+        Map<String, Object> config = new HashMap<>(overrides);
+        config.put("bootstrap.servers", console.bootstrap());
+        return new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
     }
 }

@@ -12,17 +12,17 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import org.apache.kafka.common.Uuid;
 
-/** Users, what they may do, and what the audit says of them. */
+/** Browser tests of user management, roles and the audit log. */
 final class UserPages {
 
     private UserPages() {
     }
 
-    /** From an administrator's idea to the end of the user; and the audit has it all. */
-    static void aUserComesAndGoes(Console console) throws Exception {
+    /** A user is created, changes the password, uses a token and is deleted. The audit log must list each change. */
+    static void aUserLifecycleIsAudited(Console console) throws Exception {
         String name = "김-Jürgen-" + Uuid.randomUuid();
         Page admin = console.admin();
-        create(console, admin, name);
+        createUser(console, admin, name);
 
         Page kim = console.login(name, "Jürgens erstes 암호");
         assertThat(kim.locator("#menu")).containsText("Topics");
@@ -30,7 +30,7 @@ final class UserPages {
         kim.navigate(console.url() + "/users");
         assertThat(kim.locator("[role=alert]")).containsText("This operation requires the role administrator, but " + name + " has the role viewer");
         changePassword(console, kim);
-        scriptsWorkByToken(console, kim);
+        createAndRevokeToken(console, kim);
         console.looksRight(kim);
 
         admin.navigate(console.url() + "/user?name=" + name);
@@ -44,12 +44,12 @@ final class UserPages {
         assertThat(kim.locator("#password")).isVisible();
         kim.context().close();
 
-        theAuditHasIt(console, admin, name);
-        applicationUser(console, admin, "app-" + name);
+        assertAudited(console, admin, name);
+        manageApplicationUser(console, admin, "app-" + name);
         admin.context().close();
     }
 
-    private static void create(Console console, Page admin, String name) {
+    private static void createUser(Console console, Page admin, String name) {
         admin.navigate(console.url() + "/users");
         assertThat(admin.locator("main")).containsText("They apply to Kafka clients only while ACLs are enforced");
         console.looksRight(admin);
@@ -68,7 +68,7 @@ final class UserPages {
         console.looksRight(admin);
     }
 
-    private static void applicationUser(Console console, Page admin, String name) {
+    private static void manageApplicationUser(Console console, Page admin, String name) {
         admin.navigate(console.url() + "/new-application-user");
         admin.fill("[id='application:name']", name);
         admin.click("[id='application:create']");
@@ -102,24 +102,24 @@ final class UserPages {
         assertThat(page.locator("[role=status]")).containsText("Your password was changed.");
     }
 
-    private static void scriptsWorkByToken(Console console, Page page) throws Exception {
+    private static void createAndRevokeToken(Console console, Page page) throws Exception {
         page.fill("[id='token:name']", "=1+1");
         page.click("[id='token:create']");
         String token = page.locator("#token-secret").textContent();
-        assertThat(status(console, token)).isEqualTo(200);
+        assertThat(statusWithToken(console, token)).isEqualTo(200);
         page.navigate(console.url() + "/account?revoke=%3D1%2B1"); // only the button revokes, never a link
         assertThat(page.locator("#token-secret")).hasCount(0);
         page.click("[name=revoke]");
         assertThat(page.locator("[role=status]")).containsText("Token =1+1 was revoked.");
-        assertThat(status(console, token)).isEqualTo(401);
+        assertThat(statusWithToken(console, token)).isEqualTo(401);
     }
 
-    private static int status(Console console, String token) throws Exception {
+    private static int statusWithToken(Console console, String token) throws Exception {
         return HttpClient.newHttpClient().send(HttpRequest.newBuilder(URI.create(console.url() + "/api/v1/topics"))
                 .header("Authorization", "Bearer " + token).build(), HttpResponse.BodyHandlers.discarding()).statusCode();
     }
 
-    private static void theAuditHasIt(Console console, Page page, String name) throws Exception {
+    private static void assertAudited(Console console, Page page, String name) throws Exception {
         page.navigate(console.url() + "/audit?q=" + name);
         assertThat(page.locator("#list tbody tr"))
                 .containsText(new String[] {"DeleteUser", "RevokeToken", "CreateToken", "SetPassword", "SetPassword",

@@ -18,10 +18,10 @@ import org.milena.client.SocketIo;
 import org.milena.connector.OutboundRecord;
 import org.milena.testing.Wait;
 
-/** XA branches as an application server leaves them that dies between both phases. */
+/** Creates in-doubt XA branches, as an application server leaves them if it crashes between prepare and commit. */
 final class XaBranches {
 
-    private record Id(byte[] getGlobalTransactionId) implements Xid {
+    private record TestXid(byte[] getGlobalTransactionId) implements Xid {
 
         @Override
         public int getFormatId() {
@@ -37,13 +37,13 @@ final class XaBranches {
     private XaBranches() {
     }
 
-    /** @param server the dead one's name, also the branch's global id */
+    /** @param server the name of the crashed application server, which is also the branch's global transaction id */
     static void leaveInDoubt(String bootstrap, String server, String topic) throws Exception {
         ExecutorService thread = Executors.newSingleThreadExecutor();
         try (SocketIo sockets = new SocketIo(Endpoint.parse(bootstrap), thread);
              Cluster cluster = new Cluster(sockets, ClientConfig.DEFAULT)) {
             ResourceManager manager = new ResourceManager(new ServerProcess(server, "first"), "i");
-            Id xid = new Id(server.getBytes(StandardCharsets.US_ASCII));
+            TestXid xid = new TestXid(server.getBytes(StandardCharsets.US_ASCII));
             manager.begin(cluster, xid, 60_000).send(List.of(OutboundRecord.to(topic).value("booked")));
             manager.prepare(cluster, xid);
         } finally {
@@ -60,7 +60,7 @@ final class XaBranches {
             ShareConsumer member = new ShareConsumer(cluster, fetching, config, new ShareGroupConfigs(cluster, config, 2, topic + ".failed"));
             AcquiredRecord first = Wait.forValue("a record", () -> member.poll(1, 100), records -> !records.isEmpty()).get(0);
             ResourceManager manager = new ResourceManager(new ServerProcess(server, "first"), "i");
-            Id xid = new Id(server.getBytes(StandardCharsets.US_ASCII));
+            TestXid xid = new TestXid(server.getBytes(StandardCharsets.US_ASCII));
             manager.begin(cluster, xid, 60_000).acknowledge(List.of(first.lock()), 0);
             manager.prepare(cluster, xid);
             member.leave(60_000);

@@ -1,5 +1,5 @@
 /**
- * The console as a user sees it, in a real browser. {@link org.milena.tests.console.PageTests} lists what is tried; it runs against the EAR on each
- * server, or, by {@link org.milena.tests.console.RunningConsole}, against a server that runs anyway.
+ * End-to-end tests of the console, in a real browser, and of the REST API. {@link org.milena.tests.console.PageTests} lists the tests. They run
+ * against the EAR on each application server or, with {@link org.milena.tests.console.RunningConsole}, against a server that is already running.
  */
 package org.milena.tests.console;

@@ -15,7 +15,7 @@ import org.milena.tests.console.Console;
 import org.milena.tests.console.OidcPages;
 import org.milena.tests.console.PageTests;
 
-/** The console in a browser: everything on WildFly, a few steps on Payara. */
+/** Runs the console's browser tests: all of them on WildFly, and the smoke tests on Payara. */
 @SecondTier
 @Order(Servers.BEFORE_SERVICES)
 class ConsoleIT {

@@ -17,7 +17,7 @@ import org.milena.records.filter.Filter;
 class SearchParametersTest {
 
     @Test
-    void anAddressIsASearch() {
+    void queryParametersMapToASearchQuery() {
         assertThat(query("topic", "orders")).isEqualTo(new SearchQuery("orders", Set.of(), Start.NEWEST, 0, null, null, 50, Filter.NONE));
         assertThat(query("topic", "orders", "from", "offset", "offset", "7", "partition", "0, 3-5", "limit", "9", "key", " k ", "header", "a=b"))
                 .isEqualTo(new SearchQuery("orders", Set.of(0, 3, 4, 5), Start.OFFSET, 7, null, null, 9, new Filter("k", "", "a=b", "", "")));
@@ -33,7 +33,7 @@ class SearchParametersTest {
     }
 
     @Test
-    void aPageStartSurvivesItsUrl() {
+    void aPageStartRoundTripsThroughTheUrl() {
         PageStart start = new PageStart(true, List.of(0L, 1_000_000L, Long.MAX_VALUE));
 
         assertThat(query("topic", "orders", "before", SearchParameters.encode(start)).page()).isEqualTo(start);
@@ -42,7 +42,7 @@ class SearchParametersTest {
     }
 
     @Test
-    void namesTheCauseOfARefusal() {
+    void rejectsInvalidParametersWithTheCause() {
         assertThatThrownBy(() -> query("topic", "orders", "partition", "a")).hasMessageStartingWith("\"a\" is not a partition");
         assertThatThrownBy(() -> query("topic", "orders", "partition", "0-9999999")).hasMessageContaining("0, 3-5");
         assertThatThrownBy(() -> query("topic", "orders", "limit", "many")).hasMessage("Limit must be a whole number of 0 or more, not \"many\".");

@@ -33,7 +33,7 @@ class JsonTest {
     }
 
     @Test
-    void readsEachTypeAndLeavesOutWhatIsMissing() {
+    void readsEachTypeAndMissingFieldsAsNull() {
         Outer all = read("""
             {"name": "하늘", "count": 3, "yes": true, "at": "2026-12-24T18:00:00+09:00", "kind": "in-doubt", "any": [1],
              "settings": {"a": 1, "b": true, "c": null, "d": "x"}, "inner": [{"offset": 9223372036854775807}]}""");
@@ -49,7 +49,7 @@ class JsonTest {
     }
 
     @Test
-    void namesTheFieldThatIsWrong() {
+    void namesTheInvalidField() {
         assertRefused("{\"nmae\": \"x\"}", "nmae", "is not a field of this object. Known fields: name, count, yes");
         assertRefused("{\"name\": 1}", "name", "must be a string");
         assertRefused("{\"count\": \"1\"}", "count", "must be a 32-bit integer");
@@ -65,14 +65,14 @@ class JsonTest {
         assertRefused("{\"inner\": [{}, {\"offset\": -1}]}", "inner[1].offset", "must be 0 or more");
     }
 
-    private static void assertRefused(String json, String field, String remark) {
+    private static void assertRefused(String json, String field, String message) {
         assertThatThrownBy(() -> read(json))
                 .isInstanceOfSatisfying(InvalidFieldException.class, refused -> assertThat(refused.field()).isEqualTo(field))
-                .hasMessageStartingWith(field + " " + remark);
+                .hasMessageStartingWith(field + " " + message);
     }
 
     @Test
-    void saysWhereABodyIsNoJson() {
+    void rejectsMalformedBodiesWithTheCause() {
         assertThatThrownBy(() -> read("")).isInstanceOf(InvalidBodyException.class).hasMessageContaining("empty");
         assertThatThrownBy(() -> read("[]")).isInstanceOf(InvalidBodyException.class).hasMessageContaining("must be a JSON object");
         assertThatThrownBy(() -> read("{\n\"name\": }")).isInstanceOf(InvalidBodyException.class).hasMessageContaining("line 2");
@@ -83,14 +83,14 @@ class JsonTest {
                 .isInstanceOf(InvalidBodyException.class).hasMessageContaining("UTF-8");
     }
 
-    record Answer(long offset, double rate, Kind kind, Optional<String> absent, Optional<Integer> present, String none, Instant at, List<Inner> inner,
+    record Output(long offset, double rate, Kind kind, Optional<String> absent, Optional<Integer> present, String none, Instant at, List<Inner> inner,
                   Map<String, Long> counts, JsonValue any) {
     }
 
     @Test
-    void writesMembersInTheirOrderAndNumbersWhole() {
+    void writesFieldsInOrderAndNumbersExactly() {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        JsonOutput.write(new Answer(Long.MAX_VALUE, 1.5, Kind.IN_DOUBT, Optional.empty(), Optional.of(1), null, Instant.EPOCH, List.of(new Inner(1L)),
+        JsonOutput.write(new Output(Long.MAX_VALUE, 1.5, Kind.IN_DOUBT, Optional.empty(), Optional.of(1), null, Instant.EPOCH, List.of(new Inner(1L)),
                 Map.of("</script>\u2028", 2L), JsonInput.parse("[12345678901234567890.10]".getBytes(StandardCharsets.UTF_8))), out);
         assertThat(out.toString(StandardCharsets.UTF_8))
                 .isEqualTo("{\"offset\":9223372036854775807,\"rate\":1.5,\"kind\":\"in-doubt\",\"present\":1,\"none\":null,"

@@ -19,18 +19,23 @@ import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.platform.Caching;
 
 /**
- * The segment caches of all simulated brokers. They have chance of their own, so a seed tells the same history of the cluster in every mode: the
- * cache must change nothing that anybody can see.
+ * The segment caches of all simulated brokers. They draw from their own random number generator, so a seed produces the same cluster history in
+ * every {@link Mode}, provided that the cache has no visible effect.
  */
 final class SimCaches {
 
-    /** In the last, a cache also gets chunks that any broker has ever had: of records that were truncated since, too. */
-    enum Mode { OFF, ON, WIPED }
+    enum Mode {
+        OFF,
+        ON,
+        /** Caches are emptied at random, and may be refilled with chunks that any broker has ever stored, even of records truncated since. */
+        WIPED
+    }
 
     /** Small enough that the oldest chunks are evicted. */
-    private static final long LIMIT = 256 << 10;
+    private static final long MAX_BYTES = 256 << 10;
 
-    private record Cache(SegmentCache cache, MapStore store, Queue<Runnable> work) implements Caching, Caching.Replication {
+    /** One broker's cache. Its background tasks wait in {@code tasks} until {@link SimCaches#step} runs them. */
+    private record Cache(SegmentCache cache, MapStore store, Queue<Runnable> tasks) implements Caching, Caching.Replication {
 
         @Override
         public Replication replicate(CacheLink link, Supplier<MetadataImage> metadata, LogManager logs) {
@@ -40,7 +45,7 @@ final class SimCaches {
 
         @Override
         public void start() {
-            // chunks of other brokers arrive through wipe
+            // Chunks of other brokers arrive only through wipe().
         }
 
         @Override
@@ -50,7 +55,7 @@ final class SimCaches {
 
         @Override
         public void stop() {
-            // the cache is checked until the process ends
+            // The cache stays enabled, and is checked, until the process ends.
         }
     }
 
@@ -65,60 +70,61 @@ final class SimCaches {
         this.random = new Random(seed);
     }
 
-    /** An empty one, for a start of a broker. */
+    /** Creates an empty cache for a broker that is starting, in place of its previous one. */
     Caching start(int broker) {
         MapStore store = new MapStore();
-        Queue<Runnable> work = new ArrayDeque<>();
-        SegmentCache cache = new SegmentCache(() -> mode == Mode.OFF ? 0 : LIMIT, () -> true, store, work::add, () -> 0);
-        caches.put(broker, new Cache(cache, store, work));
+        Queue<Runnable> tasks = new ArrayDeque<>();
+        SegmentCache cache = new SegmentCache(() -> mode == Mode.OFF ? 0 : MAX_BYTES, () -> true, store, tasks::add, () -> 0);
+        caches.put(broker, new Cache(cache, store, tasks));
         return caches.get(broker);
     }
 
-    /** Lets the worker of a living broker's cache go on, or not. */
+    /** Decides at random whether a running broker's cache runs its background tasks, is wiped, and is compared with the log files. */
     void step(int broker, LogManager logs) {
         if (mode == Mode.OFF || random.nextInt(3) > 0) {
             return;
         }
-        Cache own = caches.get(broker);
-        own.cache().tick();
-        work(own);
+        Cache brokerCache = caches.get(broker);
+        brokerCache.cache().tick();
+        runTasks(brokerCache);
         if (mode == Mode.WIPED) {
-            everStored.putAll(own.store().chunks());
+            everStored.putAll(brokerCache.store().chunks());
             if (random.nextInt(8) == 0) {
-                wipe(own, logs);
+                wipe(brokerCache, logs);
             }
         }
         if (random.nextInt(10) == 0) {
-            check(logs);
+            assertCacheMatchesFiles(logs);
         }
     }
 
-    private void wipe(Cache own, LogManager logs) {
-        own.store().chunks().clear();
+    private void wipe(Cache brokerCache, LogManager logs) {
+        brokerCache.store().chunks().clear();
         if (random.nextBoolean()) {
-            everStored.entrySet().stream().filter(each -> random.nextInt(3) > 0).forEach(each -> own.store().put(each.getKey(), each.getValue()));
-            long before = own.cache().counters().adoptedBytes();
-            own.cache().reconcile(own.store(), (topicId, partition) -> logs.logs().stream()
+            everStored.entrySet().stream().filter(chunk -> random.nextInt(3) > 0)
+                    .forEach(chunk -> brokerCache.store().put(chunk.getKey(), chunk.getValue()));
+            long before = brokerCache.cache().counters().adoptedBytes();
+            brokerCache.cache().reconcile(brokerCache.store(), (topicId, partition) -> logs.logs().stream()
                     .filter(log -> log.topicId().equals(topicId) && log.topicPartition().partition() == partition).findAny());
-            work(own);
-            adoptedBytes += own.cache().counters().adoptedBytes() - before;
+            runTasks(brokerCache);
+            adoptedBytes += brokerCache.cache().counters().adoptedBytes() - before;
         }
-        check(logs);
+        assertCacheMatchesFiles(logs);
     }
 
-    private static void work(Cache cache) {
-        while (!cache.work().isEmpty()) {
-            cache.work().poll().run();
+    private static void runTasks(Cache cache) {
+        while (!cache.tasks().isEmpty()) {
+            cache.tasks().poll().run();
         }
     }
 
-    private static void check(LogManager logs) {
+    private static void assertCacheMatchesFiles(LogManager logs) {
         for (PartitionLog log : logs.logs()) {
             CachedBytes.assertEqualToFiles(log);
         }
     }
 
-    /** By all brokers, from the chunks of others. */
+    /** The bytes that the caches of all brokers have adopted from the chunks that they were refilled with. */
     long adoptedBytes() {
         return adoptedBytes;
     }

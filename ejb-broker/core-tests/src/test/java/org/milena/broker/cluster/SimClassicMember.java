@@ -12,11 +12,11 @@ import org.apache.kafka.common.message.SyncGroupRequestData.SyncGroupRequestAssi
 import org.apache.kafka.common.message.SyncGroupResponseData;
 import org.apache.kafka.common.protocol.Errors;
 
-/** A member by JoinGroup, SyncGroup and Heartbeat. As the group's leader it deals out the partitions differently in each generation. */
+/** A group member that uses the classic protocol: JoinGroup, SyncGroup and Heartbeat. As the leader, it rotates the assignment in each generation. */
 final class SimClassicMember extends SimGroupMember {
 
-    private String id = "";
-    /** Negative while it has to join. */
+    private String memberId = "";
+    /** Negative while the member needs to join or rejoin the group. */
     private int generation = -1;
 
     SimClassicMember(SimClient client, ClusterHistory history) {
@@ -29,47 +29,49 @@ final class SimClassicMember extends SimGroupMember {
             join();
             return;
         }
-        send(4, new HeartbeatRequestData().setGroupId(GROUP).setMemberId(id).setGenerationId(generation), HeartbeatResponseData.class, answer -> {
-            Errors error = Errors.forCode(answer.errorCode());
-            if (error != Errors.NONE && !(error.exception() instanceof RetriableException)) {
-                generation = -1;
-                join();
-            }
-        });
+        send(4, new HeartbeatRequestData().setGroupId(GROUP).setMemberId(memberId).setGenerationId(generation), HeartbeatResponseData.class,
+                response -> {
+                    Errors error = Errors.forCode(response.errorCode());
+                    if (error != Errors.NONE && !(error.exception() instanceof RetriableException)) {
+                        generation = -1;
+                        join();
+                    }
+                });
     }
 
     private void join() {
-        JoinGroupRequestData request = new JoinGroupRequestData().setGroupId(GROUP).setMemberId(id).setProtocolType("simulated")
+        JoinGroupRequestData request = new JoinGroupRequestData().setGroupId(GROUP).setMemberId(memberId).setProtocolType("simulated")
                 .setSessionTimeoutMs(SESSION_MS).setRebalanceTimeoutMs(REBALANCE_MS);
         request.protocols().add(new JoinGroupRequestProtocol().setName("rotating"));
-        send(5, request, JoinGroupResponseData.class, answer -> {
-            Errors error = Errors.forCode(answer.errorCode());
+        send(5, request, JoinGroupResponseData.class, response -> {
+            Errors error = Errors.forCode(response.errorCode());
             if (error == Errors.NONE) {
-                sync(answer);
+                sync(response);
             } else if (error == Errors.MEMBER_ID_REQUIRED) {
-                id = answer.memberId();
+                memberId = response.memberId();
                 join();
             } else if (error == Errors.UNKNOWN_MEMBER_ID) {
-                id = "";
+                memberId = "";
             }
         });
     }
 
-    private void sync(JoinGroupResponseData joined) {
-        SyncGroupRequestData request = new SyncGroupRequestData().setGroupId(GROUP).setMemberId(id).setGenerationId(joined.generationId());
-        int members = joined.members().size();
-        for (int member = 0; member < members; member++) {
+    private void sync(JoinGroupResponseData joinResponse) {
+        SyncGroupRequestData request = new SyncGroupRequestData().setGroupId(GROUP).setMemberId(memberId)
+                .setGenerationId(joinResponse.generationId());
+        int memberCount = joinResponse.members().size();
+        for (int member = 0; member < memberCount; member++) {
             BitSet partitions = new BitSet();
             for (int partition = 0; partition < ReplicationSimulation.PARTITIONS.size(); partition++) {
-                partitions.set(partition, (partition + joined.generationId()) % members == member);
+                partitions.set(partition, (partition + joinResponse.generationId()) % memberCount == member);
             }
-            request.assignments().add(new SyncGroupRequestAssignment().setMemberId(joined.members().get(member).memberId())
+            request.assignments().add(new SyncGroupRequestAssignment().setMemberId(joinResponse.members().get(member).memberId())
                     .setAssignment(partitions.toByteArray()));
         }
-        send(3, request, SyncGroupResponseData.class, answer -> {
-            if (answer.errorCode() == Errors.NONE.code()) {
-                generation = joined.generationId();
-                BitSet.valueOf(answer.assignment()).stream().forEach(partition -> assigned(partition, generation, id));
+        send(3, request, SyncGroupResponseData.class, response -> {
+            if (response.errorCode() == Errors.NONE.code()) {
+                generation = joinResponse.generationId();
+                BitSet.valueOf(response.assignment()).stream().forEach(partition -> assigned(partition, generation, memberId));
             }
         });
     }

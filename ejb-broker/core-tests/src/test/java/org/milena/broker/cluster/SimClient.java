@@ -13,12 +13,16 @@ import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.transaction.TransactionTopic;
 import org.milena.protocol.PrivateApiKey;
 
-/** What the simulation's Kafka clients share: they find a leader in any broker's metadata, and reach it over the simulated network. */
+/**
+ * The transport that the simulated Kafka clients share. It looks up leaders in the metadata of a random broker, and sends requests over the simulated
+ * network, which may drop, delay or duplicate them. It does not retry; that is up to the caller.
+ */
 final class SimClient {
 
-    /** The clients' end of the network. */
+    /** The id of all clients on the simulated network. Broker ids start at 1. */
     static final int HOST = 0;
 
+    /** The only partitions of the two coordinator topics. Their leaders are the group coordinator and the transaction coordinator. */
     static final TopicPartition OFFSETS = new TopicPartition(OffsetsTopic.NAME, 0);
     static final TopicPartition TRANSACTIONS = new TopicPartition(TransactionTopic.NAME, 0);
 
@@ -32,59 +36,62 @@ final class SimClient {
         this.history = history;
     }
 
-    /** The leader as a random broker knows it; null where either does not answer. */
+    /** Returns the leader according to a random broker's metadata, or null if it names none or if either broker is down or hung. */
     SimNode leader(TopicPartition partition) {
-        SimNode asked = cluster.anyNode();
-        TopicImage topic = asked.answers() ? asked.image().topic(partition.topic()) : null;
+        SimNode metadataBroker = cluster.anyNode();
+        TopicImage topic = metadataBroker.answers() ? metadataBroker.image().topic(partition.topic()) : null;
         SimNode leader = topic == null ? null : cluster.node(topic.partitions().get(partition.partition()).leader());
         return leader == null || !leader.answers() ? null : leader;
     }
 
     /**
-     * Sends a request to a broker, which may be null. One of the two callbacks is called, once, and never before this returns.
+     * Sends a Kafka request to a broker. Exactly one of the two callbacks is called, once, and never before this method returns.
      *
-     * @param request makes it anew for each delivery, because brokers write into the records that they get
-     * @param lost    there is no broker, or no answer in time; the request may still take effect
+     * @param to           the broker, or null if none was found
+     * @param request      called for each delivery, because a broker modifies the record batches that it receives
+     * @param onNoResponse called if {@code to} is null or the request times out; a request that timed out may still take effect
      */
-    <T> void send(SimNode to, int version, Supplier<ApiMessage> request, Class<T> type, Consumer<T> answered, Runnable lost) {
-        send(to, version, request, type, answer -> { }, answered, lost);
+    <T> void send(SimNode to, int version, Supplier<ApiMessage> request, Class<T> type, Consumer<T> onResponse, Runnable onNoResponse) {
+        send(to, version, request, type, response -> { }, onResponse, onNoResponse);
     }
 
-    /** @param served sees each response as the broker sends it, even one that is lost or belongs to a duplicate of the request */
-    <T> void send(SimNode to, int version, Supplier<ApiMessage> request, Class<T> type, Consumer<T> served, Consumer<T> answered, Runnable lost) {
+    /** @param onServed receives each response when the broker sends it, even one that is then lost or that belongs to a duplicate of the request */
+    <T> void send(SimNode to, int version, Supplier<ApiMessage> request, Class<T> type, Consumer<T> onServed, Consumer<T> onResponse,
+                  Runnable onNoResponse) {
         exchange(to, () -> {
             ApiMessage message = request.get();
-            return to.serve(-1, ApiKeys.forId(message.apiKey()), (short) version, message).thenApply(SimPeers::copied).thenApply(answer -> {
-                cluster.trace(() -> "broker " + to.id + " answers " + message + " with " + answer);
-                served.accept(type.cast(answer));
-                return type.cast(answer);
+            return to.serve(-1, ApiKeys.forId(message.apiKey()), (short) version, message).thenApply(SimPeers::copied).thenApply(response -> {
+                cluster.trace(() -> "broker " + to.id + " answers " + message + " with " + response);
+                onServed.accept(type.cast(response));
+                return type.cast(response);
             });
-        }, answered, lost);
+        }, onResponse, onNoResponse);
     }
 
-    /** Sends a request of the connector. */
-    void send(SimNode to, PrivateApiKey api, Struct request, Consumer<Struct> answered, Runnable lost) {
-        exchange(to, () -> to.serve(-1, api, request).whenComplete((answer, error) ->
-                cluster.trace(() -> "broker " + to.id + " answers " + request + " with " + (error == null ? answer : error))), answered, lost);
+    /** Sends one of Milena's private requests, as the JCA connector does. A request that fails with an exception gets no response, and times out. */
+    void send(SimNode to, PrivateApiKey api, Struct request, Consumer<Struct> onResponse, Runnable onNoResponse) {
+        exchange(to, () -> to.serve(-1, api, request).whenComplete((response, error) ->
+                cluster.trace(() -> "broker " + to.id + " answers " + request + " with " + (error == null ? response : error))),
+                onResponse, onNoResponse);
     }
 
-    private <T> void exchange(SimNode to, Supplier<CompletableFuture<T>> serve, Consumer<T> answered, Runnable lost) {
+    private <T> void exchange(SimNode to, Supplier<CompletableFuture<T>> serve, Consumer<T> onResponse, Runnable onNoResponse) {
         if (to == null) {
-            cluster.world.execute(lost);
+            cluster.world.execute(onNoResponse);
             return;
         }
-        AtomicBoolean isOver = new AtomicBoolean();
+        AtomicBoolean isCompleted = new AtomicBoolean();
         Consumer<Runnable> once = outcome -> {
-            if (!isOver.getAndSet(true)) {
+            if (!isCompleted.getAndSet(true)) {
                 outcome.run();
             }
         };
-        cluster.world.schedule(TIMEOUT_MS, () -> once.accept(lost));
+        cluster.world.schedule(TIMEOUT_MS, () -> once.accept(onNoResponse));
         cluster.carry(HOST, to.id, () -> {
             if (to.running()) {
-                serve.get().thenAccept(answer -> {
+                serve.get().thenAccept(response -> {
                     history.answers(to);
-                    cluster.carry(to.id, HOST, () -> once.accept(() -> answered.accept(answer)));
+                    cluster.carry(to.id, HOST, () -> once.accept(() -> onResponse.accept(response)));
                 });
             }
         });

@@ -15,122 +15,140 @@ import org.milena.broker.group.SimWorld;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.protocol.PrivateApiKey;
 
-/** Brokers and the network between them, in one thread and one time. */
+/**
+ * A simulated cluster: brokers with the ids 1 to n, the metadata store that they share, and the network between them and the clients. The
+ * constructor starts all brokers.
+ *
+ * <p>Everything runs on the test's thread and in simulated time, which passes only when {@link #world} is advanced. Simulation code must draw its
+ * random decisions from {@link #random} or another seeded generator, so that a seed reproduces a run. Adding, removing or reordering a draw changes
+ * the history of every seed.
+ *
+ * <p>Without faults, a message takes 1 to 3 ms, so messages may be reordered even then. A network fault applies to the messages that are sent after
+ * it is injected, until {@link #heal}. It does not affect access to the metadata store; {@link SimNode} has the faults of the store, the process and
+ * the disk.
+ */
 final class SimCluster {
 
-    private record Way(int from, int to) {
+    /** One direction of the connection between two hosts. */
+    private record Link(int from, int to) {
     }
 
-    /** Longer than anybody waits for an answer, so that a request may arrive after the one that repeats it. */
-    private static final int LONGEST_DELAY_MS = 4_000;
+    /** Exceeds the timeouts of {@link SimClient} and {@link SimPeers}, so that a request may arrive after its own retry. */
+    private static final int MAX_DELAY_MS = 4_000;
 
-    private static final boolean TRACES = Boolean.getBoolean("trace");
+    private static final boolean TRACE_ENABLED = Boolean.getBoolean("trace");
 
-    /** One of Milena's own requests between brokers. */
+    /** A request between brokers that belongs to Milena's private protocol rather than to Kafka's. */
     record PrivateRequest(int from, int to, PrivateApiKey api, Struct content) {
     }
 
     final SimWorld world = new SimWorld();
+    /** The connection through which the test itself accesses the metadata store. The store faults of individual brokers do not affect it. */
     final InMemoryMetadataStore store = new InMemoryMetadataStore();
     final Random random;
     final Map<String, String> settings;
     final List<SimNode> nodes;
     final SimCaches caches;
-    /** Sees each of Kafka's requests between brokers. */
+    /** Is called with each Kafka request that one broker sends to another. */
     Consumer<ApiMessage> observer = request -> { };
-    /** Sees each of those, and says whether the network carries it. */
+    /** Is called with each private request that one broker sends to another. If it returns false, the request is dropped and times out. */
     Predicate<PrivateRequest> carries = request -> true;
-    private final Set<Way> cut = new HashSet<>();
-    private final Set<Integer> delaying = new HashSet<>();
-    private final Set<Integer> duplicating = new HashSet<>();
+    private final Set<Link> cutLinks = new HashSet<>();
+    private final Set<Integer> delayedBrokers = new HashSet<>();
+    private final Set<Integer> duplicatedBrokers = new HashSet<>();
     private long lastLateNanos = Long.MIN_VALUE / 2;
 
     SimCluster(Random random, int size) {
         this(random, size, Map.of());
     }
 
-    /** @param settings of each broker, beside those that it has anyway */
-    SimCluster(Random random, int size, Map<String, String> settings) {
-        this(random, size, settings, new SimCaches(SimCaches.Mode.ON, 0));
+    /** @param configOverrides configs for all brokers, which take precedence over the defaults of {@link SimNode} */
+    SimCluster(Random random, int size, Map<String, String> configOverrides) {
+        this(random, size, configOverrides, new SimCaches(SimCaches.Mode.ON, 0));
     }
 
-    SimCluster(Random random, int size, Map<String, String> settings, SimCaches caches) {
+    SimCluster(Random random, int size, Map<String, String> configOverrides, SimCaches caches) {
         this.caches = caches;
         this.random = random;
-        this.settings = settings;
+        this.settings = configOverrides;
         nodes = IntStream.rangeClosed(1, size).mapToObj(id -> new SimNode(id, this, store.forAnother())).toList();
         nodes.forEach(SimNode::start);
     }
 
-    /** With {@code -Dtrace=true} a history is told. */
-    void trace(Supplier<Object> what) {
-        if (TRACES) {
-            System.out.println(world.nanoTime() / 1_000_000 + " " + what.get());
+    /** Prints a message with the simulated time if {@code -Dtrace=true} is set. Otherwise the supplier is not called, so it must not change state. */
+    void trace(Supplier<Object> message) {
+        if (TRACE_ENABLED) {
+            System.out.println(world.nanoTime() / 1_000_000 + " " + message.get());
         }
     }
 
-    /** Null where there is none. */
+    /** Returns null if no broker has this id, for example for the leader -1. */
     SimNode node(int id) {
         return id < 1 || id > nodes.size() ? null : nodes.get(id - 1);
     }
 
+    /** Returns a random broker, which may be down or hung. */
     SimNode anyNode() {
         return nodes.get(random.nextInt(nodes.size()));
     }
 
-    /** Whether all brokers answer, and each sees every partition with a leader and all replicas in sync. */
+    /** Whether every broker is responsive, knows at least one topic, and sees each partition with a leader and with all replicas in the ISR. */
     boolean isInSync() {
         return nodes.stream().allMatch(node -> node.answers() && !node.image().topicsById().isEmpty() && node.image().topicsById().values().stream()
                 .flatMap(topic -> topic.partitions().stream()).allMatch(each -> each.leader() >= 0 && each.isr().size() == each.replicas().size()));
     }
 
-    /** Brings a message, in its time and not always, to the other end. */
+    /**
+     * Sends a message over the network, which may drop, delay or duplicate it.
+     *
+     * @param message runs once for each delivery, whether or not the receiver is running
+     */
     void carry(int from, int to, Runnable message) {
-        if (cut.contains(new Way(from, to))) {
+        if (cutLinks.contains(new Link(from, to))) {
             return;
         }
-        if (strikes(delaying, from, to)) {
-            carryLate(message);
+        if (isAffected(delayedBrokers, from, to)) {
+            transmitDelayed(message);
         } else {
             world.schedule(1 + random.nextInt(3), message);
         }
-        if (strikes(duplicating, from, to)) {
-            carryLate(message);
+        if (isAffected(duplicatedBrokers, from, to)) {
+            transmitDelayed(message);
         }
     }
 
-    private boolean strikes(Set<Integer> faulty, int from, int to) {
-        return (faulty.contains(from) || faulty.contains(to)) && random.nextInt(5) == 0;
+    private boolean isAffected(Set<Integer> faultyBrokers, int from, int to) {
+        return (faultyBrokers.contains(from) || faultyBrokers.contains(to)) && random.nextInt(5) == 0;
     }
 
-    private void carryLate(Runnable message) {
-        world.schedule(random.nextInt(random.nextBoolean() ? 100 : LONGEST_DELAY_MS), () -> {
+    private void transmitDelayed(Runnable message) {
+        world.schedule(random.nextInt(random.nextBoolean() ? 100 : MAX_DELAY_MS), () -> {
             lastLateNanos = world.nanoTime();
             message.run();
         });
     }
 
-    /** When the last message arrived that was late. */
+    /** The time at which a delayed or duplicated message was last delivered. */
     long lastLateNanos() {
         return lastLateNanos;
     }
 
-    /** Some messages from and to this broker are late, and overtaken by others. */
+    /** Delays one in five messages from and to this broker, so that later messages overtake them. */
     void delay(int broker) {
-        delaying.add(broker);
+        delayedBrokers.add(broker);
     }
 
-    /** Some messages from and to this broker arrive once more, later. */
+    /** Delivers one in five messages from and to this broker a second time, after a random delay. */
     void duplicate(int broker) {
-        duplicating.add(broker);
+        duplicatedBrokers.add(broker);
     }
 
-    /** Nothing comes through in this direction. */
+    /** Drops all messages in this direction. */
     void cut(int from, int to) {
-        cut.add(new Way(from, to));
+        cutLinks.add(new Link(from, to));
     }
 
-    /** Nothing comes through between this broker and the others. */
+    /** Drops all messages between this broker and the other brokers. Clients can still reach it. */
     void isolate(int broker) {
         nodes.stream().filter(other -> other.id != broker).forEach(other -> {
             cut(broker, other.id);
@@ -138,9 +156,10 @@ final class SimCluster {
         });
     }
 
+    /** Ends all cuts, delays and duplication. Messages that are already delayed still arrive late. */
     void heal() {
-        cut.clear();
-        delaying.clear();
-        duplicating.clear();
+        cutLinks.clear();
+        delayedBrokers.clear();
+        duplicatedBrokers.clear();
     }
 }

@@ -12,11 +12,11 @@ import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 
-/** Reads one partition by Fetch, and has all that it gets checked. */
+/** A consumer that fetches one partition from offset 0, and checks every entry that it receives against the {@link ClusterHistory}. */
 final class SimConsumer {
 
-    /** The last version that names topics. */
-    private static final int VERSION = 12;
+    /** The last version that identifies topics by name. */
+    private static final int FETCH_VERSION = 12;
 
     private final SimClient client;
     private final ClusterHistory history;
@@ -35,15 +35,16 @@ final class SimConsumer {
         return position == history.of(partition).committed().size();
     }
 
+    /** Sends a Fetch request, even if an earlier one is still in flight. */
     void poll() {
         FetchRequestData request = new FetchRequestData().setIsolationLevel(isolation.id()).setTopics(List.of(new FetchTopic()
                 .setTopic(partition.topic()).setPartitions(List.of(new FetchPartition().setPartition(partition.partition()).setFetchOffset(position)
                         .setPartitionMaxBytes(1 << 20)))));
-        client.send(client.leader(partition), VERSION, () -> request, FetchResponseData.class,
-                answer -> take(answer.responses().get(0).partitions().get(0)), () -> { });
+        client.send(client.leader(partition), FETCH_VERSION, () -> request, FetchResponseData.class,
+                response -> handlePartitionData(response.responses().get(0).partitions().get(0)), () -> { });
     }
 
-    private void take(PartitionData data) {
+    private void handlePartitionData(PartitionData data) {
         if (data.records() instanceof MemoryRecords records && records.sizeInBytes() > 0) {
             List<LogEntry> entries = LogEntry.of(records);
             position = Math.max(position, entries.get(entries.size() - 1).offset() + 1);
@@ -52,15 +53,15 @@ final class SimConsumer {
     }
 
     private void check(List<LogEntry> entries, PartitionData data) {
-        Map<Long, Long> lastMarkers = new HashMap<>();
+        Map<Long, Long> lastAbortOffsets = new HashMap<>();
         for (LogEntry entry : entries) {
             history.of(partition).fetched(entry);
             if (entry.kind() == LogEntry.Kind.ABORT) {
-                lastMarkers.put(entry.producerId(), entry.offset());
+                lastAbortOffsets.put(entry.producerId(), entry.offset());
             } else if (entry.kind() == LogEntry.Kind.TRANSACTIONAL && isolation == IsolationLevel.READ_COMMITTED) {
-                long lastMarker = lastMarkers.getOrDefault(entry.producerId(), -1L);
+                long lastAbortOffset = lastAbortOffsets.getOrDefault(entry.producerId(), -1L);
                 history.transactions.fetched(entry, data.abortedTransactions().stream().anyMatch(aborted -> aborted.producerId() == entry.producerId()
-                        && aborted.firstOffset() > lastMarker && aborted.firstOffset() <= entry.offset()));
+                        && aborted.firstOffset() > lastAbortOffset && aborted.firstOffset() <= entry.offset()));
             }
         }
     }

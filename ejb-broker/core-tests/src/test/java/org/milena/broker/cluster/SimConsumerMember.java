@@ -7,34 +7,34 @@ import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData.TopicPa
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.protocol.Errors;
 
-/** A member by ConsumerGroupHeartbeat (KIP-848). It gives up and takes partitions as soon as it is told. */
+/** A group member that uses the consumer protocol (KIP-848). It applies each new assignment as soon as a heartbeat response contains it. */
 final class SimConsumerMember extends SimGroupMember {
 
-    private final String id;
-    private int epoch;
+    private final String memberId;
+    private int memberEpoch;
     private List<TopicPartitions> owned = List.of();
 
-    SimConsumerMember(SimClient client, ClusterHistory history, String id) {
+    SimConsumerMember(SimClient client, ClusterHistory history, String memberId) {
         super(client, history);
-        this.id = id;
+        this.memberId = memberId;
     }
 
     @Override
     void next() {
-        send(1, new ConsumerGroupHeartbeatRequestData().setGroupId(GROUP).setMemberId(id).setMemberEpoch(epoch).setRebalanceTimeoutMs(REBALANCE_MS)
-                .setSubscribedTopicNames(List.of(ReplicationSimulation.TOPIC)).setTopicPartitions(owned), ConsumerGroupHeartbeatResponseData.class,
-                this::take);
+        send(1, new ConsumerGroupHeartbeatRequestData().setGroupId(GROUP).setMemberId(memberId).setMemberEpoch(memberEpoch)
+                .setRebalanceTimeoutMs(REBALANCE_MS).setSubscribedTopicNames(List.of(ReplicationSimulation.TOPIC)).setTopicPartitions(owned),
+                ConsumerGroupHeartbeatResponseData.class, this::handleHeartbeatResponse);
     }
 
-    private void take(ConsumerGroupHeartbeatResponseData answer) {
-        Errors error = Errors.forCode(answer.errorCode());
+    private void handleHeartbeatResponse(ConsumerGroupHeartbeatResponseData response) {
+        Errors error = Errors.forCode(response.errorCode());
         if (error == Errors.NONE) {
-            epoch = answer.memberEpoch();
-            owned = answer.assignment().topicPartitions().stream()
+            memberEpoch = response.memberEpoch();
+            owned = response.assignment().topicPartitions().stream()
                     .map(topic -> new TopicPartitions().setTopicId(topic.topicId()).setPartitions(topic.partitions())).toList();
-            owned.forEach(topic -> topic.partitions().forEach(partition -> assigned(partition, epoch, id)));
+            owned.forEach(topic -> topic.partitions().forEach(partition -> assigned(partition, memberEpoch, memberId)));
         } else if (!(error.exception() instanceof RetriableException)) {
-            epoch = 0;
+            memberEpoch = 0;
             owned = List.of();
         }
     }

@@ -37,7 +37,7 @@ class SimExecutor extends AbstractExecutorService implements Scheduler {
 
     @Override
     public Task schedule(long delayMs, Runnable action) {
-        Runnable task = action::run; // identifies this scheduling in the queue
+        Runnable task = action::run; // A distinct object, so that cancelling removes only this entry from the queue.
         Task timer = process.schedule(delayMs, () -> execute(task));
         return () -> {
             timer.cancel();
@@ -60,7 +60,10 @@ class SimExecutor extends AbstractExecutorService implements Scheduler {
         }
     }
 
-    /** Lets time pass in the middle of a task, if this thread is the caller. */
+    /**
+     * Blocks this executor's current task for the given simulated time, during which other threads run. Does nothing if this executor is not running
+     * a task, as when the test itself calls the metadata store.
+     */
     void block(long ms) {
         if (state == State.RUNNING) {
             state = State.BLOCKED;

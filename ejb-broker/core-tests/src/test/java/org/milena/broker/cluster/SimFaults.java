@@ -12,78 +12,114 @@ import org.milena.broker.log.SimulatedDisk;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.metadata.MetadataImages;
 
-/** Lets faults strike a simulated cluster, as far as it promises to survive them, and mends them. */
+/**
+ * Injects random faults into a simulated cluster, and repairs them. A fault that loses data is skipped if the cluster does not guarantee to survive
+ * it in its current state, so a violated {@link Invariant} points to a bug. The exception is the known limit of metadata rollbacks that
+ * {@code docs/internals/rules-metadata.md} describes.
+ *
+ * <p>The test calls {@link #step} between the steps of its workload, and {@link #mendAll} before it checks that the cluster recovers.
+ */
 final class SimFaults {
 
-    /** What may go wrong. */
+    /** The kinds of fault. {@link SimFaults#step} draws them by ordinal, so adding or reordering constants changes the history of every seed. */
     enum Fault {
-        KILL, POWER_CUT, DISK_LOST, HANG, STOP,
-        RESTORED, PARTITION_REMOVED,
-        ONE_WAY_CUT, ISOLATION, DELAYS, DUPLICATES,
-        STORE_UNREACHABLE, STORE_LATE, STORE_ANSWER_LOST, STORE_GOES_BACK
+        /** The process is killed; the page cache survives. */
+        KILL,
+        /** The machine loses power, and with it some of the unflushed writes. */
+        POWER_CUT,
+        /** The process is killed, and its disk is replaced with an empty one. */
+        DISK_LOST,
+        /** The process is paused. */
+        HANG,
+        /** A controlled shutdown begins, and the process ends cleanly within two seconds, whether or not its partitions have new leaders. */
+        STOP,
+        /** The process is killed if it is running, and its log directory is restored from an earlier backup or snapshot. */
+        RESTORED,
+        /** The process is killed, and its directory of the workload's first partition is deleted. */
+        PARTITION_REMOVED,
+        /** Messages from the broker to one other broker are dropped. */
+        ONE_WAY_CUT,
+        /** Messages between the broker and all other brokers are dropped. */
+        ISOLATION,
+        /** Some messages from and to the broker are delayed. */
+        DELAYS,
+        /** Some messages from and to the broker are delivered twice. */
+        DUPLICATES,
+        /** The broker cannot reach the metadata store. */
+        STORE_UNREACHABLE,
+        /** Two of the broker's calls to the metadata store, or their responses, are delayed. */
+        STORE_LATE,
+        /** The broker's next partition update is committed in the metadata store, but the response is lost. */
+        STORE_ANSWER_LOST,
+        /** The metadata store fails over to a standby that lacks the latest commits. */
+        STORE_GOES_BACK
     }
 
-    /** What a failover of the database loses, at least. */
-    private static final long REPLICATION_LAG_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** The minimum time between two refreshes of {@link #standby}. */
+    private static final long STANDBY_REFRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** A snapshot of a running broker is recognised as outdated once this many heartbeats have followed. */
+    /** A broker recognises a restored snapshot of its disk as outdated once this many heartbeats have followed the snapshot. */
     private static final int HEARTBEATS_SINCE_SNAPSHOT = 8;
 
     private static final Path LOGS = Path.of("/logs");
 
+    /** A copy of a broker's disk, and the broker's heartbeat count when the copy was taken. */
     private record Backup(SimulatedDisk disk, long heartbeats) {
     }
 
+    /** How often each fault has been injected. */
     final Map<Fault, Integer> struck = new EnumMap<>(Fault.class);
 
     private final SimCluster cluster;
     private final Random random;
-    private final int minInSync;
-    private final boolean forgets;
-    private final LongConsumer goOn;
+    private final int minIsr;
+    private final boolean storeMayRollBack;
+    private final LongConsumer runWorkload;
     private final Map<SimNode, Backup> backups = new HashMap<>();
-    /** A broker has lost records since all replicas were in sync last. */
-    private boolean anyDoubtful;
-    /** The metadata store as it was a moment ago. */
-    private InMemoryMetadataStore replica;
-    private long replicatedNanos;
+    /** Whether a broker has lost records since all replicas were last in sync. */
+    private boolean hasUnrepairedLoss;
+    /** A recent copy of the metadata store, to which {@link Fault#STORE_GOES_BACK} rolls it back. Null unless rollbacks are enabled. */
+    private InMemoryMetadataStore standby;
+    private long standbyRefreshedNanos;
 
     /**
-     * @param forgets whether the metadata store may go back in time
-     * @param goOn    lets clients work, and so many milliseconds pass
+     * @param minIsr           the cluster's {@code min.insync.replicas}; faults that lose records are injected only if it is 2
+     * @param storeMayRollBack enables {@link Fault#STORE_GOES_BACK}, and disables {@link Fault#RESTORED}
+     * @param runWorkload      lets the clients send requests, and advances the time by the given milliseconds; called during faults that take time
      */
-    SimFaults(SimCluster cluster, int minInSync, boolean forgets, LongConsumer goOn) {
+    SimFaults(SimCluster cluster, int minIsr, boolean storeMayRollBack, LongConsumer runWorkload) {
         this.cluster = cluster;
         this.random = cluster.random;
-        this.minInSync = minInSync;
-        this.forgets = forgets;
-        this.goOn = goOn;
+        this.minIsr = minIsr;
+        this.storeMayRollBack = storeMayRollBack;
+        this.runWorkload = runWorkload;
     }
 
-    /** Now and then something breaks, or is mended. */
+    /** Randomly injects a fault, repairs one, backs up a broker's disk, or does nothing. May advance the time. */
     void step() {
-        int chance = random.nextInt(9);
-        if (chance == 0) {
-            strike(Fault.values()[random.nextInt(Fault.values().length)]);
-        } else if (chance == 1) {
-            mend();
-        } else if (chance == 2 && forgets) {
-            strike(Fault.STORE_GOES_BACK);
-        } else if (chance == 3 && random.nextBoolean()) {
+        int draw = random.nextInt(9);
+        if (draw == 0) {
+            inject(Fault.values()[random.nextInt(Fault.values().length)]);
+        } else if (draw == 1) {
+            repairOneFault();
+        } else if (draw == 2 && storeMayRollBack) {
+            inject(Fault.STORE_GOES_BACK);
+        } else if (draw == 3 && random.nextBoolean()) {
             backups.computeIfAbsent(cluster.anyNode(), this::backUp);
         }
-        if (forgets && (replica == null || cluster.world.nanoTime() - replicatedNanos > REPLICATION_LAG_NANOS && random.nextInt(3) == 0)) {
-            replica = cluster.store.copy();
-            replicatedNanos = cluster.world.nanoTime();
+        if (storeMayRollBack
+                && (standby == null || cluster.world.nanoTime() - standbyRefreshedNanos > STANDBY_REFRESH_NANOS && random.nextInt(3) == 0)) {
+            standby = cluster.store.copy();
+            standbyRefreshedNanos = cluster.world.nanoTime();
         }
     }
 
-    private void strike(Fault fault) {
+    private void inject(Fault fault) {
         SimNode node = cluster.anyNode();
         boolean isAllowed = switch (fault) {
-            case STORE_GOES_BACK -> losesChanges();
+            case STORE_GOES_BACK -> canRollBackStore();
             case POWER_CUT, DISK_LOST, PARTITION_REMOVED -> node.answers() && mayLoseRecords();
-            case RESTORED -> !forgets && backups.containsKey(node)
+            case RESTORED -> !storeMayRollBack && backups.containsKey(node)
                     && heartbeats(node) - backups.get(node).heartbeats > HEARTBEATS_SINCE_SNAPSHOT && mayLoseRecords();
             default -> node.answers();
         };
@@ -95,17 +131,17 @@ final class SimFaults {
         switch (fault) {
             case KILL -> node.kill();
             case POWER_CUT -> {
-                anyDoubtful = true;
+                hasUnrepairedLoss = true;
                 node.powerCut(random);
             }
             case DISK_LOST -> {
-                anyDoubtful = true;
+                hasUnrepairedLoss = true;
                 node.loseDisk();
             }
             case HANG -> node.hang();
             case STOP -> {
                 node.leave();
-                goOn.accept(random.nextInt(2_000));
+                runWorkload.accept(random.nextInt(2_000));
                 node.shutDown();
                 backups.computeIfAbsent(node, this::backUp);
             }
@@ -118,7 +154,7 @@ final class SimFaults {
             case STORE_UNREACHABLE -> node.cutFromStore(true);
             case STORE_LATE -> node.delayStore(2);
             case STORE_ANSWER_LOST -> node.loseNextAnswer();
-            case STORE_GOES_BACK -> goBack();
+            case STORE_GOES_BACK -> rollBackStore();
         }
     }
 
@@ -131,67 +167,76 @@ final class SimFaults {
     }
 
     private void restore(SimNode node, Path directory, SimulatedDisk backup) {
-        anyDoubtful = true;
+        hasUnrepairedLoss = true;
         if (node.running()) {
             node.kill();
         }
         node.restore(directory, backup);
     }
 
-    /** No broker fails before all is put back, but clients go on. */
-    private void goBack() {
-        long before = cluster.store.view().changes();
+    /** Rolls the metadata store back, and waits until the brokers have restored the lost changes. Clients keep running, but no fault is added. */
+    private void rollBackStore() {
+        long changeNumber = cluster.store.view().changes();
         cluster.nodes.forEach(node -> node.delayStore(0));
-        cluster.store.goBackTo(replica);
-        for (int tenths = 0; cluster.store.view().changes() < before; tenths++) {
-            Invariant.PROGRESS.check(tenths < 60, () -> "what the metadata store has forgotten is not put back");
-            goOn.accept(100);
+        cluster.store.goBackTo(standby);
+        for (int waits = 0; cluster.store.view().changes() < changeNumber; waits++) {
+            Invariant.PROGRESS.check(waits < 60, () -> "the brokers have not restored the changes that the metadata store lost");
+            runWorkload.accept(100);
         }
     }
 
     /**
-     * A failover of the database loses something that the controller knows; or where it is gone in the same moment, all others. What nobody knows any
-     * more can't be put back. So it is with a change whose answer was lost, until the controller has read the metadata again; and with changes of a
-     * controller that has just come back from a silence: with the old metadata the others take it for dead. A broker that has just started takes the
-     * old metadata for new.
+     * Whether a rollback would lose changes that the brokers can restore. The controller must know all changes; if it is unavailable, all available
+     * brokers must. A rollback is also ruled out in these cases:
+     *
+     * <ul>
+     * <li>The response to a change was lost, and the controller has not read the metadata again, so it cannot restore that change.
+     * <li>The controller has only just resumed its heartbeats. After the rollback, the other brokers would consider it dead.
+     * <li>A broker has only just started. It would accept the old metadata as current.
+     * </ul>
      */
-    private boolean losesChanges() {
+    private boolean canRollBackStore() {
         ClusterView view = cluster.store.view();
         SimNode controller = cluster.node(view.controller());
-        List<SimNode> here = cluster.nodes.stream().filter(node -> node.answers() && node.reachesStore()).toList();
-        return forgets && replica != null && replica.view().changes() < view.changes() && !here.isEmpty()
-                && here.stream().allMatch(SimNode::hasSettled)
-                && here.stream().allMatch(node -> node.image().controllerId() == view.controller())
-                && (here.contains(controller) ? controller.isHeard() && knowsAll(controller) : here.stream().allMatch(this::knowsAll));
+        List<SimNode> available = cluster.nodes.stream().filter(node -> node.answers() && node.reachesStore()).toList();
+        return storeMayRollBack && standby != null && standby.view().changes() < view.changes() && !available.isEmpty()
+                && available.stream().allMatch(SimNode::hasSettled)
+                && available.stream().allMatch(node -> node.image().controllerId() == view.controller())
+                && (available.contains(controller) ? controller.isHeard() && hasCurrentMetadata(controller)
+                        : available.stream().allMatch(this::hasCurrentMetadata));
     }
 
-    private boolean knowsAll(SimNode node) {
+    private boolean hasCurrentMetadata(SimNode node) {
         return cluster.store.load().topics().stream().allMatch(row -> node.image().topic(row.name()) != null && node.image().topic(row.name())
                 .partitions().equals(row.partitions().stream().map(MetadataImages::partition).toList()));
     }
 
-    /** Acknowledged records outlive losses on fewer machines than min.insync.replicas: on one, until all have caught up again. */
+    /**
+     * Whether a broker may lose records now. Acknowledged records survive a loss on fewer than {@code min.insync.replicas} brokers. With a value of 2
+     * that is one broker, so the next loss must wait until the previous one is reported to the controller and all replicas are in sync again.
+     */
     private boolean mayLoseRecords() {
-        anyDoubtful &= !(cluster.nodes.stream().noneMatch(SimNode::hasUnreportedLoss) && cluster.isInSync());
-        return minInSync == 2 && !anyDoubtful;
+        hasUnrepairedLoss &= !(cluster.nodes.stream().noneMatch(SimNode::hasUnreportedLoss) && cluster.isInSync());
+        return minIsr == 2 && !hasUnrepairedLoss;
     }
 
-    private void mend() {
-        List<SimNode> down = cluster.nodes.stream().filter(node -> !node.answers()).toList();
-        if (down.isEmpty() || random.nextInt(3) == 0) {
-            mendNetwork();
+    private void repairOneFault() {
+        List<SimNode> unresponsive = cluster.nodes.stream().filter(node -> !node.answers()).toList();
+        if (unresponsive.isEmpty() || random.nextInt(3) == 0) {
+            repairNetwork();
         } else {
-            mend(down.get(random.nextInt(down.size())));
+            repair(unresponsive.get(random.nextInt(unresponsive.size())));
         }
     }
 
-    private void mendNetwork() {
+    /** Ends all network faults, and lets all brokers reach the metadata store again. */
+    private void repairNetwork() {
         cluster.trace(() -> "the network is mended");
         cluster.heal();
-        cluster.nodes.forEach(each -> each.cutFromStore(false));
+        cluster.nodes.forEach(node -> node.cutFromStore(false));
     }
 
-    private void mend(SimNode node) {
+    private void repair(SimNode node) {
         cluster.trace(() -> "broker " + node.id + " is mended");
         if (!node.running()) {
             node.cutFromStore(false);
@@ -201,9 +246,10 @@ final class SimFaults {
         }
     }
 
+    /** Repairs the network, cancels pending store delays, and restarts or resumes all brokers. Does not wait for the cluster to recover. */
     void mendAll() {
-        mendNetwork();
+        repairNetwork();
         cluster.nodes.forEach(node -> node.delayStore(0));
-        cluster.nodes.forEach(this::mend);
+        cluster.nodes.forEach(this::repair);
     }
 }

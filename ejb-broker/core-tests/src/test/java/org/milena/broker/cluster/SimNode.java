@@ -40,7 +40,13 @@ import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.protocol.PrivateApiKey;
 import org.milena.protocol.StructMessage;
 
-/** One machine of the simulation. Each start runs a real {@link Broker} on a {@link SimPlatform}; the disk outlives the process. */
+/**
+ * One machine of a {@link SimCluster}, with the faults of its process, its disk and its connection to the metadata store. Each {@link #start} runs a
+ * new, real {@link Broker} on a {@link SimPlatform}; the disk outlives the process.
+ *
+ * <p>The process is responsive, hung or down. While it is down, {@link #threads} is null and no request may be passed to {@link #serve}, but
+ * {@link #broker}, {@link #replicas}, {@link #topics} and {@link #image} still return the state of the last process.
+ */
 final class SimNode {
 
     /** The free space that the disk reports. Housekeeping notices a change within two seconds. */
@@ -61,9 +67,9 @@ final class SimNode {
         }
     }
 
-    /** The cleaner has no threads, because histories and tests choose when to {@link #compact}. */
-    private static final Map<String, String> CONFIG = Map.of("log.dirs", "/logs", "replica.lag.time.max.ms", "2000", "log.cleaner.threads", "0",
-            "milena.log.dir.min.free", String.valueOf(5 << 20));
+    /** The log cleaner has no threads, because simulations and tests decide when to {@link #compact}. */
+    private static final Map<String, String> DEFAULT_CONFIG = Map.of("log.dirs", "/logs", "replica.lag.time.max.ms", "2000",
+            "log.cleaner.threads", "0", "milena.log.dir.min.free", String.valueOf(5 << 20));
     private static final CleanerSettings CLEANER = new CleanerSettings(1 << 14, 0.9, 1 << 12, Double.MAX_VALUE);
 
     final int id;
@@ -75,12 +81,12 @@ final class SimNode {
     private Broker broker;
     private Space space = Space.SUFFICIENT;
     private int boots;
-    /** It has lost records, and no controller has heard so. */
+    /** Whether the broker may have lost records, and no controller has been notified yet. */
     private boolean hasUnreportedLoss;
-    private boolean isCutFromStore;
-    /** When it reached the metadata store again after it could not. */
-    private long reachedNanos = Long.MIN_VALUE / 2;
-    /** When it went on after it had hung. */
+    private boolean isStoreUnreachable;
+    /** The time at which the metadata store last became reachable again. */
+    private long storeReconnectedNanos = Long.MIN_VALUE / 2;
+    /** The time at which the process last resumed after a hang. */
     long wokeNanos = Long.MIN_VALUE / 2;
     private long startedNanos;
     ReplicaManager replicas;
@@ -97,11 +103,12 @@ final class SimNode {
         return threads;
     }
 
+    /** Whether the process exists. It may be hung. */
     boolean running() {
         return threads != null;
     }
 
-    /** Neither ended nor hanging. */
+    /** Whether the process is running and not hung. */
     boolean answers() {
         return running() && threads.live();
     }
@@ -110,6 +117,7 @@ final class SimNode {
         return broker.logs().log(partition).orElseThrow();
     }
 
+    /** Whether the broker has a log of this partition, and not one of another topic with the same name. */
     boolean holds(TopicPartition partition, Uuid topicId) {
         return broker.logs().log(partition).filter(log -> log.topicId().equals(topicId)).isPresent();
     }
@@ -122,12 +130,13 @@ final class SimNode {
         return broker.metadata();
     }
 
+    /** Starts a new process on the current disk. The node must be down. */
     void start() {
         startedNanos = cluster.world.nanoTime();
-        store.decideAs(0); // each start has a store of its own
+        store.decideAs(0); // The store object is reused, so reset the controller epoch that the previous process left in it.
         threads = new SimThreads(cluster.world);
         SimPlatform platform = new SimPlatform(this, cluster, threads);
-        Map<String, String> config = new HashMap<>(CONFIG);
+        Map<String, String> config = new HashMap<>(DEFAULT_CONFIG);
         config.putAll(Map.of("node.id", String.valueOf(id), "listeners", "PLAINTEXT://node-" + id + ":9092"));
         config.putAll(cluster.settings);
         MetadataStore metadata = slowStore.calledBy(platform.scheduler("metadata"), MetadataStore.class);
@@ -149,19 +158,19 @@ final class SimNode {
         cluster.caches.step(id, broker.logs());
     }
 
-    /** Topics of which some broker may still have logs. */
+    /** The ids of the deleted topics of which some broker may still have logs, according to the metadata store. */
     Set<Uuid> deleted() {
         return store.load().deleted();
     }
 
-    /** The process ends; its page cache stays. */
+    /** Kills the process, as {@code kill -9} does. Unflushed writes survive in the page cache. */
     void kill() {
         threads.end();
         threads = null;
         disk.kill();
     }
 
-    /** Begins the controlled shutdown; the process ends a little later. */
+    /** Begins the controlled shutdown. The process keeps running until {@link #shutDown} or {@link #kill}. */
     void leave() {
         broker.leave(threads);
     }
@@ -176,14 +185,14 @@ final class SimNode {
         return cluster.store.view().members().stream().filter(member -> member.id() == id).findAny().orElseThrow();
     }
 
-    /** Lets time pass, and counts the heartbeats that reach the metadata store meanwhile. */
+    /** Advances the time, and returns the number of this broker's heartbeats that reached the metadata store meanwhile. */
     long heartbeatsDuring(long ms) {
         long before = registration().beats();
         cluster.world.advance(ms);
         return registration().beats() - before;
     }
 
-    /** The machine loses what was not on disk. */
+    /** Cuts the machine's power. The process ends, and a random part of the unflushed writes is lost. */
     void powerCut(Random random) {
         threads.end();
         threads = null;
@@ -192,25 +201,25 @@ final class SimNode {
         hasUnreportedLoss = true;
     }
 
-    /** The process ends, and its next start has an empty disk. */
+    /** Kills the process, and replaces the disk with an empty one. */
     void loseDisk() {
         kill();
         disk = new SimulatedDisk();
         hasUnreportedLoss = true;
     }
 
-    /** The process ends after {@link #leave}, and leaves a clean-shutdown marker. */
+    /** Ends the process, normally after {@link #leave}, and leaves the logs as a clean shutdown does, with its marker. */
     void shutDown() {
         kill();
         CleanShutdown.of(broker.logs(), disk, broker.config().get().logDirs(), id, cluster.world);
     }
 
-    /** A snapshot of the volume if the broker runs, else a backup. */
+    /** Returns a copy of the disk: a volume snapshot if the broker is running, otherwise an offline backup. */
     SimulatedDisk backUp() {
         return disk.copy();
     }
 
-    /** While the broker is down: replaces a directory, or deletes it if the backup has none. */
+    /** Replaces a directory with its copy in the backup, or deletes it if the backup has none. The broker must be down. */
     void restore(Path directory, SimulatedDisk backup) {
         disk.restore(directory, backup);
         hasUnreportedLoss = true;
@@ -220,12 +229,12 @@ final class SimNode {
         return disk;
     }
 
-    /** The machine of a broker that is down boots again, and has lost nothing. */
+    /** Gives the machine a new boot id, as a reboot does, without losing any writes. The broker must be down. */
     void reboot() {
         boots++;
     }
 
-    /** One round of compaction; true if a log was due. */
+    /** Runs one round of log compaction, and returns whether a log was due for it. */
     boolean compact() {
         try {
             return broker.logs().cleanOnce(broker.logs().directories().get(0));
@@ -242,7 +251,7 @@ final class SimNode {
         space = free;
     }
 
-    /** Nothing can be written any more. Housekeeping notices after the first failure. */
+    /** Makes all writes fail until the process ends. Housekeeping notices after the first failure. */
     void breakDisk() {
         disk.fault((operation, file) -> {
             if (operation == SimulatedDisk.Operation.WRITE) {
@@ -251,6 +260,7 @@ final class SimNode {
         });
     }
 
+    /** Pauses all threads of the process. Requests and timers are queued until {@link #goOn}. */
     void hang() {
         threads.hang();
     }
@@ -260,36 +270,38 @@ final class SimNode {
         threads.goOn();
     }
 
-    /** It has read the metadata again since the controller heard what it has. */
+    /** Whether the broker started long enough ago to have reported its replicas to the controller and read the metadata again afterwards. */
     boolean hasSettled() {
         return cluster.world.nanoTime() - startedNanos > TimeUnit.MILLISECONDS.toNanos(4 * Membership.INTERVAL_MS);
     }
 
     boolean reachesStore() {
-        return !isCutFromStore;
+        return !isStoreUnreachable;
     }
 
-    /** The others have seen it beat since it was silent last. */
+    /** Whether the last hang or store outage ended long enough ago for the other brokers to have seen a new heartbeat of this broker. */
     boolean isHeard() {
-        return cluster.world.nanoTime() - Math.max(wokeNanos, reachedNanos) > TimeUnit.MILLISECONDS.toNanos(2 * Membership.INTERVAL_MS);
+        return cluster.world.nanoTime() - Math.max(wokeNanos, storeReconnectedNanos) > TimeUnit.MILLISECONDS.toNanos(2 * Membership.INTERVAL_MS);
     }
 
-    void cutFromStore(boolean cut) {
-        reachedNanos = isCutFromStore && !cut ? cluster.world.nanoTime() : reachedNanos;
-        isCutFromStore = cut;
-        store.failWith(cut ? new IllegalStateException("the database can't be reached") : null);
+    /** Makes this broker's calls to the metadata store fail, or succeed again. Other brokers are not affected. */
+    void cutFromStore(boolean unreachable) {
+        storeReconnectedNanos = isStoreUnreachable && !unreachable ? cluster.world.nanoTime() : storeReconnectedNanos;
+        isStoreUnreachable = unreachable;
+        store.failWith(unreachable ? new IllegalStateException("the database can't be reached") : null);
     }
 
-    /** So many of its coming statements, or their answers, are late. */
-    void delayStore(int times) {
-        slowStore.delay(times);
+    /** Delays this many of the broker's future calls to the metadata store, or their responses, chosen at random. 0 cancels the pending delays. */
+    void delayStore(int count) {
+        slowStore.delay(count);
     }
 
+    /** This broker's own access to the shared metadata store, which has this broker's faults. */
     InMemoryMetadataStore store() {
         return store;
     }
 
-    /** The next change of partitions that it decides is made, and it does not hear so. */
+    /** The broker's next partition update as controller is committed, but the call fails with an unknown outcome. */
     void loseNextAnswer() {
         store.loseNextAnswer();
     }
@@ -298,6 +310,7 @@ final class SimNode {
         return hasUnreportedLoss;
     }
 
+    /** Reads the boot mark from the disk, for {@link SimPlatform}. Reporting the loss to a controller also resets {@link #hasUnreportedLoss}. */
     LastStop lastStop(List<Path> logDirs) {
         LastStop mark = BootMark.read(disk, logDirs, "boot " + boots);
         return new LastStop() {
@@ -319,18 +332,23 @@ final class SimNode {
         };
     }
 
-    /** As a client does, in the latest version. */
+    /** Passes a client's request to {@link #serve}, in the latest version that the broker supports. */
     CompletableFuture<ApiMessage> ask(ApiMessage request) {
         ApiKeys key = ApiKeys.forId(request.apiKey());
         return serve(-1, key, broker.apis().get(key).spec().maxVersion(), request);
     }
 
-    /** What the console and the REST API use. */
+    /** The operations layer, which the console and the REST API call. */
     Operations operations() {
         return broker.operations();
     }
 
-    /** @param from the id of the sending broker, or -1 for a client */
+    /**
+     * Queues a Kafka request on this broker, bypassing the simulated network. If handling fails with an exception, the future completes with Kafka's
+     * error response, except for Fetch, where it fails. It never completes if the process ends before it responds.
+     *
+     * @param from the id of the sending broker, or -1 for a client
+     */
     CompletableFuture<ApiMessage> serve(int from, ApiKeys key, short version, ApiMessage request) {
         SimRequest context = new SimRequest(threads, from, key, version);
         threads.execute(() -> new RequestProcessor(broker.apis()).process(context, request));
@@ -338,16 +356,17 @@ final class SimNode {
                 MessageUtil.toByteBufferAccessor(request, version)).request.getErrorResponse(error).data());
     }
 
+    /** Queues a private request in the same way, followed by the flushes that are waiting. If handling fails, so does the future. */
     CompletableFuture<Struct> serve(int from, PrivateApiKey api, Struct request) {
         SimRequest context = new SimRequest(threads, from, null, api.versionOf(request));
         threads.execute(() -> {
             new RequestProcessor(broker.apis()).process(context, new StructMessage(api, request));
             serveFlushes();
         });
-        return context.answer.thenApply(answer -> ((StructMessage) answer).struct());
+        return context.answer.thenApply(response -> ((StructMessage) response).struct());
     }
 
-    /** In place of the flushers' threads. */
+    /** Performs all flushes that are waiting, in place of the flusher threads, which do not run in the simulation. */
     void serveFlushes() {
         Flushes.serve(broker.logs());
     }

@@ -16,7 +16,14 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.milena.broker.log.LogRead;
 import org.milena.protocol.PrivateApiKey;
 
-/** The network as one node of the simulation sees it. */
+/**
+ * Sends one broker's requests to other brokers over the simulated network. A request without a response fails with a {@link DisconnectException}
+ * after {@link #TIMEOUT_MS}; a broker that is down refuses the connection. Optional private requests fail as unsupported, except for
+ * {@code UPDATE_SHARE_STATE}.
+ *
+ * @param from the id of the sending broker
+ * @param here the sender's process, which completes the futures; it completes none while it is hung or after it has ended
+ */
 record SimPeers(int from, SimThreads here, PeerListener listener, SimCluster cluster) implements Peers {
 
     private static final long TIMEOUT_MS = 2_000;
@@ -36,53 +43,56 @@ record SimPeers(int from, SimThreads here, PeerListener listener, SimCluster clu
         return send(broker, to -> isCarried ? to.serve(from, api, request) : new CompletableFuture<>());
     }
 
-    private <T> CompletableFuture<T> send(int broker, Function<SimNode, CompletableFuture<T>> request) {
-        CompletableFuture<T> answer = new CompletableFuture<>();
+    private <T> CompletableFuture<T> send(int broker, Function<SimNode, CompletableFuture<T>> serve) {
+        CompletableFuture<T> future = new CompletableFuture<>();
         SimNode to = cluster.node(broker);
-        here.schedule(TIMEOUT_MS, () -> answer.completeExceptionally(DisconnectException.INSTANCE));
+        here.schedule(TIMEOUT_MS, () -> future.completeExceptionally(DisconnectException.INSTANCE));
         cluster.carry(from, broker, () -> {
             if (to == null || !to.running()) {
                 cluster.carry(broker, from, () -> here.execute(() -> {
-                    answer.completeExceptionally(new DisconnectException("refused"));
+                    future.completeExceptionally(new DisconnectException("refused"));
                     listener.refused(broker);
                 }));
                 return;
             }
-            request.apply(to).whenComplete((done, error) -> cluster.carry(broker, from, () -> here.execute(() -> {
+            serve.apply(to).whenComplete((response, error) -> cluster.carry(broker, from, () -> here.execute(() -> {
                 if (error == null) {
-                    answer.complete(done);
+                    future.complete(response);
                 } else {
-                    answer.completeExceptionally(error);
+                    future.completeExceptionally(error);
                 }
             })));
         });
-        return answer;
+        return future;
     }
 
-    /** As they come over the network: the leader's log may have changed when they arrive. */
-    static ApiMessage copied(ApiMessage answer) {
-        if (answer instanceof FetchResponseData response) {
+    /**
+     * Replaces the log ranges in a Fetch or ShareFetch response with copies of their bytes, as sending it would. The leader's log may change before
+     * the response arrives.
+     */
+    static ApiMessage copied(ApiMessage message) {
+        if (message instanceof FetchResponseData response) {
             response.responses().forEach(topic -> topic.partitions().forEach(partition -> {
                 if (partition.records() instanceof LogRead read) {
                     partition.setRecords(copy(read));
                 }
             }));
-        } else if (answer instanceof ShareFetchResponseData response) {
+        } else if (message instanceof ShareFetchResponseData response) {
             response.responses().forEach(topic -> topic.partitions().forEach(partition -> {
                 if (partition.records() instanceof LogRead read) {
                     partition.setRecords(copy(read));
                 }
             }));
         }
-        return answer;
+        return message;
     }
 
-    /** Reads the range, and releases it. */
+    /** Copies the range into memory, and releases it. */
     static MemoryRecords copy(LogRead read) {
         ByteBuffer bytes = ByteBuffer.allocate(read.sizeInBytes());
         try {
             while (bytes.hasRemaining() && read.read(bytes, bytes.position()) > 0) {
-                // reads on
+                // Each read advances the buffer's position.
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -13,18 +13,19 @@ import org.milena.broker.log.AppendOrigin;
 import org.milena.broker.replication.Partition;
 
 /**
- * An idempotent producer of one partition, as Kafka's: several batches are under way; what fails, or is not answered, is sent again in its order and
- * one at a time, to whichever broker leads then.
+ * An idempotent producer of one partition, with one record per batch. Like Kafka's producer, it keeps several batches in flight, and retries failed
+ * or timed-out batches in order, one at a time, on the current leader. It appends directly to the leader's {@link Partition} with {@code acks=all},
+ * bypassing the simulated network.
  */
 final class SimProducer {
 
-    private static final int MOST_UNDER_WAY = 3;
-    private static final long PATIENCE_NANOS = 1_000_000_000L;
+    private static final int MAX_IN_FLIGHT = 3;
+    private static final long REQUEST_TIMEOUT_NANOS = 1_000_000_000L;
 
     private static final class Batch {
         private final int sequence;
         private long sentNanos;
-        private boolean underWay;
+        private boolean inFlight;
         private boolean acknowledged;
 
         private Batch(int sequence) {
@@ -32,75 +33,82 @@ final class SimProducer {
         }
     }
 
-    private final long id;
-    private final Deque<Batch> open = new ArrayDeque<>();
-    private int next;
-    /** A leader who has nothing of this producer takes any number as its first: what is under way at the one before comes first. */
-    private int lastEpoch;
+    private final long producerId;
+    private final Deque<Batch> pending = new ArrayDeque<>();
+    private int nextSequence;
+    /**
+     * The leader epoch of the last send. A leader without state for this producer accepts any sequence number as the first, so the producer sends no
+     * new batch to a new leader while earlier batches are pending.
+     */
+    private int lastLeaderEpoch;
 
-    SimProducer(long id) {
-        this.id = id;
+    SimProducer(long producerId) {
+        this.producerId = producerId;
     }
 
-    /** Whether all that was sent is acknowledged. */
+    /** Whether all batches have been acknowledged. */
     boolean isDone() {
-        forgetAcknowledged();
-        return open.isEmpty();
+        removeAcknowledged();
+        return pending.isEmpty();
     }
 
-    /** All that must be in the log, in this order. */
+    /** The values sent so far. The log must eventually contain each of them exactly once, in this order. */
     List<String> sent() {
-        List<String> all = new ArrayList<>();
-        for (int sequence = 0; sequence < next; sequence++) {
-            all.add(value(sequence));
+        List<String> values = new ArrayList<>();
+        for (int sequence = 0; sequence < nextSequence; sequence++) {
+            values.add(value(sequence));
         }
-        return all;
+        return values;
     }
 
     boolean isOurs(String value) {
-        return value.startsWith("p" + id + "-");
+        return value.startsWith("p" + producerId + "-");
     }
 
     private String value(int sequence) {
-        return "p" + id + "-" + sequence;
+        return "p" + producerId + "-" + sequence;
     }
 
-    /** @param more a new batch is sent, unless some must be sent again before */
-    void send(Partition leader, long nowNanos, boolean more) {
-        forgetAcknowledged();
-        open.forEach(batch -> batch.underWay &= nowNanos - batch.sentNanos < PATIENCE_NANOS);
-        if (open.stream().anyMatch(batch -> !batch.underWay && !batch.acknowledged)) {
-            Batch first = open.peek();
-            if (!first.underWay) {
+    /**
+     * Sends at most one batch. If any batch needs a retry, only the oldest pending batch can be sent.
+     *
+     * @param maySendNew whether a new batch may be sent if none needs a retry
+     */
+    void send(Partition leader, long nowNanos, boolean maySendNew) {
+        removeAcknowledged();
+        pending.forEach(batch -> batch.inFlight &= nowNanos - batch.sentNanos < REQUEST_TIMEOUT_NANOS);
+        if (pending.stream().anyMatch(batch -> !batch.inFlight && !batch.acknowledged)) {
+            Batch first = pending.peek();
+            if (!first.inFlight) {
                 send(leader, first, nowNanos);
             }
-        } else if (more && open.size() < MOST_UNDER_WAY && (open.isEmpty() || leader.leaderEpoch() == lastEpoch)) {
-            Batch batch = new Batch(next++);
-            open.add(batch);
+        } else if (maySendNew && pending.size() < MAX_IN_FLIGHT && (pending.isEmpty() || leader.leaderEpoch() == lastLeaderEpoch)) {
+            Batch batch = new Batch(nextSequence++);
+            pending.add(batch);
             send(leader, batch, nowNanos);
         }
     }
 
     private void send(Partition leader, Batch batch, long nowNanos) {
-        batch.underWay = true;
+        batch.inFlight = true;
         batch.sentNanos = nowNanos;
-        lastEpoch = leader.leaderEpoch();
+        lastLeaderEpoch = leader.leaderEpoch();
         SimpleRecord record = new SimpleRecord(value(batch.sequence).getBytes(StandardCharsets.UTF_8));
         try {
-            leader.append(MemoryRecords.withIdempotentRecords(Compression.NONE, id, (short) 0, batch.sequence, record).buffer(),
+            leader.append(MemoryRecords.withIdempotentRecords(Compression.NONE, producerId, (short) 0, batch.sequence, record).buffer(),
                     AppendOrigin.CLIENT, -1,
                     error -> {
                         batch.acknowledged |= error == null;
-                        batch.underWay = false;
+                        batch.inFlight = false;
                     });
-        } catch (ApiException refused) {
-            batch.underWay = false;
+        } catch (ApiException rejected) {
+            batch.inFlight = false;
         }
     }
 
-    private void forgetAcknowledged() {
-        while (!open.isEmpty() && open.peek().acknowledged) {
-            open.poll();
+    private void removeAcknowledged() {
+        while (!pending.isEmpty() && pending.peek().acknowledged) {
+            pending.poll();
         }
     }
 }

@@ -11,18 +11,20 @@ import org.milena.broker.handler.RequestContext;
 import org.milena.broker.testing.TestAuthorizers;
 import org.milena.broker.time.Timer;
 
-/** A request of another broker, in the simulation. */
+/** The context of one request to a simulated broker, from another broker or from a client. Every operation is authorized. */
 final class SimRequest implements RequestContext {
 
     private final SimThreads threads;
-    private final int member;
+    /** The id of the sending broker, or -1 for a client. */
+    private final int senderId;
+    /** Null for a private request. */
     private final ApiKeys key;
     private final short version;
     final CompletableFuture<ApiMessage> answer = new CompletableFuture<>();
 
-    SimRequest(SimThreads threads, int member, ApiKeys key, short version) {
+    SimRequest(SimThreads threads, int senderId, ApiKeys key, short version) {
         this.threads = threads;
-        this.member = member;
+        this.senderId = senderId;
         this.key = key;
         this.version = version;
     }
@@ -44,7 +46,7 @@ final class SimRequest implements RequestContext {
 
     @Override
     public String clientId() {
-        return "broker-" + member;
+        return "broker-" + senderId;
     }
 
     @Override
@@ -59,7 +61,7 @@ final class SimRequest implements RequestContext {
 
     @Override
     public int member() {
-        return member;
+        return senderId;
     }
 
     @Override
@@ -74,7 +76,7 @@ final class SimRequest implements RequestContext {
 
     @Override
     public String connectionId() {
-        return "from-" + member;
+        return "from-" + senderId;
     }
 
     @Override
@@ -94,7 +96,7 @@ final class SimRequest implements RequestContext {
 
     @Override
     public void noReply() {
-        throw new AssertionError("Brokers want answers");
+        throw new AssertionError("The simulation does not support requests without a response");
     }
 
     @Override
@@ -109,11 +111,11 @@ final class SimRequest implements RequestContext {
 
     @Override
     public void onClose(Runnable action) {
-        // a connection of the simulation never closes before the answer
+        // A simulated connection never closes before the response is sent.
     }
 
     @Override
     public void onDisconnect(Runnable action) {
-        // likewise
+        // A simulated sender never disconnects before the response is sent.
     }
 }

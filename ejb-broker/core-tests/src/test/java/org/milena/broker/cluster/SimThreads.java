@@ -9,13 +9,16 @@ import org.milena.broker.log.DirectoryExecutor;
 import org.milena.broker.time.BrokerClock;
 import org.milena.broker.time.Timer;
 
-/** All threads of one process in the simulation: they end with it, and stand still while it hangs. */
+/**
+ * The process of a simulated broker: it runs the tasks and timers of all its threads on the {@link SimWorld}. While the process is hung, tasks and
+ * due timers are deferred, but its clock keeps running. Once it has ended, they are discarded. Each start of a broker has a new instance.
+ */
 final class SimThreads implements Executor, Timer, DirectoryExecutor, BrokerClock {
 
     private final SimWorld world;
-    private final List<Runnable> held = new ArrayList<>();
+    private final List<Runnable> deferredTasks = new ArrayList<>();
     private boolean ended;
-    private boolean hangs;
+    private boolean hung;
 
     SimThreads(SimWorld world) {
         this.world = world;
@@ -34,8 +37,8 @@ final class SimThreads implements Executor, Timer, DirectoryExecutor, BrokerCloc
     }
 
     private void run(Runnable task) {
-        if (hangs) {
-            held.add(task);
+        if (hung) {
+            deferredTasks.add(task);
         } else if (!ended) {
             task.run();
         }
@@ -43,22 +46,23 @@ final class SimThreads implements Executor, Timer, DirectoryExecutor, BrokerCloc
 
     void end() {
         ended = true;
-        held.clear();
+        deferredTasks.clear();
     }
 
     void hang() {
-        hangs = true;
+        hung = true;
     }
 
+    /** Ends a hang, and queues the deferred tasks in their original order. */
     void goOn() {
-        hangs = false;
-        List<Runnable> late = List.copyOf(held);
-        held.clear();
-        late.forEach(this::execute);
+        hung = false;
+        List<Runnable> tasks = List.copyOf(deferredTasks);
+        deferredTasks.clear();
+        tasks.forEach(this::execute);
     }
 
     boolean live() {
-        return !ended && !hangs;
+        return !ended && !hung;
     }
 
     @Override

@@ -26,27 +26,31 @@ import org.milena.broker.log.AppendOrigin;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.replication.Partition;
 
-/** Makes topics in a simulated cluster, and writes to their first partitions, for tests that tell one story. */
+/**
+ * Creates topics in a simulated cluster and writes to their partition 0, for tests of a single scenario. It calls the controller and the leader
+ * directly, bypassing the simulated network. Creating, deleting and writing advance the time by a fixed amount, and then assert success.
+ */
 record SimTopics(SimCluster cluster) {
 
     SimNode controller() {
         return cluster.node(cluster.store.view().controller());
     }
 
-    /** Makes them by one request. */
+    /** Creates all topics with one request. */
     void create(List<CreatableTopic> topics) {
         cluster.world.advance(2_000);
         CreateTopicsRequestData request = new CreateTopicsRequestData().setTimeoutMs(10_000);
         request.topics().addAll(topics);
-        CompletableFuture<CreateTopicsResponseData> answer = controller().topics.createTopics(request);
+        CompletableFuture<CreateTopicsResponseData> response = controller().topics.createTopics(request);
         cluster.world.advance(1_000);
-        assertThat(cluster.world.get(answer).topics()).allMatch(topic -> topic.errorCode() == Errors.NONE.code());
+        assertThat(cluster.world.get(response).topics()).allMatch(topic -> topic.errorCode() == Errors.NONE.code());
     }
 
     void create(String name, Integer... replicas) {
         create(name, Map.of(), replicas);
     }
 
+    /** Creates a topic with one partition on the given brokers. */
     void create(String name, Map<String, String> configs, Integer... replicas) {
         CreatableTopic topic = new CreatableTopic().setName(name).setNumPartitions(-1).setReplicationFactor((short) -1);
         configs.forEach((key, value) -> topic.configs().add(new CreatableTopicConfig().setName(key).setValue(value)));
@@ -54,6 +58,7 @@ record SimTopics(SimCluster cluster) {
         create(List.of(topic));
     }
 
+    /** The state of partition 0 in the controller's metadata. */
     PartitionImage state(String topic) {
         return controller().image().topic(topic).partitions().get(0);
     }
@@ -69,18 +74,18 @@ record SimTopics(SimCluster cluster) {
         assertThat(controller().image().topic(topic)).isNull();
     }
 
-    /** Starts the reassignment of the first partition. */
+    /** Requests a reassignment of partition 0. Neither advances the time nor checks the response. */
     void reassign(String topic, Integer... replicas) {
         controller().topics.alterPartitionReassignments(new AlterPartitionReassignmentsRequestData().setTopics(List.of(new ReassignableTopic()
                 .setName(topic).setPartitions(List.of(new ReassignablePartition().setReplicas(List.of(replicas)))))));
     }
 
-    /** Returns when the record is committed. */
+    /** Appends a record, and asserts that it is committed within 200 ms. */
     void write(String topic, String value) {
         write(topic, new SimpleRecord(Utils.utf8(value)));
     }
 
-    /** Returns when the batch is committed. */
+    /** Appends a batch, and asserts that it is committed within 200 ms. */
     void write(String topic, SimpleRecord... batch) {
         Partition leader = leader(topic);
         leader.append(MemoryRecords.withRecords(Compression.NONE, batch).buffer(), AppendOrigin.CLIENT, -1, error -> { });
@@ -88,6 +93,7 @@ record SimTopics(SimCluster cluster) {
         assertThat(leader.highWatermark()).isEqualTo(leader.log().logEndOffset());
     }
 
+    /** The values in partition 0 below the leader's high watermark. */
     Collection<String> read(String topic) {
         return LogEntry.values(leader(topic).log(), leader(topic).highWatermark()).values();
     }

@@ -29,14 +29,17 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.Utils;
 
 /**
- * Writes transactions as Kafka's producer does with KIP-890: a record to each partition, and an offset of a group. It repeats a request whose error
- * is retriable; after any other it begins anew under the same transactional id, as an application that is started again.
+ * A transactional producer that follows KIP-890. Each transaction writes one record to each partition and one offset of a consumer group; three in
+ * four are committed, and the others aborted. The epoch increases with each transaction, so every batch has sequence number 0.
+ *
+ * <p>A request is retried after a timeout or a retriable error. After any other error, and after one in 20 retriable errors, the producer initializes
+ * again with the same transactional id, as a restarted application would.
  */
 final class SimTransactionalProducer {
 
     static final String GROUP = "transactional";
 
-    private static final String ID = "writer";
+    private static final String TRANSACTIONAL_ID = "writer";
     private static final int TIMEOUT_MS = 8_000;
 
     private enum Step { INIT, BEGIN, PRODUCE, SEND_OFFSET, END }
@@ -46,12 +49,13 @@ final class SimTransactionalProducer {
     private final List<TopicPartition> partitions;
     private final Random random;
     private Step step = Step.INIT;
-    private boolean waits;
+    private boolean isRequestInFlight;
     private long producerId;
     private short epoch;
-    private long number;
-    private int written;
-    private boolean commits;
+    /** Counts the transactions. Each uses its number in its record values and as the group's offset. */
+    private long transactionNumber;
+    private int partitionsWritten;
+    private boolean willCommit;
 
     SimTransactionalProducer(SimClient client, ClusterHistory history, List<TopicPartition> partitions, Random random) {
         this.client = client;
@@ -64,94 +68,98 @@ final class SimTransactionalProducer {
         return step == Step.BEGIN;
     }
 
-    /** Sends the next request, unless one is under way. */
+    /** Sends the next request, unless one is in flight. */
     void poll() {
-        if (waits) {
+        if (isRequestInFlight) {
             return;
         }
         switch (step) {
             case INIT -> init();
             case BEGIN -> begin();
-            case PRODUCE -> produce(partitions.get(written));
+            case PRODUCE -> produce(partitions.get(partitionsWritten));
             case SEND_OFFSET -> sendOffset();
             case END -> end();
         }
     }
 
     private void init() {
-        InitProducerIdRequestData request = new InitProducerIdRequestData().setTransactionalId(ID).setTransactionTimeoutMs(TIMEOUT_MS);
+        InitProducerIdRequestData request = new InitProducerIdRequestData().setTransactionalId(TRANSACTIONAL_ID).setTransactionTimeoutMs(TIMEOUT_MS);
         send(SimClient.TRANSACTIONS, 5, () -> request, InitProducerIdResponseData.class, InitProducerIdResponseData::errorCode,
-                answer -> goOnAs(answer.producerId(), answer.producerEpoch()));
+                response -> continueWith(response.producerId(), response.producerEpoch()));
     }
 
-    private void goOnAs(long newProducerId, short newEpoch) {
+    private void continueWith(long newProducerId, short newEpoch) {
         producerId = newProducerId;
         epoch = newEpoch;
         step = Step.BEGIN;
     }
 
     private void begin() {
-        number++;
-        written = 0;
-        commits = random.nextInt(4) > 0;
+        transactionNumber++;
+        partitionsWritten = 0;
+        willCommit = random.nextInt(4) > 0;
         step = Step.PRODUCE;
         poll();
     }
 
     private void produce(TopicPartition partition) {
-        String value = "x" + number;
+        String value = "x" + transactionNumber;
         byte[] batch = Utils.toArray(MemoryRecords.withTransactionalRecords(Compression.NONE, producerId, epoch, 0,
                 new SimpleRecord(Utils.utf8(value))).buffer());
-        send(partition, 12, () -> produceRequest(partition, batch.clone()), ProduceResponseData.class, answer -> only(answer).errorCode(), answer -> {
-            history.checkLater(() -> history.of(partition).acknowledged(only(answer).baseOffset(), value));
-            step = ++written < partitions.size() ? Step.PRODUCE : Step.SEND_OFFSET;
-        });
+        send(partition, 12, () -> produceRequest(partition, batch.clone()), ProduceResponseData.class,
+                response -> partitionResponse(response).errorCode(), response -> {
+                    history.checkLater(() -> history.of(partition).acknowledged(partitionResponse(response).baseOffset(), value));
+                    step = ++partitionsWritten < partitions.size() ? Step.PRODUCE : Step.SEND_OFFSET;
+                });
     }
 
     private static ProduceRequestData produceRequest(TopicPartition partition, byte[] batch) {
-        ProduceRequestData request = new ProduceRequestData().setTransactionalId(ID).setAcks((short) -1).setTimeoutMs(TIMEOUT_MS);
+        ProduceRequestData request = new ProduceRequestData().setTransactionalId(TRANSACTIONAL_ID).setAcks((short) -1).setTimeoutMs(TIMEOUT_MS);
         request.topicData().add(new TopicProduceData().setName(partition.topic()).setPartitionData(List.of(new PartitionProduceData()
                 .setIndex(partition.partition()).setRecords(MemoryRecords.readableRecords(ByteBuffer.wrap(batch))))));
         return request;
     }
 
-    private static PartitionProduceResponse only(ProduceResponseData answer) {
-        return answer.responses().iterator().next().partitionResponses().get(0);
+    private static PartitionProduceResponse partitionResponse(ProduceResponseData response) {
+        return response.responses().iterator().next().partitionResponses().get(0);
     }
 
     private void sendOffset() {
-        TxnOffsetCommitRequestData request = new TxnOffsetCommitRequestData().setTransactionalId(ID).setGroupId(GROUP).setProducerId(producerId)
-                .setProducerEpoch(epoch).setTopics(List.of(new TxnOffsetCommitRequestTopic().setName(partitions.get(0).topic())
-                        .setPartitions(List.of(new TxnOffsetCommitRequestPartition().setCommittedOffset(number)))));
+        TxnOffsetCommitRequestData request = new TxnOffsetCommitRequestData().setTransactionalId(TRANSACTIONAL_ID).setGroupId(GROUP)
+                .setProducerId(producerId).setProducerEpoch(epoch)
+                .setTopics(List.of(new TxnOffsetCommitRequestTopic().setName(partitions.get(0).topic())
+                        .setPartitions(List.of(new TxnOffsetCommitRequestPartition().setCommittedOffset(transactionNumber)))));
         send(SimClient.OFFSETS, 5, request::duplicate, TxnOffsetCommitResponseData.class,
-                answer -> answer.topics().get(0).partitions().get(0).errorCode(), answer -> step = Step.END);
+                response -> response.topics().get(0).partitions().get(0).errorCode(), response -> step = Step.END);
     }
 
     private void end() {
-        if (commits) {
-            history.transactions.asksToCommit(producerId, epoch, number);
+        if (willCommit) {
+            history.transactions.asksToCommit(producerId, epoch, transactionNumber);
         }
-        EndTxnRequestData request = new EndTxnRequestData().setTransactionalId(ID).setProducerId(producerId).setProducerEpoch(epoch)
-                .setCommitted(commits);
-        send(SimClient.TRANSACTIONS, 5, () -> request, EndTxnResponseData.class, EndTxnResponseData::errorCode, answer -> {
+        EndTxnRequestData request = new EndTxnRequestData().setTransactionalId(TRANSACTIONAL_ID).setProducerId(producerId).setProducerEpoch(epoch)
+                .setCommitted(willCommit);
+        send(SimClient.TRANSACTIONS, 5, () -> request, EndTxnResponseData.class, EndTxnResponseData::errorCode, response -> {
             history.checkLater(() -> history.transactions.ended(request.producerId(), request.producerEpoch(), request.committed()));
-            goOnAs(answer.producerId(), answer.producerEpoch());
+            continueWith(response.producerId(), response.producerEpoch());
         });
     }
 
-    private <T> void send(TopicPartition to, int version, Supplier<ApiMessage> request, Class<T> type, Function<T, Short> code, Consumer<T> done) {
-        waits = true;
-        client.send(client.leader(to), version, request, type, answer -> {
-            waits = false;
-            Errors error = Errors.forCode(code.apply(answer));
+    /** Sends a request to the partition's leader. If it succeeds within a transaction, the next request may follow at once. */
+    private <T> void send(TopicPartition partition, int version, Supplier<ApiMessage> request, Class<T> type, Function<T, Short> errorCode,
+                          Consumer<T> onSuccess) {
+        isRequestInFlight = true;
+        client.send(client.leader(partition), version, request, type, response -> {
+            isRequestInFlight = false;
+            Errors error = Errors.forCode(errorCode.apply(response));
             if (error == Errors.NONE) {
-                done.accept(answer);
+                onSuccess.accept(response);
                 if (step != Step.BEGIN && random.nextBoolean()) {
                     poll();
                 }
             } else if (!(error.exception() instanceof RetriableException) || random.nextInt(20) == 0) {
                 step = Step.INIT;
             }
-        }, () -> waits = false);
+        }, () -> isRequestInFlight = false);
     }
 }

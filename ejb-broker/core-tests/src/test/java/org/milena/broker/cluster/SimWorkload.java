@@ -21,26 +21,30 @@ import org.apache.kafka.common.utils.Utils;
 import org.milena.broker.log.AppendOrigin;
 import org.milena.broker.replication.Partition;
 
-/** All clients of one simulated history: plain, idempotent and transactional producers, consumers of both isolation levels, and a group. */
+/**
+ * The clients of one {@link ReplicationSimulation}: plain, idempotent and transactional producers, consumers of both isolation levels, and a consumer
+ * group whose protocol depends on the seed. The plain and idempotent producers append directly to the leader; the other clients use the simulated
+ * network. Clients submit their checks to the {@link ClusterHistory}, which runs them after the step.
+ */
 final class SimWorkload {
 
     private final SimCluster cluster;
     private final Random random;
     private final ClusterHistory history;
-    private final ReplacedLeaders replaced;
+    private final ReplacedLeaders replacedLeaders;
     private final SimClient client;
     private final List<SimProducer> producers = new ArrayList<>();
     private final SimTransactionalProducer transactional;
     private final List<SimConsumer> consumers = new ArrayList<>();
     private final List<SimGroupMember> members = new ArrayList<>();
-    private int number;
+    private int nextRecordNumber;
     private boolean hasGroupOffset;
 
-    SimWorkload(SimCluster cluster, ClusterHistory history, ReplacedLeaders replaced) {
+    SimWorkload(SimCluster cluster, ClusterHistory history, ReplacedLeaders replacedLeaders) {
         this.cluster = cluster;
         this.random = cluster.random;
         this.history = history;
-        this.replaced = replaced;
+        this.replacedLeaders = replacedLeaders;
         client = new SimClient(cluster, history);
         transactional = new SimTransactionalProducer(client, history, PARTITIONS, random);
         boolean isClassic = random.nextBoolean();
@@ -53,36 +57,38 @@ final class SimWorkload {
         }
     }
 
-    /** Lets some of the clients send a request. */
+    /** Lets two randomly chosen clients send a request. Does not advance the time. */
     void step() {
         switch (random.nextInt(6)) {
-            case 0 -> any(consumers).poll();
-            case 1 -> any(members).commit(random);
-            case 2, 3 -> produceIdempotently(any(PARTITIONS), true);
-            default -> produce(any(PARTITIONS));
+            case 0 -> pickRandom(consumers).poll();
+            case 1 -> pickRandom(members).commit(random);
+            case 2, 3 -> produceIdempotently(pickRandom(PARTITIONS), true);
+            default -> produce(pickRandom(PARTITIONS));
         }
         if (random.nextBoolean()) {
             transactional.poll();
         } else {
-            any(members).poll();
+            pickRandom(members).poll();
         }
     }
 
-    private <T> T any(List<T> all) {
-        return all.get(random.nextInt(all.size()));
+    private <T> T pickRandom(List<T> candidates) {
+        return candidates.get(random.nextInt(candidates.size()));
     }
 
-    private static Partition led(SimNode node, TopicPartition partition) {
+    /** Returns null if the node is null or does not lead the partition. */
+    private static Partition leaderReplica(SimNode node, TopicPartition partition) {
         return node == null ? null : node.replicas.led(partition.topic(), partition.partition());
     }
 
+    /** Appends one record without idempotence. The history checks an acknowledgement only with {@code acks=all}, as others may be lost. */
     private void produce(TopicPartition partition) {
         SimNode node = client.leader(partition);
-        Partition leader = led(node, partition);
+        Partition leader = leaderReplica(node, partition);
         if (leader == null) {
             return;
         }
-        String value = "r" + number++;
+        String value = "r" + nextRecordNumber++;
         int acks = random.nextInt(5) == 0 ? 1 : -1;
         long offset = leader.log().logEndOffset();
         try {
@@ -94,46 +100,50 @@ final class SimWorkload {
                         }
                     });
             cluster.trace(() -> value + " at " + offset + " of " + leader);
-            replaced.tookRecords(node, leader);
-        } catch (ApiException refused) {
-            // The client would try again.
+            replacedLeaders.tookRecords(node, leader);
+        } catch (ApiException rejected) {
+            // A real client would retry. This record was not acknowledged, so there is nothing to check.
         }
     }
 
-    private void produceIdempotently(TopicPartition partition, boolean more) {
-        Partition leader = led(client.leader(partition), partition);
+    private void produceIdempotently(TopicPartition partition, boolean maySendNew) {
+        Partition leader = leaderReplica(client.leader(partition), partition);
         if (leader != null) {
-            producers.get(partition.partition()).send(leader, cluster.world.nanoTime(), more);
+            producers.get(partition.partition()).send(leader, cluster.world.nanoTime(), maySendNew);
         }
     }
 
+    /** The number of acknowledged offset commits of all group members. */
     int commits() {
         return members.stream().mapToInt(SimGroupMember::commits).sum();
     }
 
     /**
-     * Has each client get on and come to an end, in a cluster without faults.
+     * Checks that every kind of client can finish its work, and that the log has each idempotent producer's records exactly once and in order. Must
+     * be called after all faults have been repaired.
      *
-     * @param await repeats an attempt, which has a name, until it succeeds
+     * @param await takes a description and a condition, and advances the time until the condition holds; fails if that takes too long
      */
     void finish(BiConsumer<String, BooleanSupplier> await) {
         for (TopicPartition partition : PARTITIONS) {
             SimProducer producer = producers.get(partition.partition());
-            await.accept("the idempotent producer of " + partition, until(producer::isDone, () -> produceIdempotently(partition, false)));
+            await.accept("the idempotent producer of " + partition,
+                    attemptUnless(producer::isDone, () -> produceIdempotently(partition, false)));
         }
         long transactions = history.transactions.commits();
-        await.accept("a transaction", until(() -> history.transactions.commits() > transactions && transactional.isBetweenTransactions(),
+        await.accept("a transaction", attemptUnless(() -> history.transactions.commits() > transactions && transactional.isBetweenTransactions(),
                 transactional::poll));
         await.accept("all markers", () -> !history.transactions.anyOpen());
-        await.accept("the transactions' offset", until(() -> hasGroupOffset, this::fetchGroupOffset));
+        await.accept("the transactions' offset", attemptUnless(() -> hasGroupOffset, this::fetchGroupOffset));
         for (SimGroupMember member : members) {
             int commits = member.commits();
-            await.accept("a member's commit", until(() -> member.commits() > commits, () -> {
+            await.accept("a member's commit", attemptUnless(() -> member.commits() > commits, () -> {
                 members.forEach(SimGroupMember::poll);
                 member.commit(random);
             }));
         }
-        await.accept("the consumers", until(() -> consumers.stream().allMatch(SimConsumer::hasReadAll), () -> consumers.forEach(SimConsumer::poll)));
+        await.accept("the consumers",
+                attemptUnless(() -> consumers.stream().allMatch(SimConsumer::hasReadAll), () -> consumers.forEach(SimConsumer::poll)));
         for (TopicPartition partition : PARTITIONS) {
             SimProducer producer = producers.get(partition.partition());
             List<String> logged = history.of(partition).committed().stream().map(LogEntry::value).filter(producer::isOurs).toList();
@@ -141,7 +151,8 @@ final class SimWorkload {
         }
     }
 
-    private static BooleanSupplier until(BooleanSupplier done, Runnable attempt) {
+    /** Returns a condition that tests {@code done}, and makes one attempt each time it is false. */
+    private static BooleanSupplier attemptUnless(BooleanSupplier done, Runnable attempt) {
         return () -> {
             if (done.getAsBoolean()) {
                 return true;
@@ -154,10 +165,10 @@ final class SimWorkload {
     private void fetchGroupOffset() {
         OffsetFetchRequestData request = new OffsetFetchRequestData().setGroupId(SimTransactionalProducer.GROUP).setRequireStable(true)
                 .setTopics(List.of(new OffsetFetchRequestTopic().setName(ReplicationSimulation.TOPIC).setPartitionIndexes(List.of(0))));
-        client.send(client.leader(SimClient.OFFSETS), 7, () -> request, OffsetFetchResponseData.class, answer -> {
-            if (answer.errorCode() == Errors.NONE.code() && answer.topics().get(0).partitions().get(0).errorCode() == Errors.NONE.code()) {
+        client.send(client.leader(SimClient.OFFSETS), 7, () -> request, OffsetFetchResponseData.class, response -> {
+            if (response.errorCode() == Errors.NONE.code() && response.topics().get(0).partitions().get(0).errorCode() == Errors.NONE.code()) {
                 hasGroupOffset = true;
-                history.checkLater(() -> history.transactions.groupOffset(answer.topics().get(0).partitions().get(0).committedOffset()));
+                history.checkLater(() -> history.transactions.groupOffset(response.topics().get(0).partitions().get(0).committedOffset()));
             }
         }, () -> { });
     }
